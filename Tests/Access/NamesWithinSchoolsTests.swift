@@ -53,9 +53,9 @@ import Testing
         for school in [first, second] {
             await #expect(throws: RegisterDevice.Refused.nameTaken) { try await register("gate-1", at: school) }
         }
-        #expect(try await rename(two, to: "gate-1")?.name == two.name)
-        #expect(try await rename(one, to: "yard")?.name == "yard")
-        #expect(try await register("gate-1", at: .v7()).name != "gate-1")
+        try await expectEqual(rename(two, to: "gate-1")?.name, two.name)
+        try await expectEqual(rename(one, to: "yard")?.name, "yard")
+        try await expect(register("gate-1", at: .v7()).name != "gate-1")
         let renamed = try #require(try await rename(two, to: "yard"))
         #expect(renamed.ownName == "yard" && renamed.name != "yard")
     }
@@ -78,12 +78,12 @@ import Testing
         let evening = SchoolZone.moscow.date(try #require(Day("2026-12-17")), try #require(TimeOfDay("20:00")))
         await #expect(throws: Device.Ambiguous(name: "wall")) { try await log.run(database, outbox, at: evening) }
         _ = try await log.run(database, outbox, at: evening, school: second)
-        #expect(try await database.rows("select person_id from passage", as: UUID.self) == [pupils[1]])
+        try await expectEqual(database.rows("select person_id from passage", as: UUID.self), [pupils[1]])
     }
 
     @Test("A parent's number finds her at her own school only") func parent() async throws {
         let mother = try await person("7", at: first, isPupil: false)
-        #expect(try await database.read { try Directory.people(rosterNumbers: ["7"], school: first, in: $0) } == ["7": mother])
-        #expect(try await database.read { try Directory.people(rosterNumbers: ["7"], school: second, in: $0) }.isEmpty)
+        try await expectEqual(database.read { try Directory.people(rosterNumbers: ["7"], school: first, in: $0) }, ["7": mother])
+        try await expect(database.read { try Directory.people(rosterNumbers: ["7"], school: second, in: $0) }.isEmpty)
     }
 }

@@ -135,12 +135,12 @@ private struct Gate: Sendable {
             let seen = try await reader.get(address)
             Self.isWhole(seen)
             for text in ["Что изменит список", "Белова Маша", "карт выдано", "Строка", "нет человека"] { #expect(seen.body.contains(text), "\(text)") }
-            #expect(try await gate.database.rows("select count(*) from card", as: Int.self) == [0])
+            try await expectEqual(gate.database.rows("select count(*) from card", as: Int.self), [0])
             let done = try await reader.visit(try #require(try await reader.post(address).location))
             #expect(done.body.contains("Список загружен") && done.body.contains("1 строка не загружена"))
-            #expect(try await gate.database.rows("select written from card order by 1", as: String.self) == ["0000123456", "0023456789"])
-            #expect(try await reader.bytes(address + "/refused").starts(with: Data("PK".utf8)))
-            #expect(try await gate.get(client, gate.mother, path).status == .notFound)
+            try await expectEqual(gate.database.rows("select written from card order by 1", as: String.self), ["0000123456", "0023456789"])
+            try await expect(reader.bytes(address + "/refused").starts(with: Data("PK".utf8)))
+            try await expectEqual(gate.get(client, gate.mother, path).status, .notFound)
         }
     }
 
@@ -149,7 +149,7 @@ private struct Gate: Sendable {
         try await gate.story { [gate] client in
             let reader = try await gate.browser(client, gate.operatorOfSystem)
             let place = "/access/schools/\(gate.school.text)"
-            #expect(try await reader.get("\(place)/terminal-logs").body.contains("Сначала зарегистрируйте"))
+            try await expect(reader.get("\(place)/terminal-logs").body.contains("Сначала зарегистрируйте"))
             let (school, outbox) = (gate.school, gate.outbox)
             _ = try await gate.database.transaction {
                 try RegisterDevice(school: school, name: "wall", place: "Вход", direction: nil).run(in: $0, outbox: outbox)
@@ -165,18 +165,18 @@ private struct Gate: Sendable {
             Self.isWhole(early)
             #expect(early.body.contains("901, 902") && early.body.contains("Сначала загрузите список") && !early.body.contains("Загрузить</button>"))
             let users = try await bring("terminal-users", "users.csv", "Номер в терминале;ФИО;Класс\n0901;Белова Маша;7-Б\n902;Никтоев Пётр;7Б\n")
-            #expect(try await reader.get(users).body.contains("нет человека"))
+            try await expect(reader.get(users).body.contains("нет человека"))
             _ = try await reader.post(users)
             let address = try await bring("terminal-logs", "attlog.dat", log)
             let seen = try await reader.get(address)
             #expect(seen.body.contains("Загрузить</button>") && seen.body.contains("Вход (wall)") && seen.body.contains("чей номер 902"))
-            #expect(try await gate.database.rows("select count(*) from passage", as: Int.self) == [0])
+            try await expectEqual(gate.database.rows("select count(*) from passage", as: Int.self), [0])
             for _ in 1...2 { _ = try await reader.post(address) }
             let passages = try await gate.database.rows("select direction from passage order by occurred_at", as: String.self)
             #expect(passages == ["entered", "left"])
             let again = try await bring("terminal-logs", "attlog.dat", log)
-            #expect(try await !reader.get(again).body.contains("Загрузить</button>"))
-            for stranger in [gate.mother, gate.guardsman] { #expect(try await gate.get(client, stranger, address).status == .notFound) }
+            try await expect(!reader.get(again).body.contains("Загрузить</button>"))
+            for stranger in [gate.mother, gate.guardsman] { try await expectEqual(gate.get(client, stranger, address).status, .notFound) }
         }
     }
 
@@ -196,8 +196,8 @@ private struct Gate: Sendable {
             #expect(!page.body.contains("Белов Егор"))
             // The whole list is no announcement: only the sentence in it is.
             #expect(!page.body.contains("aria-live"))
-            #expect(try await gate.get(client, gate.guardsman, "/access/inside").location == path)
-            for stranger in [gate.mother, gate.teacher, gate.operatorOfSystem] { #expect(try await gate.get(client, stranger, path).status == .notFound) }
+            try await expectEqual(gate.get(client, gate.guardsman, "/access/inside").location, path)
+            for stranger in [gate.mother, gate.teacher, gate.operatorOfSystem] { try await expectEqual(gate.get(client, stranger, path).status, .notFound) }
         }
     }
 
@@ -235,9 +235,9 @@ private struct Gate: Sendable {
             Self.isWhole(page)
             #expect(page.body.contains("details class=\"confirm\"") && !page.body.contains("<dd><b>"))
             let end = try #require(page.body.firstMatch(of: /action="(\/access\/devices\/[^"]*\/end)"/)).output.1
-            #expect(try await gate.post(client, gate.guardsman, String(end), [:]).status == .notFound)
-            #expect(try await gate.post(client, gate.operatorOfSystem, String(end), [:]).location == path)
-            #expect(!(try await gate.get(client, gate.operatorOfSystem, path)).body.contains("gate-7"))
+            try await expectEqual(gate.post(client, gate.guardsman, String(end), [:]).status, .notFound)
+            try await expectEqual(gate.post(client, gate.operatorOfSystem, String(end), [:]).location, path)
+            expect(!(try await gate.get(client, gate.operatorOfSystem, path)).body.contains("gate-7"))
         }
     }
 
@@ -251,16 +251,16 @@ private struct Gate: Sendable {
             let wrong = try await gate.post(client, gate.guardsman, path, ["number": "не номер", "kind": "bracelet"])
             #expect(wrong.body.contains("value=\"bracelet\" selected"), "what was chosen stays")
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"не номер\"") && wrong.body.contains("number-wrong"))
-            #expect(try await gate.post(client, gate.guardsman, path, ["number": Gate.card, "kind": "bracelet"]).location == path)
+            try await expectEqual(gate.post(client, gate.guardsman, path, ["number": Gate.card, "kind": "bracelet"]).location, path)
             let page = try await gate.get(client, gate.guardsman, path)
             Self.isWhole(page)
             let status = try #require(page.body.firstMatch(of: /action="(\/access\/cards\/[^"]*\/status)"/)).output.1
             #expect(page.body.contains("value=\"blocked\"") && page.body.contains("браслет"))
             // In the form in which the guard knows the card.
             #expect(page.body.contains(">\(Gate.card)</th>"))
-            #expect(try await gate.post(client, gate.guardsman, String(status), ["status": "blocked"]).location == path)
-            #expect(try await gate.get(client, gate.guardsman, path).body.contains("value=\"active\""))
-            #expect(try await gate.get(client, gate.mother, path).status == .notFound)
+            try await expectEqual(gate.post(client, gate.guardsman, String(status), ["status": "blocked"]).location, path)
+            try await expect(gate.get(client, gate.guardsman, path).body.contains("value=\"active\""))
+            try await expectEqual(gate.get(client, gate.mother, path).status, .notFound)
         }
     }
 }

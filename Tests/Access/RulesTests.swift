@@ -21,7 +21,7 @@ import Web
         for (index, card) in cards.enumerated() {
             for one in card {
                 #expect(one.matches(card[0]))
-                #expect(try CardNumber(one.text, as: .hex) == one)
+                try expectEqual(CardNumber(one.text, as: .hex), one)
                 for (other, stranger) in cards.enumerated() where other != index { #expect(!one.matches(stranger[0])) }
             }
         }
@@ -31,18 +31,18 @@ import Web
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../deploy/demo/data/access-events/wiegand-vectors.csv")
         for row in try NamedRows(text: String(contentsOf: root, encoding: .utf8)).rows {
             let number = try CardNumber(row["raw_hex_left_aligned"], as: .wiegand26Bytes)
-            #expect(number == (try CardNumber("\(row["facility"]),\(row["card"])")))
+            expectEqual(number, try CardNumber("\(row["facility"]),\(row["card"])"))
         }
         #expect(throws: CardNumberRefused.self) { try CardNumber("80803381", as: .wiegand26Bytes).text == "" ? () : { throw CardNumberRefused.parity("") }() }
         #expect(throws: CardNumberRefused.tooLarge("256")) { try CardNumber("256,00001", as: .threeFiveC) }
         for bad in ["", "  ", "abc", "99999999999", "0000000000", "12,34,56"] {
             #expect(throws: CardNumberRefused.self) { try CardNumber(bad) }
         }
-        #expect(try CardNumber("188,24910").matches(CardNumber("0012345678")))
+        try expect(CardNumber("188,24910").matches(CardNumber("0012345678")))
         // Ten digits that no 32 bits hold are hexadecimal without letters; those that they hold are DEZ 10.
-        #expect(try CardNumber("5758687703") == CardNumber("57:58:68:77:03"))
-        #expect(try CardNumber("4294967295") == CardNumber("4294967295", as: .dez10))
-        #expect(try CardNumber("4294967296") == CardNumber("4294967296", as: .hex))
+        try expectEqual(CardNumber("5758687703"), CardNumber("57:58:68:77:03"))
+        try expectEqual(CardNumber("4294967295"), CardNumber("4294967295", as: .dez10))
+        try expectEqual(CardNumber("4294967296"), CardNumber("4294967296", as: .hex))
     }
 
     @Test("clocks that lost their power, run ahead or lag do not move a passage to another year") func clocks() {
@@ -71,7 +71,7 @@ import Web
             Data(#"{"boot":3,"sentAt":"2026-11-20T09:00:00+03:00","readings":[{"seq":1,"at":"2026-11-20T08:09:12+03:00","card":"188,24910","direction":"in"},{"seq":2,"card":"0012345678"}]}"#.utf8),
             from: "gate-1")
         #expect(batch.isStored && batch.readings.map(\.key) == ["3/1", "3/2"] && batch.readings[0].direction == .entered)
-        #expect(batch.readings[1].card?.matches(try #require(batch.readings[0].card)) == true)
+        expectEqual(batch.readings[1].card?.matches(try #require(batch.readings[0].card)), true)
     }
 
     @Test("a real terminal's log: its one unreadable line is reported, every other is read") func terminalLog() throws {
@@ -83,6 +83,6 @@ import Web
 
     @Test("every text of the pages has its Russian") func catalogue() throws {
         let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../Services/Access").standardized.path
-        #expect(try CatalogueCheck.missing(in: folder) == [])
+        try expectEqual(CatalogueCheck.missing(in: folder), [])
     }
 }

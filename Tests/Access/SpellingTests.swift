@@ -89,7 +89,7 @@ import Testing
         try await school.story { [school, place] client in
             let librarian = try await school.browser(client, school.librarian)
             for (title, isbn) in [("Каштанка", "5-09-012345-4"), ("Муму", "978-0-7407-4847-9"), ("1984", "0-8044-2957-X")] {
-                #expect(try await librarian.post("\(place)/books", ["title": title, "isbn": isbn, "copies": "2"]).status == .seeOther)
+                try await expectEqual(librarian.post("\(place)/books", ["title": title, "isbn": isbn, "copies": "2"]).status, .seeOther)
             }
             let expected = [
                 "9785090123457": ["Каштанка"], "ISBN 5-09-012345-4": ["Каштанка"], "0-7407-4847-5": ["Муму"],
@@ -101,14 +101,15 @@ import Testing
                 #expect(found.map(\.facts.title) == titles, "\(text)")
             }
             for reader in school.pupils.prefix(2) {
-                #expect(
-                    try await librarian.post("\(place)/library/loans", ["reader": reader.text, "book": "9785090123457"]).status == .seeOther
+                try await expectEqual(
+                    librarian.post("\(place)/library/loans", ["reader": reader.text, "book": "9785090123457"]).status, .seeOther
                 )
             }
-            #expect(try await librarian.post("\(place)/library/returns", ["copy": "9785090123457"]).body.contains("несколько экземпляров"))
-            #expect(try await librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": "1984"]).status == .seeOther)
-            #expect(try await librarian.post("\(place)/library/returns", ["copy": "9780804429573"]).status == .seeOther)
-            #expect(try await school.open(of: school.masha).map(\.title) == ["Каштанка"])
+            try await expect(librarian.post("\(place)/library/returns", ["copy": "9785090123457"]).body.contains("несколько экземпляров"))
+            try await expectEqual(
+                librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": "1984"]).status, .seeOther)
+            try await expectEqual(librarian.post("\(place)/library/returns", ["copy": "9780804429573"]).status, .seeOther)
+            try await expectEqual(school.open(of: school.masha).map(\.title), ["Каштанка"])
         }
     }
 
@@ -121,13 +122,13 @@ import Testing
             let egor = school.pupils[1]
             let typed = "64Ф429396Ф"
             let cards = "/access/children/\(school.pupils[1].text)/cards"
-            #expect(try await keeper.post(cards, ["number": "64А429396А"]).body.contains("читается двояко"))
-            #expect(try await keeper.post(cards, ["number": typed]).status == .seeOther)
+            try await expect(keeper.post(cards, ["number": "64А429396А"]).body.contains("читается двояко"))
+            try await expectEqual(keeper.post(cards, ["number": typed]).status, .seeOther)
             let card = try #require(try await school.database.read { try Card.all(of: egor, in: $0) }.first)
             #expect(card.written == "64A429396A")
             _ = try await school.lend(.book(school.book("Сказки", copies: 1, numbered: 7001)), to: egor)
-            #expect(try await keeper.post("\(place)/wardrobe", ["who": "7001"]).status == .unprocessableContent)
-            #expect(try await keeper.post("\(place)/wardrobe", ["who": typed]).location?.contains(egor.text) == true)
+            try await expectEqual(keeper.post("\(place)/wardrobe", ["who": "7001"]).status, .unprocessableContent)
+            try await expectEqual(keeper.post("\(place)/wardrobe", ["who": typed]).location?.contains(egor.text), true)
             let pages = [(librarian, "library?reader="), (keeper, "by-hand?who="), (keeper, "cards?q=")]
             for isBlocked in [false, true] {
                 if isBlocked {

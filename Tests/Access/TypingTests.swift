@@ -21,18 +21,19 @@ import Testing
             for text in ["subject-wrong", "year-wrong", "copies-wrong", long, "Алгебра", "много"] {
                 #expect(seen.body.contains(text), "\(text)")
             }
-            #expect(try await librarian.get("\(place)/books").body.contains("Алгебра") == false)
+            try await expectEqual(librarian.get("\(place)/books").body.contains("Алгебра"), false)
         }
     }
 
     @Test("An inventory number is found with the spaces that it was written with") func inventoryNumber() async throws {
         try await school.story { [school, place] client in
             let librarian = try await school.browser(client, school.librarian)
-            #expect(try await librarian.post("\(place)/books", ["title": "Сказки", "numbers": "Б  17"]).status == .seeOther)
-            #expect(try await librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": "Б  17"]).status == .seeOther)
-            #expect(try await school.open(of: school.masha).map(\.number) == ["Б  17"])
-            #expect(try await librarian.post("\(place)/library/returns", ["copy": " Б  17 "]).status == .seeOther)
-            #expect(try await school.open(of: school.masha).isEmpty)
+            try await expectEqual(librarian.post("\(place)/books", ["title": "Сказки", "numbers": "Б  17"]).status, .seeOther)
+            try await expectEqual(
+                librarian.post("\(place)/library/loans", ["reader": school.masha.text, "book": "Б  17"]).status, .seeOther)
+            try await expectEqual(school.open(of: school.masha).map(\.number), ["Б  17"])
+            try await expectEqual(librarian.post("\(place)/library/returns", ["copy": " Б  17 "]).status, .seeOther)
+            try await expect(school.open(of: school.masha).isEmpty)
         }
     }
 
@@ -60,7 +61,7 @@ import Testing
                 try await school.database.read { try Visitor.all(at: school.school, on: school.today, in: $0) }.first)
             #expect(visitor.facts.until == school.today + 2 && visitor.facts.begins?.iso == "08:30")
             let grouped = "\(visitor.number.prefix(3))-\(visitor.number.dropFirst(3))"
-            #expect(try await keeper.post("\(place)/visitors/pass", ["pass": grouped]).location?.contains("done=cameIn") == true)
+            try await expectEqual(keeper.post("\(place)/visitors/pass", ["pass": grouped]).location?.contains("done=cameIn"), true)
         }
     }
 }

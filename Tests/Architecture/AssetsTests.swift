@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 /// A change to one service's style sheet or script is a release of that service alone.
@@ -23,7 +24,7 @@ import Testing
     @Test("a service names only shared assets and its own, which hide no shared one", arguments: SourceTree.services)
     func ownOrShared(_ service: String) throws {
         let own = Self.names(in: "Services/\(service)/Views/assets")
-        #expect(try Self.named(below: "Services/\(service)").subtracting(own).subtracting(Self.shared) == [])
+        try expectEqual(Self.named(below: "Services/\(service)").subtracting(own).subtracting(Self.shared), [])
         #expect(own.intersection(Self.shared) == [])
     }
 

@@ -78,13 +78,13 @@ import Testing
     @Test("a file names only types of its own folder and of lower ones", arguments: SourceTree.services)
     func foldersPointOneWay(service: String) throws {
         let order = try #require(Self.orders[service])
-        #expect(Self.upwardUses(in: try Self.sources(of: service), order: order) == [])
+        expectEqual(Self.upwardUses(in: try Self.sources(of: service), order: order), [])
     }
 
     @Test("every folder has its place in the order, and the README lists them in it", arguments: SourceTree.services)
     func orderIsComplete(service: String) throws {
         let order = try #require(Self.orders[service])
-        #expect(Set(try Self.sources(of: service).keys.compactMap(Self.folder)) == Set(order))
+        expectEqual(Set(try Self.sources(of: service).keys.compactMap(Self.folder)), Set(order))
         let rows = try SourceTree.text("Services/\(service)/README.md").split(separator: "\n")
         #expect(rows.compactMap { $0.prefixMatch(of: /\| `(\w+)\/` \|/).map { String($0.1) } } == order)
     }

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 /// Habits that a reader relies on and a compiler cannot keep.
@@ -76,6 +77,14 @@ import Testing
             for (number, line) in code.enumerated() {
                 #expect(!line.contains(blocking), "\(file):\(number + 1) blocks; ChildProcess and eventually do not")
             }
+        }
+    }
+
+    @Test("a condition that begins with try or await goes to expect or expectEqual, which compile quicker and say more than the macro")
+    func plainExpectations() throws {
+        let macro = TextPattern(#"#expect\(\s*(?:try|await)\b"#)
+        for file in SourceTree.files(in: "Tests", ending: ".swift") {
+            try expect(macro.matches(in: SourceTree.text(file)).isEmpty, "\(file): see Tests/Support/Expect.swift")
         }
     }
 

@@ -105,7 +105,7 @@ struct Counter: Sendable {
             let canteen = counter.canteen
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let path = "/canteen/schools/\(canteen.school.text)/menu-lists"
-            #expect(try await cook.get("/canteen/kitchen").body.contains(path))
+            try await expect(cook.get("/canteen/kitchen").body.contains(path))
             let (past, broken, good) = (canteen.today - 1, canteen.today + 1, canteen.today + 2)
             let calendar = SchoolDaysChanged(schoolID: canteen.school, version: 1, terms: [], daysOff: [good], classDays: [])
             try await canteen.database.transaction { _ = try Directory.apply([Told(calendar)], in: $0) }
@@ -119,7 +119,7 @@ struct Counter: Sendable {
             #expect(days == [good])
             let columns = try await cook.post(path, [:], file: "file", named: "m.csv", Data("Когда;Что едят;Почём\n\(good);Суп;30\n".utf8))
             #expect(columns.location?.hasSuffix("/columns") == true)
-            #expect(try await counter.mother().get(path).status == .notFound)
+            try await expectEqual(counter.mother().get(path).status, .notFound)
         }
     }
 
@@ -140,7 +140,7 @@ struct Counter: Sendable {
                     #expect(before.body.contains("Каша"))
                     #expect(before.body.contains("?day=\(canteen.today)"))
                 }
-                #expect(try await reader.get("/canteen/meals.json").body.contains("Компот"))
+                try await expect(reader.get("/canteen/meals.json").body.contains("Компот"))
             }
             Self.isWhole(try await counter.mother().get("/canteen/meals?day=2026-01-01"))
             // Whoever works at the school reads the same, under the same name.
@@ -175,7 +175,7 @@ struct Counter: Sendable {
             let october = try await counter.mother().get(path + "?month=2026-10")
             Self.isWhole(october)
             #expect(!october.body.contains("Чай"))
-            #expect(try await counter.mother().get(path + ".json").body.contains("Борщ"))
+            try await expect(counter.mother().get(path + ".json").body.contains("Борщ"))
         }
     }
 
@@ -185,17 +185,17 @@ struct Counter: Sendable {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
             let till = try await counter.till()
-            #expect(try await till.get("/canteen/tills/self/goods").body.contains("Булочка"))
+            try await expect(till.get("/canteen/tills/self/goods").body.contains("Булочка"))
             let hint = canteen.account(version: 1)
             try await canteen.database.transaction { try WhenLedgerAnswers.remember([(hint, 1)], in: $0) }
             let buyer = try await till.get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)")
             #expect(buyer.body.contains(#""balance":28600"#))
-            #expect(try await till.get("/canteen/tills/self/buyers?card=04FFFFFFFF").status == .notFound)
+            try await expectEqual(till.get("/canteen/tills/self/buyers?card=04FFFFFFFF").status, .notFound)
             // A forgotten card is every day's case.
             let matches = try await till.get("/canteen/tills/self/buyers?find=0270000001")
             #expect(matches.body.contains(canteen.masha.uuidString) && !matches.body.contains(canteen.timur.uuidString), "\(matches.body)")
-            #expect(try await till.get("/canteen/tills/self/buyers?person=\(canteen.masha.text)").body == buyer.body)
-            #expect(try await till.get("/canteen/tills/self/buyers?person=\(UUID.v7().text)").status == .notFound)
+            try await expectEqual(till.get("/canteen/tills/self/buyers?person=\(canteen.masha.text)").body, buyer.body)
+            try await expectEqual(till.get("/canteen/tills/self/buyers?person=\(UUID.v7().text)").status, .notFound)
             let sale = UUID.v7()
             func body(_ quantity: Int, card: String = CanteenOfTests.mashasCard) -> String {
                 #"{"saleID":"\#(sale.text)","sequence":1,"card":"\#(card)","items":[{"item":"\#(canteen.tea.text)","quantity":\#(quantity)}]}"#
@@ -205,13 +205,13 @@ struct Counter: Sendable {
             try await answered
             #expect(sold.status == .ok)
             #expect(sold.body.contains(#""state":"completed""#))
-            #expect(try await till.postJSON("/canteen/tills/self/sales", body(1)).body == sold.body)
-            #expect(try await till.get("/canteen/tills/self/sales/\(sale.text)").body == sold.body)
-            #expect(try await till.postJSON("/canteen/tills/self/sales", body(2)).status == .conflict)
-            #expect(try await till.postJSON("/canteen/tills/self/sales", body(1, card: "04FFFFFFFF")).status == .notFound)
-            #expect(try await canteen.said(sale) == ["ledger.charge.v1", "canteen.sale.completed.v1"])
+            try await expectEqual(till.postJSON("/canteen/tills/self/sales", body(1)).body, sold.body)
+            try await expectEqual(till.get("/canteen/tills/self/sales/\(sale.text)").body, sold.body)
+            try await expectEqual(till.postJSON("/canteen/tills/self/sales", body(2)).status, .conflict)
+            try await expectEqual(till.postJSON("/canteen/tills/self/sales", body(1, card: "04FFFFFFFF")).status, .notFound)
+            try await expectEqual(canteen.said(sale), ["ledger.charge.v1", "canteen.sale.completed.v1"])
             let stranger = Browser(counter.client, headers: [.authorization: "Bearer nobody's"])
-            #expect(try await stranger.get("/canteen/tills/self/goods").status == .unauthorized)
+            try await expectEqual(stranger.get("/canteen/tills/self/goods").status, .unauthorized)
         }
     }
 
@@ -292,14 +292,14 @@ struct Counter: Sendable {
             }
             let plain = try await sold(cashier)
             #expect(plain?.tillName == "Касса 1" && plain?.tillID == first)
-            #expect(try await cashier.post("/canteen/till/choice", ["till": elsewhere.text]).status == .notFound)
-            #expect(try await cashier.post("/canteen/till/choice", ["till": second.text]).location == "/canteen/till")
+            try await expectEqual(cashier.post("/canteen/till/choice", ["till": elsewhere.text]).status, .notFound)
+            try await expectEqual(cashier.post("/canteen/till/choice", ["till": second.text]).location, "/canteen/till")
             let chosen = try await sold(cashier)
             #expect(chosen?.tillName == "Касса 2" && chosen?.tillID == second)
             // A cookie that names another school's till is nobody's till here.
             await cashier.keep(TillPage.cookie, elsewhere.text)
-            #expect(try await sold(cashier)?.tillName == "Касса 1")
-            #expect(try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases").body.contains("Касса 2"))
+            try await expectEqual(sold(cashier)?.tillName, "Касса 1")
+            try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases").body.contains("Касса 2"))
         }
     }
 
@@ -353,22 +353,22 @@ struct Counter: Sendable {
             let page = try await cook.get("/canteen/kitchen")
             Self.isWhole(page)
             #expect(page.body.contains("Борщ"))
-            #expect(try await cook.post("/canteen/kitchen/products", ["name": "Сок", "group": "Напитки", "price": "30,50"]).status == .seeOther)
-            #expect(try await cook.get("/canteen/kitchen").body.contains("30,50\u{a0}₽"))
+            try await expectEqual(cook.post("/canteen/kitchen/products", ["name": "Сок", "group": "Напитки", "price": "30,50"]).status, .seeOther)
+            try await expect(cook.get("/canteen/kitchen").body.contains("30,50\u{a0}₽"))
             // Its price is changed without typing its name again.
-            #expect(try await cook.get("/canteen/kitchen?product=\(canteen.tea.text)").body.contains(#"value="Чай""#))
+            try await expect(cook.get("/canteen/kitchen?product=\(canteen.tea.text)").body.contains(#"value="Чай""#))
             let wrong = try await cook.post("/canteen/kitchen/products", ["name": "Сок", "price": "даром"])
             #expect(wrong.status == .unprocessableContent)
             #expect(wrong.body.contains("даром"))
             let tea = "/canteen/kitchen/products/\(canteen.tea.text)"
             let before = try await canteen.database.read { try Product.all(of: canteen.school, in: $0) }
-            #expect(try await cook.post("\(tea)/end", [:]).location == "/canteen/kitchen?changed=\(canteen.tea.text)#changed")
-            #expect(!(try await cook.get("/canteen/kitchen").body.contains("Чай")))
+            try await expectEqual(cook.post("\(tea)/end", [:]).location, "/canteen/kitchen?changed=\(canteen.tea.text)#changed")
+            expect(!(try await cook.get("/canteen/kitchen").body.contains("Чай")))
             // Right after the press its row is still there, and puts it back.
             let ended = try await cook.get("/canteen/kitchen?changed=\(canteen.tea.text)").body
             #expect(ended.contains("снято с продажи") && ended.contains("\(tea)/return") && !ended.contains("\(tea)/end"))
-            for _ in 1...2 { #expect(try await cook.post("\(tea)/return", [:]).status == .seeOther) }
-            #expect(try await canteen.database.read { try Product.all(of: canteen.school, in: $0) } == before)
+            for _ in 1...2 { try await expectEqual(cook.post("\(tea)/return", [:]).status, .seeOther) }
+            try await expectEqual(canteen.database.read { try Product.all(of: canteen.school, in: $0) }, before)
         }
     }
 
@@ -382,18 +382,18 @@ struct Counter: Sendable {
             for path in ["/canteen/children/{child}/purchases", "/canteen/children/{child}/menu"] {
                 let seen = try await other.get(path.replacing("{child}", with: canteen.masha.text))
                 #expect(seen.status == .notFound)
-                #expect(seen.body == (try await other.get(path.replacing("{child}", with: UUID.v7().text))).body)
+                expectEqual(seen.body, (try await other.get(path.replacing("{child}", with: UUID.v7().text))).body)
                 let anonymous = try await Browser(counter.client).get(path.replacing("{child}", with: canteen.masha.text))
                 #expect(anonymous.status == .seeOther)
             }
-            #expect(try await pupil.get("/canteen/children/\(canteen.masha.text)/purchases").status == .ok)
-            #expect(try await pupil.get("/canteen/children/\(canteen.timur.text)/purchases").status == .notFound)
-            #expect(try await pupil.get("/canteen/children/\(canteen.masha.text)/bans").status == .notFound)
-            #expect(try await pupil.get("/canteen/children/\(canteen.masha.text)/menu").status == .ok)
-            #expect(try await cook.get("/canteen/children/\(canteen.masha.text)/purchases").status == .notFound)
-            for reader in [other, pupil, cook] { #expect(try await reader.get("/canteen/till").status == .notFound) }
-            for reader in [other, pupil] { #expect(try await reader.get("/canteen/kitchen").status == .notFound) }
-            #expect(try await other.get("/canteen/schools/\(UUID.v7().text)/menu").status == .notFound)
+            try await expectEqual(pupil.get("/canteen/children/\(canteen.masha.text)/purchases").status, .ok)
+            try await expectEqual(pupil.get("/canteen/children/\(canteen.timur.text)/purchases").status, .notFound)
+            try await expectEqual(pupil.get("/canteen/children/\(canteen.masha.text)/bans").status, .notFound)
+            try await expectEqual(pupil.get("/canteen/children/\(canteen.masha.text)/menu").status, .ok)
+            try await expectEqual(cook.get("/canteen/children/\(canteen.masha.text)/purchases").status, .notFound)
+            for reader in [other, pupil, cook] { try await expectEqual(reader.get("/canteen/till").status, .notFound) }
+            for reader in [other, pupil] { try await expectEqual(reader.get("/canteen/kitchen").status, .notFound) }
+            try await expectEqual(other.get("/canteen/schools/\(UUID.v7().text)/menu").status, .notFound)
             let refused = try await other.post("/canteen/kitchen/products", ["name": "Сок", "price": "1"])
             #expect(refused.status == .notFound)
         }
@@ -402,6 +402,6 @@ struct Counter: Sendable {
     @Test("Every text of the pages and of the code has its Russian")
     func catalogueIsComplete() throws {
         let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        #expect(try CatalogueCheck.missing(in: root.appendingPathComponent("Services/Canteen").path).isEmpty)
+        try expect(CatalogueCheck.missing(in: root.appendingPathComponent("Services/Canteen").path).isEmpty)
     }
 }

@@ -37,9 +37,9 @@ import Testing
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let school = canteen.school
             let day = canteen.today + 3
-            #expect(try await cook.post("/canteen/kitchen/products", ["name": "Сок", "price": typed]).status == .seeOther)
-            #expect(try await cook.post("/canteen/kitchen/lending", ["lend": typed]).status == .seeOther)
-            #expect(try await cook.post(Self.meals, Self.lunch(on: day, ["price-0": typed])).status == .seeOther)
+            try await expectEqual(cook.post("/canteen/kitchen/products", ["name": "Сок", "price": typed]).status, .seeOther)
+            try await expectEqual(cook.post("/canteen/kitchen/lending", ["lend": typed]).status, .seeOther)
+            try await expectEqual(cook.post(Self.meals, Self.lunch(on: day, ["price-0": typed])).status, .seeOther)
             let stored = try await canteen.database.read { tx -> [Money?] in
                 [
                     try Product.all(of: school, in: tx).first { $0.name == "Сок" }?.price, try OfflineRules.of(school, in: tx).lend,
@@ -64,10 +64,10 @@ import Testing
                 #expect(seen.status == .unprocessableContent && seen.body.contains("value=\"\(long)\""), "\(name)")
                 #expect(seen.body.contains("class=\"wrong\" id=\"meal-0-\(name)-wrong\""), "\(name)")
             }
-            #expect(try await cook.post(Self.meals, Self.lunch(on: day, ["kcal-0": "много"])).body.contains("например 316"))
-            #expect(try await cook.post(Self.meals, Self.lunch(on: day, ["dish-14": "Хлеб"])).body.contains("не больше 14 блюд"))
-            #expect(try await cook.post(Self.meals, Self.lunch(on: day, ["shift": long])).body.contains("id=\"shift-0-wrong\""))
-            #expect(try await canteen.database.read { try MenuDraft.of(school, on: day, in: $0) } == nil)
+            try await expect(cook.post(Self.meals, Self.lunch(on: day, ["kcal-0": "много"])).body.contains("например 316"))
+            try await expect(cook.post(Self.meals, Self.lunch(on: day, ["dish-14": "Хлеб"])).body.contains("не больше 14 блюд"))
+            try await expect(cook.post(Self.meals, Self.lunch(on: day, ["shift": long])).body.contains("id=\"shift-0-wrong\""))
+            try await expect(canteen.database.read { try MenuDraft.of(school, on: day, in: $0) } == nil)
             let upload = try await cook.post("/canteen/kitchen/cycle", ["day": day.iso, "ration": "1-4 классы"])
             #expect(upload.body.contains("<details class=\"fold\" open>") && upload.body.contains("id=\"list-wrong\""))
         }
@@ -83,9 +83,9 @@ import Testing
             for text in ["<details class=\"fold\" open>", "id=\"C4-wrong\"", "id=\"valid-wrong\"", long, "Иванова", "осенью"] {
                 #expect(refused.body.contains(text), "\(text)")
             }
-            #expect(try await !cook.get(path).body.contains("Иванова"))
-            #expect(try await cook.post("\(path)/index", ["approver": "Иванова", "valid": "1.09.2026"]).status == .seeOther)
-            #expect(try await cook.get(path).body.contains("value=\"2026-09-01\""))
+            try await expect(!cook.get(path).body.contains("Иванова"))
+            try await expectEqual(cook.post("\(path)/index", ["approver": "Иванова", "valid": "1.09.2026"]).status, .seeOther)
+            try await expect(cook.get(path).body.contains("value=\"2026-09-01\""))
         }
     }
 }

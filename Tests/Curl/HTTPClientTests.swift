@@ -54,8 +54,8 @@ private struct WebServer {
         #expect(bare.method == "POST" && bare.fields["content-length"] == "0" && bare.fields["content-type"] == nil)
         let long = String(repeating: "ъ", count: 1 << 20)
         let carried = try await HTTPClient(within: .seconds(60), upTo: 16 << 20).send(.post, server.address("/echo"), body: Data(long.utf8))
-        #expect(try WebServer.Heard(carried).body == long)
-        #expect(try await patient.send(.head, server.address("/echo")).body.isEmpty)
+        try expectEqual(WebServer.Heard(carried).body, long)
+        try await expect(patient.send(.head, server.address("/echo")).body.isEmpty)
     }
 
     @Test("a value ends no line: nobody who controls it adds a field of his own") func noInjection() async throws {
@@ -67,7 +67,7 @@ private struct WebServer {
     @Test("answers of every kind are answers, and nobody is followed to another address", arguments: [204, 400, 401, 404, 500])
     func statuses(_ code: Int) async throws {
         let server = try await WebServer()
-        #expect(try await patient.send(.delete, server.address("/status?code=\(code)")).status.code == code)
+        try await expectEqual(patient.send(.delete, server.address("/status?code=\(code)")).status.code, code)
         let elsewhere = try await patient.send(.get, server.address("/redirect"))
         #expect(elsewhere.status == .found && elsewhere.fields[.location] == "/echo" && elsewhere.body == Data("elsewhere".utf8))
     }
@@ -75,7 +75,7 @@ private struct WebServer {
     @Test("an answer may be as long as allowed and not a byte longer") func sizes() async throws {
         let server = try await WebServer()
         let client = HTTPClient(within: .seconds(60), upTo: 100_000)
-        #expect(try await client.send(.get, server.address("/size?bytes=100000")).body.count == 100_000)
+        try await expectEqual(client.send(.get, server.address("/size?bytes=100000")).body.count, 100_000)
         for path in ["/size?bytes=100001", "/endless", "/endless-head"] {
             await refuses(.tooLarge) { try await client.send(.get, server.address(path)) }
         }
@@ -113,7 +113,7 @@ private struct WebServer {
             for try await status in group { #expect(status == 200) }
         }
         let first = try WebServer.Heard(try await patient.send(.get, server.address("/echo"))).port
-        #expect(try WebServer.Heard(try await patient.send(.get, server.address("/echo"))).port == first)
+        try expectEqual(WebServer.Heard(try await patient.send(.get, server.address("/echo"))).port, first)
     }
 
     @Test("a server must be who it should be, by the authorities that this client trusts") func trust() async throws {
@@ -121,7 +121,7 @@ private struct WebServer {
         let server = try await WebServer(certificate)
         let place = "https://localhost:\(server.program.port)/echo"
         let trusting = HTTPClient(within: .seconds(60), upTo: 1 << 20, authority: certificate.file)
-        #expect(try await trusting.send(.get, place).status == .ok)
+        try await expectEqual(trusting.send(.get, place).status, .ok)
         // Its connection is open still, and not for those who do not trust it.
         await refuses { try await patient.send(.get, place) }
         await refuses { try await trusting.send(.get, place.replacing("localhost", with: "127.0.0.1")) }
@@ -141,7 +141,7 @@ private struct WebServer {
         client.systemAuthorities = file
         let first = try WebServer.Heard(try await client.send(.get, place + "?close=1"))
         try FileManager.default.removeItem(atPath: file)
-        #expect(try WebServer.Heard(try await client.send(.get, place)).port != first.port)
+        try expect(WebServer.Heard(try await client.send(.get, place)).port != first.port)
     }
 
     @Test("an address where nobody is, and one that is none, are told at once") func nobody() async throws {

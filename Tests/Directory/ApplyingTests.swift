@@ -97,11 +97,11 @@ import Testing
         let first = RightsChanged(personID: mother, version: 1, roles: [], children: grants)
         let ended = RightsChanged(personID: mother, version: 2, roles: [], children: grants, ended: true)
         let again = RightsChanged(personID: mother, version: 3, roles: [], children: grants)
-        #expect(try await decision(after: first) == .allowed)
-        #expect(try await decision(after: ended) == .notFound)
+        try await expectEqual(decision(after: first), .allowed)
+        try await expectEqual(decision(after: ended), .notFound)
         let none = try await database.read { tx in try Directory.guardians(of: child, on: World.today, in: tx) }
         #expect(none.isEmpty)
-        #expect(try await decision(after: again) == .allowed)
+        try await expectEqual(decision(after: again), .allowed)
     }
 
     @Test("A session that was ended is answered «signed out» by every service that has heard of it")

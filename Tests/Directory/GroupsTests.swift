@@ -135,14 +135,14 @@ import Testing
             try Directory.apply([masha, egor].map { Told(pupil($0, 1, one)) }, in: tx)
             try Directory.apply([Told(english(1))], in: tx)
         }
-        #expect(try await members(on: today) == [masha, egor])
+        try await expectEqual(members(on: today), [masha, egor])
         // Her class is a group, though Journal has not named it yet.
-        #expect(try await groups(of: masha) == [one, group])
+        try await expectEqual(groups(of: masha), [one, group])
         try await database.transaction { [self] tx in try Directory.apply([Told(pupil(masha, 2, other))], in: tx) }
-        #expect(try await members(on: today) == [egor])
-        #expect(try await groups(of: masha) == [other])
+        try await expectEqual(members(on: today), [egor])
+        try await expectEqual(groups(of: masha), [other])
         try await database.transaction { tx in try Directory.apply([Told(english(2, until: today - 1)), Told(english(1))], in: tx) }
-        #expect(try await members(on: today) == [egor])
-        #expect(try await members(on: today - 1) == [masha, egor])
+        try await expectEqual(members(on: today), [egor])
+        try await expectEqual(members(on: today - 1), [masha, egor])
     }
 }

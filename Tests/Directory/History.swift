@@ -106,7 +106,7 @@ struct History: Sendable {
                 #expect(record?.contacts == state.contacts && record?.zone.identifier == "Europe/Samara")
             }
             for (id, state) in classes {
-                #expect(try Directory.schoolClass(id, in: tx)?.name == ClassName(grade: state.grade, letter: "Б"))
+                try expectEqual(Directory.schoolClass(id, in: tx)?.name, ClassName(grade: state.grade, letter: "Б"))
             }
             for (id, state) in pupils {
                 let record = try Directory.child(id, in: tx)

@@ -46,10 +46,11 @@ import Testing
         let written = try EventCoding.encoder.encode(all)
         let known = try EventCoding.decoder.decode(Earlier.self, from: written).roles.map(\.role)
         #expect(known.count == 16 && known == Role.ofSchools.dropLast().map(\.rawValue))
-        #expect(try EventCoding.decoder.decode(RightsChanged.self, from: written).roles.map(\.role) == Role.allCases)
+        try expectEqual(EventCoding.decoder.decode(RightsChanged.self, from: written).roles.map(\.role), Role.allCases)
         let later = String(decoding: written, as: UTF8.self).replacingOccurrences(of: "authorisedBody", with: "mayor")
-        #expect(
-            try EventCoding.decoder.decode(RightsChanged.self, from: Data(later.utf8)).roles.map(\.role) == Role.ofSchools + [
+        try expectEqual(
+            EventCoding.decoder.decode(RightsChanged.self, from: Data(later.utf8)).roles.map(\.role),
+            Role.ofSchools + [
                 .registerKeeper
             ])
     }
@@ -75,7 +76,7 @@ import Testing
             }
             #expect(all.map(\.registerID) == [register] && inside == (register == town ? all : []), "version \(version)")
         }
-        #expect(try await database.read { try Directory.school(named: "Район", in: $0) } == nil)
-        #expect(try await database.read { try Directory.school(town, in: $0)?.isMunicipality } == true)
+        try await expect(database.read { try Directory.school(named: "Район", in: $0) } == nil)
+        try await expectEqual(database.read { try Directory.school(town, in: $0)?.isMunicipality }, true)
     }
 }

@@ -25,8 +25,8 @@ import Testing
     @Test("an earlier version reads a grant of every topic, and this one passes over the topics of a later one") func versions() throws {
         let whole = Guardianship(childID: .v7(), topics: Topic.allCases, isPrimary: true)
         let written = try EventCoding.encoder.encode(whole)
-        #expect(try EventCoding.decoder.decode(EarlierGrant.self, from: written).topics.count == 7)
-        #expect(try EventCoding.decoder.decode(Guardianship.self, from: written).topics == Topic.allCases)
+        try expectEqual(EventCoding.decoder.decode(EarlierGrant.self, from: written).topics.count, 7)
+        try expectEqual(EventCoding.decoder.decode(Guardianship.self, from: written).topics, Topic.allCases)
         let later = try grant(.v7(), #""topics": ["meals"], "furtherTopics": ["sleep", "remarks"], "isPrimary": false"#)
         #expect(later.topics == [.meals, .remarks])
     }
@@ -49,7 +49,7 @@ import Testing
         func readers() async throws -> [UUID] {
             try await database.read { try Directory.guardians(of: child, topic: .remarks, on: World.today, in: $0) }
         }
-        #expect(try await readers() == (reads ? [adult] : []))
+        try await expectEqual(readers(), reads ? [adult] : [])
         guard !fields.contains("furtherTopics") else { return }
         let file = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../Shared/Directory/Migrations/004-remarks.sql")
         let migration = try String(contentsOf: file.standardized, encoding: .utf8)
@@ -57,6 +57,6 @@ import Testing
             try tx.execute("update directory_guardianship set topics = array_remove(topics, 'remarks')")
             try tx.script(migration)
         }
-        #expect(try await readers() == (reads ? [adult] : []))
+        try await expectEqual(readers(), reads ? [adult] : [])
     }
 }

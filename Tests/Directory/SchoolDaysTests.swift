@@ -27,7 +27,7 @@ import Testing
             "2026-08-31": nil, "2026-09-01": true, "2026-09-05": false, "2026-10-26": false, "2026-10-31": true, "2026-11-04": false,
             "2026-11-07": false, "2027-05-26": true, "2027-05-27": false, "2027-08-31": false, "2027-09-01": nil,
         ]
-        for (text, answer) in expected { #expect(days.byCalendar(try day(text), for: juniors) == answer, "\(text)") }
+        for (text, answer) in expected { expectEqual(days.byCalendar(try day(text), for: juniors), answer, "\(text)") }
         let saturday = try day("2026-11-07")
         #expect(days.isSchoolDay(saturday, for: seniors) && days.isSchoolDay(saturday))
     }

@@ -1,5 +1,6 @@
 import Events
 import Kernel
+import Support
 import Testing
 
 @Suite("The price of a contract") struct ContractPriceTests {
@@ -26,7 +27,7 @@ import Testing
     @Test("CE-4, CE-8: without a rate the certificate may pay the price, and a single month takes all of it") func withoutRate() throws {
         let december = try price(from: "2026-12-31", rate: nil, balance: 1_000_000)
         #expect(december.months.map { [$0.certificate.kopecks, $0.parents.kopecks] } == [[3_956, 0]])
-        #expect(try price(from: "2027-06-01", balance: 1_000_000).months.isEmpty)
+        try expect(price(from: "2027-06-01", balance: 1_000_000).months.isEmpty)
     }
 
     @Test("CE-8: whatever the input, nothing is below zero and the months add up to the parts") func anyInput() throws {

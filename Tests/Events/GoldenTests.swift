@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import Support
 import Testing
 
 @Suite struct GoldenTests {
@@ -105,7 +106,7 @@ import Testing
     private func golden() throws -> String { try GoldenMessage(Promised.self).text }
 
     @Test func aKeptPromiseHasNoComplaint() throws {
-        #expect(GoldenMessage.complaints(about: Promised.self, golden: try golden()).isEmpty)
+        expect(GoldenMessage.complaints(about: Promised.self, golden: try golden()).isEmpty)
     }
 
     @Test func everyBrokenPromiseIsExplained() throws {
@@ -128,6 +129,6 @@ import Testing
 
     @Test func aCommandToTheFutureIsReadByThePresent() throws {
         let later = #"{"id":"00000000-0000-0000-0000-000000000001","amount":3,"note":"да","unheardOf":{"a":[1]}}"#
-        #expect(try EventCoding.decoder.decode(Promised.self, from: Data(later.utf8)) == .example)
+        try expectEqual(EventCoding.decoder.decode(Promised.self, from: Data(later.utf8)), .example)
     }
 }

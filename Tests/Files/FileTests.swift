@@ -119,7 +119,7 @@ private struct Shelf: Page {
         ]
         try await story { visitor in
             let files = typed.enumerated().map { (name: $1, content: Data([0, 13, 10, 45, 45, UInt8($0)])) }
-            #expect(try await visitor.send(files).status == .seeOther)
+            try await expectEqual(visitor.send(files).status, .seeOther)
             let kept = try await kept()
             #expect(kept.map { Array($0.name.unicodeScalars) } == typed.map { Array($0.unicodeScalars) })
             for (file, sent) in zip(kept, files) {
@@ -130,16 +130,16 @@ private struct Shelf: Page {
                 let encoded = try #require(disposition.firstMatch(of: /^attachment; filename="[^"]*"; filename\*=UTF-8''(\S+)$/)?.output.1)
                 #expect(String(encoded).removingPercentEncoding.map { Array($0.unicodeScalars) } == Array(sent.name.unicodeScalars))
             }
-            #expect(try await visitor.get(.v7()).status == .notFound)
+            try await expectEqual(visitor.get(.v7()).status, .notFound)
         }
     }
 
     @Test("a file that hangs on something else is not found here") func elsewhere() async throws {
         try await story { visitor in
-            #expect(try await visitor.send([("a.txt", Data("a".utf8))]).status == .seeOther)
+            try await expectEqual(visitor.send([("a.txt", Data("a".utf8))]).status, .seeOther)
             let file = try #require(try await kept().first)
             try await database.execute("update attached_file set thing_id = \(UUID.v7())")
-            #expect(try await visitor.get(file.id).status == .notFound)
+            try await expectEqual(visitor.get(file.id).status, .notFound)
         }
     }
 
@@ -150,12 +150,12 @@ private struct Shelf: Page {
             let refused = try await visitor.send([("малый.txt", Data("a".utf8)), ("большой.bin", large)])
             #expect(refused.status == .unprocessableContent)
             #expect(String(buffer: refused.body).contains("«большой.bin» — слишком большой файл: можно не больше 10\u{a0}МБ."))
-            #expect(try await kept().isEmpty)
-            #expect(try await visitor.send([("ровно.bin", large.dropLast())]).status == .seeOther)
+            try await expect(kept().isEmpty)
+            try await expectEqual(visitor.send([("ровно.bin", large.dropLast())]).status, .seeOther)
             let many = try await visitor.send((1...10).map { ("\($0).txt", Data("a".utf8)) })
             #expect(many.status == .unprocessableContent && String(buffer: many.body).contains("не больше 10 файлов"))
             try await database.execute("update attached_file set size = \(AttachedFile.mostOfPerson - 3)")
-            #expect(try await visitor.send([("два.txt", Data("ab".utf8))]).status == .seeOther)
+            try await expectEqual(visitor.send([("два.txt", Data("ab".utf8))]).status, .seeOther)
             let full = try await visitor.send([("ещё.txt", Data("ab".utf8))])
             #expect(full.status == .unprocessableContent && String(buffer: full.body).contains("не больше 300\u{a0}МБ"))
             // More than a form may bring is not read to its end.
@@ -166,17 +166,17 @@ private struct Shelf: Page {
 
     @Test("whoever is forgotten leaves no file behind") func forgotten() async throws {
         try await story { visitor in
-            #expect(try await visitor.send([("a.txt", Data("a".utf8))]).status == .seeOther)
+            try await expectEqual(visitor.send([("a.txt", Data("a".utf8))]).status, .seeOther)
             let database = database
             let person = person
             let book = KeptBook([AttachedFile.kept { _ in "select null::uuid" }])
             try await database.transaction { try book.forget(person, in: $0) }
-            #expect(try await database.rows("select count(*) from attached_content", as: Int.self) == [0])
+            try await expectEqual(database.rows("select count(*) from attached_content", as: Int.self), [0])
         }
     }
 
     @Test("every text has its Russian") func catalogue() throws {
         let folder = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        #expect(try CatalogueCheck.missing(in: folder.appending(path: "Shared/Files").path) == [])
+        try expectEqual(CatalogueCheck.missing(in: folder.appending(path: "Shared/Files").path), [])
     }
 }

@@ -34,7 +34,7 @@ import Testing
         try await Application(router: try IdentityService.router(parts)).test(.live) { client in
             let browser = Browser(client)
             if let login {
-                #expect(try await browser.post("/identity/sign-in", ["login": login, "password": "gz7mtk4q"]).status == .seeOther)
+                try await expectEqual(browser.post("/identity/sign-in", ["login": login, "password": "gz7mtk4q"]).status, .seeOther)
             }
             let token = await browser.cookies["__Host-session"]
             let port = try #require(client.port)

@@ -41,7 +41,7 @@ import Web
             let right = try await browser.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q", "to": "https://evil.example"])
             #expect(right.status == .seeOther)
             #expect(right.location == "/")
-            #expect(await browser.cookies.keys.sorted() == ["__Host-device", "__Host-renewal", "__Host-session"])
+            await expectEqual(browser.cookies.keys.sorted(), ["__Host-device", "__Host-renewal", "__Host-session"])
         }
     }
 
@@ -73,7 +73,7 @@ import Web
             let own = try await browser.get(done.location ?? "")
             #expect(own.body.contains("Регистрация успешно завершена") && own.body.contains("куратор"))
             for text in ["olga@example.org", "получаса", "Спам", "Дальше"] { #expect(own.body.contains(text), "\(text)") }
-            #expect(try await story.signIn(browser, "olga").location == "/")
+            try await expectEqual(story.signIn(browser, "olga").location, "/")
             let profile = try await browser.get("/identity/profile")
             #expect(profile.status == .ok)
             for text in ["Мои данные", "ещё не подтверждён", "Ветрова", "Анна", "Пётр", "+7 916 123-45-67"] { #expect(profile.body.contains(text), "\(text)") }
@@ -96,23 +96,23 @@ import Web
                 let seen = try await letter.get(link)
                 #expect(seen.status == .ok && seen.body.contains("o…a@example.org") && !seen.body.contains("olga@example.org"))
             }
-            #expect(try await letter.post(link).body.contains("Адрес подтверждён"))
-            #expect(try await letter.get(link).status == .gone)
-            #expect(try await browser.get("/identity/profile").body.contains("Этот адрес подтверждён."))
+            try await expect(letter.post(link).body.contains("Адрес подтверждён"))
+            try await expectEqual(letter.get(link).status, .gone)
+            try await expect(browser.get("/identity/profile").body.contains("Этот адрес подтверждён."))
 
-            #expect(try await letter.get("/identity/sign-in").body.contains("Забыли пароль?"))
+            try await expect(letter.get("/identity/sign-in").body.contains("Забыли пароль?"))
             let known = try await letter.post("/identity/recovery", ["text": "olga@example.org"])
             let unknown = try await letter.post("/identity/recovery", ["text": "nobody@example.org"])
             #expect(known == unknown && known.body.contains("Спам"))
             let way = try await story.school.link(.recoverAccess, from: "https://localhost")
-            #expect(try await letter.get(way).body.contains("olga"))
-            #expect(try await letter.post(way, ["password": "kurz", "repeated": "kurz"]).status == .unprocessableContent)
+            try await expect(letter.get(way).body.contains("olga"))
+            try await expectEqual(letter.post(way, ["password": "kurz", "repeated": "kurz"]).status, .unprocessableContent)
             let saved = try await letter.post(way, ["password": "w8kz3hpf", "repeated": "w8kz3hpf"])
             #expect(saved.location == "/identity/sign-in?why=recovered&login=olga")
-            #expect(try await letter.get(way).status == .gone)
-            #expect(try await story.signIn(letter, "olga", "w8kz3hpf").status == .seeOther)
+            try await expectEqual(letter.get(way).status, .gone)
+            try await expectEqual(story.signIn(letter, "olga", "w8kz3hpf").status, .seeOther)
             // The session that was open is over at its next renewal.
-            #expect(try await browser.post("/identity/session/renewal").status == .unauthorized)
+            try await expectEqual(browser.post("/identity/session/renewal").status, .unauthorized)
         }
     }
 
@@ -162,7 +162,7 @@ import Web
             #expect(away.location?.hasPrefix("/identity/session/renewal?to=") == true)
             let back = try await browser.visit("/identity/profile")
             #expect(back.status == .ok)
-            #expect(await browser.cookies["__Host-renewal"] != old)
+            await expect(browser.cookies["__Host-renewal"] != old)
             let fetched = try await browser.post("/identity/session/renewal")
             #expect(fetched.status == .noContent)
         }
@@ -176,7 +176,7 @@ import Web
             let (session, renewal) = (await browser.cookies["__Host-session"] ?? "", await browser.cookies["__Host-renewal"] ?? "")
             let out = try await browser.post("/identity/sign-out")
             #expect(out.location == "/identity/sign-in?why=out")
-            #expect(await browser.cookies["__Host-session"] == nil)
+            await expect(browser.cookies["__Host-session"] == nil)
             // Somebody who kept the cookies has nothing of them.
             await browser.keep("__Host-session", session)
             await browser.keep("__Host-renewal", renewal)
@@ -240,14 +240,14 @@ import Web
                         #expect(seen.status == .notFound, "\(login) \(path)")
                         bodies.insert(seen.body)
                     }
-                    #expect(try await stranger.post("/identity/people/\(id.text)/password").status == .notFound)
+                    try await expectEqual(stranger.post("/identity/people/\(id.text)/password").status, .notFound)
                 }
-                if login != "foreign" { #expect(try await stranger.get("/identity/people?q=a").status == .notFound) }
+                if login != "foreign" { try await expectEqual(stranger.get("/identity/people?q=a").status, .notFound) }
             }
             // What exists and what does not answer alike.
             #expect(bodies.count == 1)
             let nobody = Browser(client)
-            #expect(try await nobody.get("/identity/people/\(anna.text)", accept: "application/json").status == .unauthorized)
+            try await expectEqual(nobody.get("/identity/people/\(anna.text)", accept: "application/json").status, .unauthorized)
             let foreign = Browser(client)
             _ = try await story.signIn(foreign, "foreign")
             let search = try await foreign.get("/identity/people?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0")
@@ -294,7 +294,7 @@ import Web
             _ = try await story.signIn(browser, "olga")
             let seen = try await browser.post("/identity/profile/name", ["surname": "Злая", "given": "Ева"], origin: "https://evil.example")
             #expect(seen.status == .forbidden)
-            #expect(try await browser.get("/identity/profile").body.contains("value=\"Ветрова\""))
+            try await expect(browser.get("/identity/profile").body.contains("value=\"Ветрова\""))
         }
     }
 
@@ -319,7 +319,7 @@ import Web
             let saved = try await browser.post("/identity/profile/signature", ["signature": "  Анна Ветрова \r\n\r\n7 «Б» <класс>\n"])
             let profile = try await browser.visit(saved.location ?? "")
             #expect(profile.body.contains("Подпись сохранена.") && profile.body.contains("Анна Ветрова\n7 «Б» &lt;класс&gt;</textarea>"))
-            #expect(try await story.school.said(ContactChanged.name) == 1)
+            try await expectEqual(story.school.said(ContactChanged.name), 1)
             let (child, database) = (try await story.school.id("P1"), story.school.database)
             let told = try await database.read { try PeopleFacts.contacts(.ids([child]), in: $0).first }
             #expect(told?.signature == "Анна Ветрова\n7 «Б» <класс>")
@@ -328,7 +328,7 @@ import Web
                 #expect(refused.status == .unprocessableContent && refused.body.contains("signature-wrong") && refused.body.contains(wrong))
             }
             _ = try await browser.post("/identity/profile/signature", ["signature": " "])
-            #expect(try await database.read { try PeopleFacts.contacts(.ids([child]), in: $0).first }?.signature == nil)
+            try await expect(database.read { try PeopleFacts.contacts(.ids([child]), in: $0).first }?.signature == nil)
         }
     }
 
@@ -341,8 +341,8 @@ import Web
             _ = try await story.signIn(phone, "olga")
             let ended = try await browser.post("/identity/profile/sessions/end-others")
             #expect(ended.location == "/identity/profile?done=session")
-            #expect(try await phone.get("/identity/profile", accept: "application/json").status == .unauthorized)
-            #expect(try await browser.get("/identity/profile").status == .ok)
+            try await expectEqual(phone.get("/identity/profile", accept: "application/json").status, .unauthorized)
+            try await expectEqual(browser.get("/identity/profile").status, .ok)
         }
     }
 }

@@ -50,7 +50,7 @@ import Web
         try await story { browser, school in
             try await school.give("G1", login: "olga")
             _ = try await signIn(browser, "olga")
-            #expect(try await browser.get("/identity/profile").body.contains("Второй шаг входа"))
+            try await expect(browser.get("/identity/profile").body.contains("Второй шаг входа"))
             let wrong = try await browser.post("/identity/profile/second-factor", ["password": "wrongpass"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("begin-password-wrong"))
             let begun = try await browser.post("/identity/profile/second-factor", ["password": "gz7mtk4q"])
@@ -69,18 +69,18 @@ import Web
             let other = Browser(await browser.sameClient)
             let step = try await signIn(other, "olga")
             #expect(step.status == .ok && step.body.contains("Код из приложения"))
-            #expect(await other.cookies.isEmpty)
+            await expect(other.cookies.isEmpty)
             let ticket = String(try #require(step.body.firstMatch(of: /name="ticket" value="([^"]+)"/)).output.1)
             let bad = try await other.post("/identity/sign-in/second-step", ["ticket": ticket, "code": "11111"])
             #expect(bad.status == .unprocessableContent && bad.body.contains("Код не подошёл"))
             let good = try await other.post("/identity/sign-in/second-step", ["ticket": ticket, "code": sheet[0].lowercased(), "to": "/identity/profile"])
             #expect(good.location == "/identity/profile")
-            #expect(try await other.get("/identity/profile/second-factor").body.contains("Осталось 9 запасных кодов."))
+            try await expect(other.get("/identity/profile/second-factor").body.contains("Осталось 9 запасных кодов."))
             let late = try await other.post("/identity/sign-in/second-step", ["ticket": ticket, "code": sheet[1]])
             #expect(late.location == "/identity/sign-in?why=step")
             let off = try await browser.post("/identity/profile/second-factor/end", ["password": "gz7mtk4q"])
             #expect(off.location == "/identity/profile/second-factor?done=off")
-            #expect(try await signIn(Browser(await browser.sameClient), "olga").status == .seeOther)
+            try await expectEqual(signIn(Browser(await browser.sameClient), "olga").status, .seeOther)
         }
     }
 
@@ -97,18 +97,18 @@ import Web
             #expect(saved.status == .seeOther)
             let led = try await signIn(browser, "cashier")
             #expect(led.body.contains("Он обязателен для всех"))
-            #expect(await browser.cookies.isEmpty)
-            #expect(try await browser.get("/identity/profile", accept: "application/json").status == .unauthorized)
+            await expect(browser.cookies.isEmpty)
+            try await expectEqual(browser.get("/identity/profile", accept: "application/json").status, .unauthorized)
             let ticket = String(try #require(led.body.firstMatch(of: /name="ticket" value="([^"]+)"/)).output.1)
             let bad = try await browser.post("/identity/sign-in/set-up", ["ticket": ticket, "code": "000000"])
             // The same secret once more: the application has it already.
             #expect(bad.status == .unprocessableContent)
-            #expect(try code(bad.body) == code(led.body))
+            try expectEqual(code(bad.body), code(led.body))
             let done = try await browser.post("/identity/sign-in/set-up", ["ticket": ticket, "code": try code(led.body)])
             #expect(codes(done.body).count == 10 && done.body.contains("href=\"/canteen/till\""))
-            #expect(try await browser.get("/identity/profile").status == .ok)
+            try await expectEqual(browser.get("/identity/profile").status, .ok)
             // The curator himself is led there at his next renewal.
-            #expect(try await administrator.post("/identity/session/renewal").status == .unauthorized)
+            try await expectEqual(administrator.post("/identity/session/renewal").status, .unauthorized)
         }
     }
 
@@ -126,8 +126,8 @@ import Web
             let asked = Routes.address("/identity/staff", query: ["q": "КАССИР вера"])
             let found = try await browser.get(asked).body
             #expect(found.contains("Зуева Вера Львовна") && !found.lowercased().contains("физика"))
-            #expect(try await browser.get(asked, accept: "application/json").body.lowercased().contains("физика"))
-            #expect(try await browser.get("/identity/staff?q=zzz").body.contains("Таких сотрудников нет."))
+            try await expect(browser.get(asked, accept: "application/json").body.lowercased().contains("физика"))
+            try await expect(browser.get("/identity/staff?q=zzz").body.contains("Таких сотрудников нет."))
             let page = try await browser.get("/identity/people/\(vera.text)/roles")
             #expect(page.status == .ok && page.body.contains("из списков школы") && !page.body.contains("value=\"operator\""))
             let wrong = try await browser.post("/identity/people/\(vera.text)/roles", ["school": id.text, "role": "classTeacher", "class": ""])
@@ -146,17 +146,17 @@ import Web
             #expect(log.body.contains("Дана роль") && log.body.contains("роль: столовая") && log.body.contains("Савина Инна Петровна"))
             let json = try await browser.get("/identity/audit?q=%D0%B7%D1%83%D0%B5%D0%B2%D0%B0", accept: "application/json")
             #expect(json.body.contains("\"action\":\"role-given\""))
-            #expect(try await browser.get("/identity/audit?from=gestern").body.contains("Такой даты нет."))
-            #expect(try await browser.get("/identity/audit?from=2026-02-02&to=2026-02-01").body.contains("Конец раньше начала."))
-            #expect(try await browser.get("/identity/guesses").body.contains("Никто не подбирает пароли"))
+            try await expect(browser.get("/identity/audit?from=gestern").body.contains("Такой даты нет."))
+            try await expect(browser.get("/identity/audit?from=2026-02-02&to=2026-02-01").body.contains("Конец раньше начала."))
+            try await expect(browser.get("/identity/guesses").body.contains("Никто не подбирает пароли"))
             let held = try #require(after.body.firstMatch(of: /identity\/roles\/([0-9a-f-]{36})\/end/)).output.1
-            #expect(try await browser.post("/identity/roles/\(held)/end").status == .seeOther)
+            try await expectEqual(browser.post("/identity/roles/\(held)/end").status, .seeOther)
             let stranger = Browser(await browser.sameClient)
             _ = try await signIn(stranger, "cashier")
             for path in ["/identity/staff", "/identity/audit", "/identity/guesses", "/identity/people/\(vera.text)/roles", "/identity/schools/\(id.text)/rules", "/identity/consent-texts"] {
-                #expect(try await stranger.get(path).status == .notFound, "\(path)")
+                try await expectEqual(stranger.get(path).status, .notFound, "\(path)")
             }
-            #expect(try await stranger.post("/identity/roles/\(held)/end").status == .notFound)
+            try await expectEqual(stranger.post("/identity/roles/\(held)/end").status, .notFound)
         }
     }
 
@@ -170,39 +170,39 @@ import Web
             _ = try await signIn(browser, "olga")
             let own = try await browser.get("/identity/profile/consents")
             let action = String(try #require(own.body.firstMatch(of: /action="(\/identity\/profile\/consents\/[0-9a-f-]{36})"/)).output.1)
-            #expect(try await browser.post(action, [:]).status == .unprocessableContent)
-            #expect(try await browser.post(action, ["given": "yes"]).status == .seeOther)
+            try await expectEqual(browser.post(action, [:]).status, .unprocessableContent)
+            try await expectEqual(browser.post(action, ["given": "yes"]).status, .seeOther)
             let profile = try await browser.get("/identity/profile")
             #expect(profile.body.contains("получено") && profile.body.contains("Изменить"))
             let child = try await browser.get("/identity/children/\(anna.text)/consents")
             #expect(child.body.contains("Сведения о здоровье") && child.body.contains("Ветрова Анна Михайловна"))
             #expect(!child.body.contains("Фото и видео") && !child.body.contains("достижений"))
             for match in child.body.matches(of: /action="(\/identity\/children\/[0-9a-f-]{36}\/consents\/[0-9a-f-]{36})"/) {
-                #expect(try await browser.post(String(match.output.1), ["given": "yes"]).status == .seeOther)
+                try await expectEqual(browser.post(String(match.output.1), ["given": "yes"]).status, .seeOther)
             }
-            #expect(try await browser.post("/identity/children/\(anna.text)/consents/\(UUID().text)", ["given": "yes"]).status == .conflict)
-            #expect(try await browser.get("/identity/consent-texts/00000000-0000-7000-8000-000000000c02").body.contains("фото- и видеосъёмку"))
+            try await expectEqual(browser.post("/identity/children/\(anna.text)/consents/\(UUID().text)", ["given": "yes"]).status, .conflict)
+            try await expect(browser.get("/identity/consent-texts/00000000-0000-7000-8000-000000000c02").body.contains("фото- и видеосъёмку"))
             // The other parent decides as well, and whose the decision was is read; neither the child does, nor a stranger.
             let father = Browser(await browser.sameClient)
             _ = try await signIn(father, "misha")
             let photos = "/identity/children/\(anna.text)/consents/00000000-0000-7000-8000-000000000c02"
-            #expect(try await father.post(photos, ["given": "no"]).status == .seeOther)
+            try await expectEqual(father.post(photos, ["given": "no"]).status, .seeOther)
             let withdrawn = try await browser.get("/identity/children/\(anna.text)/consents")
             #expect(withdrawn.body.contains("отозвано") && withdrawn.body.contains("решение: М.\u{a0}Ветров"))
             // No page asks for it, but one that was given can be taken back.
             #expect(!withdrawn.body.contains(photos))
-            #expect(try await father.post(photos, ["given": "yes"]).status == .seeOther)
-            #expect(try await browser.get("/identity/children/\(anna.text)/consents").body.contains(photos))
+            try await expectEqual(father.post(photos, ["given": "yes"]).status, .seeOther)
+            try await expect(browser.get("/identity/children/\(anna.text)/consents").body.contains(photos))
             for login in ["irina", "anna"] {
                 let other = Browser(await browser.sameClient)
                 _ = try await signIn(other, login)
-                #expect(try await other.get("/identity/children/\(anna.text)/consents").status == .notFound, "\(login)")
+                try await expectEqual(other.get("/identity/children/\(anna.text)/consents").status, .notFound, "\(login)")
             }
             let pupil = Browser(await browser.sameClient)
             _ = try await signIn(pupil, "anna")
             let reads = try await pupil.get("/identity/profile/consents")
             #expect(reads.body.contains("решает ваш родитель") && !reads.body.contains("name=\"given\""))
-            #expect(try await pupil.post("/identity/profile/consents/00000000-0000-7000-8000-000000000c02", ["given": "yes"]).status == .notFound)
+            try await expectEqual(pupil.post("/identity/profile/consents/00000000-0000-7000-8000-000000000c02", ["given": "yes"]).status, .notFound)
             let teacher = Browser(await browser.sameClient)
             _ = try await signIn(teacher, "teacher")
             let seventh = try await school.classID("7Б")
@@ -218,14 +218,14 @@ import Web
             _ = try await signIn(curator, "curator")
             let all = try await curator.get("/identity/consents")
             #expect(all.body.contains("/identity/classes/\(seventh.text)/consents") && all.body.contains("/identity/classes/\(third.text)/consents") && all.body.contains("0 из 1"))
-            #expect(try await browser.get("/identity/consents").status == .notFound)
+            try await expectEqual(browser.get("/identity/consents").status, .notFound)
             let id = try #require(try await school.database.read { try $0.first("select id from school", as: UUID.self) })
             let empty = try await curator.post("/identity/consent-texts", ["school": id.text, "purpose": "photos", "title": "", "text": ""])
             #expect(empty.status == .unprocessableContent && empty.body.contains("title-wrong") && empty.body.contains("text-wrong"))
             // The whole installation is the operator's.
-            #expect(try await curator.post("/identity/consent-texts", ["school": "all", "purpose": "photos", "title": "А", "text": "Б"]).status == .unprocessableContent)
-            #expect(try await curator.post("/identity/consent-texts", ["school": id.text, "purpose": "health", "title": "Здоровье", "text": "Наши слова"]).status == .seeOther)
-            #expect(try await browser.get("/identity/children/\(anna.text)/consents").body.contains("не дано"))
+            try await expectEqual(curator.post("/identity/consent-texts", ["school": "all", "purpose": "photos", "title": "А", "text": "Б"]).status, .unprocessableContent)
+            try await expectEqual(curator.post("/identity/consent-texts", ["school": id.text, "purpose": "health", "title": "Здоровье", "text": "Наши слова"]).status, .seeOther)
+            try await expect(browser.get("/identity/children/\(anna.text)/consents").body.contains("не дано"))
             let card = try await curator.get("/identity/people/\(anna.text)")
             #expect(card.body.contains("Сведения о здоровье") && card.body.contains("получено"))
         }
@@ -265,23 +265,23 @@ import Web
             #expect(child.body.contains("Ветров Михаил") && !child.body.contains("misha@example.org"))
             let other = Browser(await browser.sameClient)
             _ = try await signIn(other, "misha")
-            #expect(try await other.get("/identity/children/\(anna.text)/export").body.contains("Ветрова Ольга"))
+            try await expect(other.get("/identity/children/\(anna.text)/export").body.contains("Ветрова Ольга"))
             let stranger = Browser(await browser.sameClient)
             try await school.give("G3", login: "irina")
             _ = try await signIn(stranger, "irina")
-            #expect(try await stranger.get("/identity/children/\(anna.text)/export").status == .notFound)
+            try await expectEqual(stranger.get("/identity/children/\(anna.text)/export").status, .notFound)
             let wrong = try await browser.post("/identity/profile/deletion", ["password": "wrongpass"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("password-wrong"))
-            #expect(try await browser.post("/identity/profile/deletion", ["password": "gz7mtk4q"]).location == "/identity/profile/deletion")
+            try await expectEqual(browser.post("/identity/profile/deletion", ["password": "gz7mtk4q"]).location, "/identity/profile/deletion")
             let asked = try await browser.get("/identity/profile/deletion")
             #expect(asked.body.contains("Отменить удаление") && asked.body.contains("Пётр"))
-            #expect(try await browser.post("/identity/profile/deletion/end").status == .seeOther)
-            #expect(try await browser.get("/identity/profile/deletion").body.contains("Запросить удаление"))
+            try await expectEqual(browser.post("/identity/profile/deletion/end").status, .seeOther)
+            try await expect(browser.get("/identity/profile/deletion").body.contains("Запросить удаление"))
             let learning = try await browser.post("/identity/children/\(anna.text)/deletion", ["password": "gz7mtk4q"])
             #expect(learning.status == .conflict && learning.body.contains("Пока ученик учится здесь"))
             let worker = Browser(await browser.sameClient)
             _ = try await signIn(worker, "cashier")
-            #expect(try await worker.get("/identity/profile/deletion").body.contains("Пока вы работаете в школе"))
+            try await expect(worker.get("/identity/profile/deletion").body.contains("Пока вы работаете в школе"))
         }
     }
 
@@ -297,12 +297,12 @@ import Web
             try await school.forget()
             let out = try await browser.post("/identity/profile/sessions/end-all")
             #expect(out.location == "/identity/sign-in?why=out")
-            for each in [browser, phone] { #expect(try await each.get("/identity/profile", accept: "application/json").status == .unauthorized) }
-            #expect(try await school.said("identity.session.ended.v1") == 2)
-            #expect(try await school.said("identity.sign-ins.ended.v1") == 1)
+            for each in [browser, phone] { try await expectEqual(each.get("/identity/profile", accept: "application/json").status, .unauthorized) }
+            try await expectEqual(school.said("identity.session.ended.v1"), 2)
+            try await expectEqual(school.said("identity.sign-ins.ended.v1"), 1)
             // A new password says it too, with no session open.
             try await school.give("G1", login: "olga", password: "hq4nzt8w")
-            #expect(try await school.said("identity.sign-ins.ended.v1") == 2)
+            try await expectEqual(school.said("identity.sign-ins.ended.v1"), 2)
             let devices = try await school.database.read { try $0.rows("select person_id from device", as: UUID.self) }
             #expect(devices.isEmpty)
         }
@@ -317,9 +317,9 @@ import Web
             _ = try await signIn(phone, "olga")
             let body = try await browser.get("/identity/profile").body
             let end = String(try #require(body.firstMatch(of: /action="(\/identity\/profile\/sessions\/[0-9A-Fa-f-]{36}\/end)"/)).output.1)
-            #expect(try await browser.post(end).status == .seeOther)
-            #expect(try await phone.get("/identity/profile", accept: "application/json").status == .unauthorized)
-            #expect(try await browser.get("/identity/profile").status == .ok)
+            try await expectEqual(browser.post(end).status, .seeOther)
+            try await expectEqual(phone.get("/identity/profile", accept: "application/json").status, .unauthorized)
+            try await expectEqual(browser.get("/identity/profile").status, .ok)
             let devices = try await school.database.read { try $0.rows("select person_id from device", as: UUID.self) }
             #expect(devices.count == 1)
         }

@@ -39,7 +39,7 @@ import Testing
                 #expect(Set(people.map(\.id)).isDisjoint(with: rights.children.map(\.childID) + [account]), "seed \(seed)")
             }
             for person in hidden {
-                #expect(try await office.browser.get("/identity/people/\(person.id.text)").status == .notFound, "\(person.number)")
+                try await expectEqual(office.browser.get("/identity/people/\(person.id.text)").status, .notFound, "\(person.number)")
                 for page in ["/identity/people.json?q=\(person.number)", "/identity/staff.json", "/identity/audit.json"] {
                     let seen = try await office.browser.get(page)
                     #expect(

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Journal
@@ -28,7 +29,7 @@ import Testing
         let file = asc(monday, name: "@", head: #"<?xml version="1.0" encoding="ISO-8859-2"?><!DOCTYPE timetable>"#).replacing(
             "7Б", with: "7")
         let bytes = file.utf8.map { $0 == UInt8(ascii: "@") ? 0xA3 : $0 }
-        #expect(try FileTimetable(Data(bytes)).lessons.map(\.subject) == ["Ł"])
+        try expectEqual(FileTimetable(Data(bytes)).lessons.map(\.subject), ["Ł"])
         #expect(throws: FileTimetable.Refused.notXML(line: 1)) { try FileTimetable(Data(file.replacing("ISO-8859-2", with: "x-1").utf8)) }
     }
 
@@ -58,6 +59,6 @@ import Testing
 
     @Test("questions in UTF-16 are read as their text, without the character 0") func questions() async throws {
         let file = try #require("Столица Франции?\n+ Париж\n- Лион\n".data(using: .utf16LittleEndian))
-        #expect(try await QuestionList.read(file, name: "Вопросы.txt").questions.map(\.text) == ["Столица Франции?"])
+        try await expectEqual(QuestionList.read(file, name: "Вопросы.txt").questions.map(\.text), ["Столица Франции?"])
     }
 }

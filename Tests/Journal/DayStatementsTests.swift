@@ -19,7 +19,7 @@ import Testing
 
     /// Of the second request, when the timetable is cached.
     private func statements(_ reader: Browser, _ address: String) async throws -> Int {
-        #expect(try await reader.get(address).status == .ok, "\(address)")
+        try await expectEqual(reader.get(address).status, .ok, "\(address)")
         let log = StatementLog()
         _ = try await log.noting { try await reader.get(address) }
         return log.statements.count
@@ -79,7 +79,7 @@ import Testing
             for page in pages + ["/journal/timetable"] { counts[page] = try await statements(mother, page) }
             #expect(counts.values.allSatisfy { (1...15).contains($0) }, "\(counts)")
             for title in ["Хор", "Театр"] { try await joinClub(title) }
-            for (page, count) in counts { #expect(try await statements(mother, page) == count, "\(page)") }
+            for (page, count) in counts { try await expectEqual(statements(mother, page), count, "\(page)") }
         }
     }
 

@@ -21,23 +21,23 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
                 for attendance in [AttendanceState.present, .late] {
                     for minutes in attendance == .late ? [nil, 10, 90] : [nil] {
                         let entry = CellEntry(mark: mark, comment: comment, attendance: attendance, lateMinutes: minutes)
-                        #expect(try CellEntry(entry.text) == entry, "\(entry.text)")
+                        try expectEqual(CellEntry(entry.text), entry, "\(entry.text)")
                     }
                 }
             }
         }
         for attendance in [AttendanceState.absent, .excused] {
             let entry = CellEntry(mark: nil, comment: nil, attendance: attendance, lateMinutes: nil)
-            #expect(try CellEntry(entry.text) == entry)
+            try expectEqual(CellEntry(entry.text), entry)
         }
         for (typed, sign) in RegisterSign.typed {
             let entry = try CellEntry(typed)
             #expect(RegisterSign.text(sign.state, sign.reason) == entry.text && (entry.attendance, entry.reason) == sign, "\(typed)")
         }
-        #expect(try CellEntry("  ") == .empty)
+        try expectEqual(CellEntry("  "), .empty)
         #expect(throws: CellEntry.Refused.absentWithWords) { try CellEntry("н болел") }
         for (typed, meant) in [("H", "н"), ("h", "н"), ("Н", "н"), ("y", "н"), ("y,", "у/п"), ("У/П", "у/п"), (",", "б"), ("б", "б"), ("н/п", "н/п"), ("op 10 З", "оп 10 3"), ("З за доску", "3 за доску")] {
-            #expect(try CellEntry(typed).text == meant, "\(typed)")
+            try expectEqual(CellEntry(typed).text, meant, "\(typed)")
         }
         for bad in ["57", "6", "1", "пять", "оп 200", "6-"] { #expect(throws: CellEntry.Refused.self) { try CellEntry(bad) } }
     }
@@ -76,7 +76,7 @@ private let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().a
     }
 
     @Test("every text of the pages has its Russian") func catalogue() throws {
-        #expect(try CatalogueCheck.missing(in: root.appendingPathComponent("Services/Journal").path) == [])
+        try expectEqual(CatalogueCheck.missing(in: root.appendingPathComponent("Services/Journal").path), [])
     }
 }
 

@@ -49,7 +49,7 @@ import Testing
             let written = try await school.reader(school.biologist, client).post(school.lesson, ["topic": "Клетка", "was-topic": ""])
             #expect(written.status == .seeOther)
             let own = lesson(.v7(), of: school.schoolClass, by: school.stranger)
-            #expect(try await school.reader(school.director, client).post("\(root)/substitutions", own).status == .seeOther)
+            try await expectEqual(school.reader(school.director, client).post("\(root)/substitutions", own).status, .seeOther)
             func kept() async throws -> [String] {
                 try await school.database.rows(
                     """
@@ -63,17 +63,17 @@ import Testing
             let head = try await school.reader(other.head, client)
             for id in ids {
                 let form = lesson(id, of: other.schoolClass, by: other.head, on: "2026-11-17")
-                #expect(try await head.get("/journal/lessons/\(id.text)").status == .notFound)
-                #expect(try await head.post("\(otherRoot)/substitutions", form).status == .seeOther)
+                try await expectEqual(head.get("/journal/lessons/\(id.text)").status, .notFound)
+                try await expectEqual(head.post("\(otherRoot)/substitutions", form).status, .seeOther)
                 // As his token it names the lesson that he has added.
                 let page = try await head.get("/journal/lessons/\(id.text).json")
                 #expect(page.status == .ok && page.body.contains("«А»"))
                 #expect(!page.body.contains("Клетка") && !page.body.contains(school.masha.text))
             }
             let byToken = "/journal/lessons/\(own["id"] ?? "").json"
-            #expect(try await school.reader(school.stranger, client).get(byToken).body.contains(school.masha.text))
-            #expect(try await head.get(byToken).status == .notFound)
-            #expect(try await kept() == before)
+            try await expect(school.reader(school.stranger, client).get(byToken).body.contains(school.masha.text))
+            try await expectEqual(head.get(byToken).status, .notFound)
+            try await expectEqual(kept(), before)
         }
     }
 
@@ -82,8 +82,8 @@ import Testing
             let head = try await school.reader(other.head, client)
             let form = ["id": school.school.text, "kind": "club", "title": "Кружок", "subject": "Шахматы"]
             let page = try #require(try await head.post("\(otherRoot)/groups", form).location)
-            #expect(try await head.post("\(otherRoot)/groups", form).location == page)
-            #expect(try await head.get(page).status == .ok)
+            try await expectEqual(head.post("\(otherRoot)/groups", form).location, page)
+            try await expectEqual(head.get(page).status, .ok)
             let id = school.school
             let taken = try await school.database.read { try Directory.group(id, in: $0) }
             #expect(taken == nil)
@@ -95,7 +95,7 @@ import Testing
             let director = try await school.reader(school.director, client)
             let groups = "/journal/classes/\(school.schoolClass.text)"
             let division = ["subject": "Труд", "count": "2", "deal": FirstDeal.bySurname.rawValue, "from": "2026-11-20"]
-            #expect(try await director.post("\(groups)/divisions", division).status == .seeOther)
+            try await expectEqual(director.post("\(groups)/divisions", division).status, .seeOther)
             let half = try #require(
                 try await school.database.rows("select id from study_group where kind = 'subgroup'", as: UUID.self).first)
             let absence = try await director.post("\(root)/absent-teachers", ["teacher": school.biologist.text, "from": "2026-11-20"])
@@ -108,7 +108,7 @@ import Testing
                     (absence.location ?? "", ["do-\(held.text)": "teacher-\(teacher.text)"]),
                     ("\(root)/substitutions", lesson(.v7(), of: school.schoolClass, by: teacher)),
                 ]
-                for (path, form) in forms { #expect(try await director.post(path, form).status.code == status, "\(path)") }
+                for (path, form) in forms { try await expectEqual(director.post(path, form).status.code, status, "\(path)") }
             }
             let teacher = NameIndex.Name(kind: .teacher, text: "Иванова")
             let schoolClass = NameIndex.Name(kind: .schoolClass, text: "7-й")
@@ -125,7 +125,7 @@ import Testing
         try await story { [self] client in
             let director = try await school.reader(school.director, client)
             let added = lesson(.v7(), of: school.schoolClass, by: school.biologist)
-            #expect(try await director.post("\(root)/substitutions", added).status == .seeOther)
+            try await expectEqual(director.post("\(root)/substitutions", added).status, .seeOther)
             let id = try #require(try await school.database.rows("select held_id from lesson_change", as: UUID.self).first)
             let course = [
                 "title": "Шахматы", "kind": "elective", "about": "", "teacher": school.biologist.text, "times": "сб 18:00–19:00",
@@ -138,8 +138,8 @@ import Testing
             for isHere in [true, false] {
                 if !isHere { try await move(school.biologist, as: .subjectTeacher) }
                 let status: HTTPResponse.Status = isHere ? .ok : .notFound
-                for path in ["/journal/lessons/\(id.text)", offer] { #expect(try await teacher.get(path).status == status, "\(path)") }
-                #expect(try await teacher.get("/journal/course-offers").body.contains(offer) == isHere)
+                for path in ["/journal/lessons/\(id.text)", offer] { try await expectEqual(teacher.get(path).status, status, "\(path)") }
+                try await expectEqual(teacher.get("/journal/course-offers").body.contains(offer), isHere)
                 let saved = try await teacher.post("/journal/lessons/\(id.text)", ["topic": "Свет", "was-topic": ""])
                 #expect(saved.status == (isHere ? .seeOther : .notFound))
                 let (groups, named) = try await school.database.read { [school] tx in

@@ -154,12 +154,12 @@ struct School: Sendable {
                 Self.isWhole(try await teacher.get(saved.location ?? ""))
             }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get("/journal/diary").location == school.diary)
+            try await expectEqual(mother.get("/journal/diary").location, school.diary)
             let week = "week=2026-11-09"
-            #expect(try await mother.get("/journal/diary?\(week)").location == "\(school.diary)?\(week)")
+            try await expectEqual(mother.get("/journal/diary?\(week)").location, "\(school.diary)?\(week)")
             let both = try await school.reader(school.mother, client, kids: [school.masha, school.egor])
-            #expect(try await both.get("/journal/diary?child=\(school.masha.text)&\(week)").location == "\(school.diary)?\(week)")
-            #expect(try await mother.get("/journal/diary?week=%0D%0A&more=1").location == school.diary)
+            try await expectEqual(both.get("/journal/diary?child=\(school.masha.text)&\(week)").location, "\(school.diary)?\(week)")
+            try await expectEqual(mother.get("/journal/diary?week=%0D%0A&more=1").location, school.diary)
             let page = try await mother.get(school.diary)
             Self.isWhole(page)
             for text in ["Биология", "История", "§ 13", "<del>3</del>", "mark--note", "Контрольная", "за доску", "day--now", "class=\"now\""] {
@@ -185,7 +185,7 @@ struct School: Sendable {
             #expect(again.body.components(separatedBy: "aria-invalid").count == 2, "one cell is wrong, not all")
             let light = try await teacher.post(school.lesson, ["weight": "40", "cell-\(school.egor.text)": "5"])
             #expect(light.status == .unprocessableContent && light.body.contains("value=\"40\""))
-            #expect(try await school.database.rows("select count(*) from lesson", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
         }
     }
 
@@ -204,7 +204,7 @@ struct School: Sendable {
             let thursday = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-19")
             Self.isWhole(thursday)
             #expect(thursday.body.contains("/lessons/2026-11-18/2"))
-            #expect(try await teacher.get(school.gradebook + School.biology + "&day=2026-11-19&number=3").status == .notFound)
+            try await expectEqual(teacher.get(school.gradebook + School.biology + "&day=2026-11-19&number=3").status, .notFound)
         }
     }
 
@@ -219,8 +219,8 @@ struct School: Sendable {
                 "weight": "1", "was-\(school.egor.text)": "", "cell-\(school.egor.text)": "", "was-\(school.masha.text)": "",
                 "cell-\(school.masha.text)": "5",
             ]
-            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
-            #expect(try await school.database.rows("select value from mark where not ended order by value", as: String.self) == ["4", "5"])
+            try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
+            try await expectEqual(school.database.rows("select value from mark where not ended order by value", as: String.self), ["4", "5"])
         }
     }
 
@@ -228,31 +228,31 @@ struct School: Sendable {
     func remarks() async throws {
         try await school.story { [school] client in
             let classTeacher = try await school.reader(school.classTeacher, client)
-            #expect(try await classTeacher.post(school.remarks, ["text": "тайна-7", "for": "parents"]).status == .seeOther)
-            #expect(try await classTeacher.post(school.remarks, ["text": "похвала-7", "for": "both"]).status == .seeOther)
+            try await expectEqual(classTeacher.post(school.remarks, ["text": "тайна-7", "for": "parents"]).status, .seeOther)
+            try await expectEqual(classTeacher.post(school.remarks, ["text": "похвала-7", "for": "both"]).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let read = try await mother.get(school.diary)
             #expect(read.body.contains("тайна-7") && read.body.contains("похвала-7"))
             let pupil = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await pupil.get(school.diary).body.contains("похвала-7"))
+            try await expect(pupil.get(school.diary).body.contains("похвала-7"))
             let parts = try await JournalService.parts(database: school.database)
             for route in JournalService.routes(parts).routes {
                 let path = route.path.replacing("{child}", with: school.masha.text).replacing("{class}", with: school.schoolClass.text)
                     .replacing("{day}", with: "2026-11-20").replacing("{number}", with: "3").replacing("{remark}", with: school.egor.text)
                 for accept in ["text/html", "application/json"] where route.method == .get {
-                    #expect(try await !pupil.get(path, accept: accept).body.contains("тайна-7"), "\(path)")
+                    try await expect(!pupil.get(path, accept: accept).body.contains("тайна-7"), "\(path)")
                 }
             }
             // `.seeRemarks` names class teachers, heads, the pedagogue and the psychologist; a subject teacher sees his own words.
             let stranger = try await school.reader(school.stranger, client)
-            #expect(try await stranger.get(school.remarks).status == .notFound)
-            #expect(try await stranger.post(school.remarks, ["text": "чужое", "for": "both"]).status == .notFound)
+            try await expectEqual(stranger.get(school.remarks).status, .notFound)
+            try await expectEqual(stranger.post(school.remarks, ["text": "чужое", "for": "both"]).status, .notFound)
             let biologist = try await school.reader(school.biologist, client)
-            #expect(try await biologist.post(school.remarks, ["text": "своя-7", "for": "parents"]).status == .seeOther)
+            try await expectEqual(biologist.post(school.remarks, ["text": "своя-7", "for": "parents"]).status, .seeOther)
             let own = try await biologist.get(school.remarks)
             Self.isWhole(own)
             #expect(own.body.contains("своя-7") && !own.body.contains("тайна-7"))
-            #expect(try await classTeacher.get(school.remarks).body.contains("тайна-7"))
+            try await expect(classTeacher.get(school.remarks).body.contains("тайна-7"))
         }
     }
 
@@ -315,7 +315,7 @@ struct School: Sendable {
         let told = try await school.database.rows("select count(*) from outbox", as: Int.self)
         let second = try await take()
         #expect(second == first)
-        #expect(try await school.database.rows("select count(*) from outbox", as: Int.self) == told)
+        try await expectEqual(school.database.rows("select count(*) from outbox", as: Int.self), told)
 
         // P9 arrives: his line is applied once.
         let ninth = UUID.v7()
@@ -328,7 +328,7 @@ struct School: Sendable {
             }
             #expect(taken == expected)
         }
-        #expect(try await school.database.rows("select value from mark where person_id = \(ninth)", as: String.self) == ["5"])
+        try await expectEqual(school.database.rows("select value from mark where person_id = \(ninth)", as: String.self), ["5"])
 
         let absences = ImportPupilList(
             list: .absences, table: try NamedRows(text: "pupil_number,date,number,state\nP2,2026-11-18,,absent\nP1,2026-11-20,3,absent\nP1,2026-11-18,2,где-то\n"))
@@ -348,14 +348,14 @@ struct School: Sendable {
             }
         }
         // This week's Wednesday and Friday, and both of the next that come within seven days.
-        #expect(try await announce() == 4)
-        #expect(try await announce() == 0)
+        try await expectEqual(announce(), 4)
+        try await expectEqual(announce(), 0)
         try await school.database.transaction { [school] tx in
             _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n2026-11-21,fri,Перенос\nсреда,fri,\n"))
                 .run(school: school.school, in: tx)
         }
-        #expect(try await announce() == 2)
-        #expect(try await announce() == 0)
+        try await expectEqual(announce(), 2)
+        try await expectEqual(announce(), 0)
     }
 
     @Test("a mark's weight and work are part of it: changing them tells it again, once")
@@ -365,7 +365,7 @@ struct School: Sendable {
             let form = ["work": "", "weight": "1", "was-\(school.masha.text)": "", "cell-\(school.masha.text)": "5"]
             _ = try await teacher.post(school.lesson, form)
             let heavier = ["work": "Контрольная", "weight": "3", "was-\(school.masha.text)": "5", "cell-\(school.masha.text)": "5"]
-            for _ in 1...2 { #expect(try await teacher.post(school.lesson, heavier).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(teacher.post(school.lesson, heavier).status, .seeOther) }
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.mark.changed.v1' order by seq", as: String.self)
             #expect(told.count == 2)
@@ -398,7 +398,7 @@ struct School: Sendable {
                 #expect(egor.map { first in masha.map { first.lowerBound < $0.lowerBound } ?? false } ?? false)
             }
             for stranger in [school.mother, school.otherMother, school.masha] {
-                #expect(try await school.reader(stranger, client).get(path).status == .notFound)
+                try await expectEqual(school.reader(stranger, client).get(path).status, .notFound)
             }
         }
     }

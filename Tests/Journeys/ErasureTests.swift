@@ -89,10 +89,10 @@ import Testing
             for _ in 1...2 { try Access.WhatIsKept.book.forget(one, in: tx) }
         }
         for table in ["card", "passage", "reading"] {
-            #expect(try await database.rows("select count(*) from \(unescaped: table) where person_id = \(one)", as: Int.self) == [0], "\(table)")
-            #expect(try await database.rows("select count(*) from \(unescaped: table) where person_id = \(other)", as: Int.self) == [1], "\(table)")
+            try await expectEqual(database.rows("select count(*) from \(unescaped: table) where person_id = \(one)", as: Int.self), [0], "\(table)")
+            try await expectEqual(database.rows("select count(*) from \(unescaped: table) where person_id = \(other)", as: Int.self), [1], "\(table)")
         }
-        #expect(try await database.rows("select count(*) from reading where card is null", as: Int.self) == [1])
+        try await expectEqual(database.rows("select count(*) from reading where card is null", as: Int.self), [1])
     }
 
     @Test("Notifier forgets letters, notices and addresses of one and of nobody else", .database(NotifierService.migrations))
@@ -114,8 +114,8 @@ import Testing
             }
             for _ in 1...2 { try Notifier.WhatIsKept.book.forget(one, in: tx) }
         }
-        #expect(try await database.rows("select child_id from notice", as: UUID.self) == [other])
-        #expect(try await database.rows("select person_id from contact", as: UUID.self) == [other])
+        try await expectEqual(database.rows("select child_id from notice", as: UUID.self), [other])
+        try await expectEqual(database.rows("select person_id from contact", as: UUID.self), [other])
     }
 
     @Test("D-10: the file that a pupil takes along has no remark in it, his parent's has", .database(JournalService.migrations), arguments: Seeds.of(0..<8, atLeast: 3))

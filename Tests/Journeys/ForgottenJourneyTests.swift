@@ -133,9 +133,9 @@ import Testing
             #expect(unlisted.isEmpty, "\(unlisted.sorted())")
             let left = try await Self.places(of: ["Егор", "Савина"], six)
             #expect(left.isSuperset(of: ["notifier.digest.content", "journal.mark.given_by_name", "journal.mark_change.changed_by_name"]))
-            #expect(try await Self.places(of: ["0000000042"], six).contains("access.raw_reading.body"))
-            #expect(try await Self.places(of: ["Черчение"], six) == ["notifier.notice.facts", "notifier.class_day.lessons"])
-            #expect(try await Self.places(of: ["в 8:07"], six) == ["notifier.notice.facts"])
+            try await expect(Self.places(of: ["0000000042"], six).contains("access.raw_reading.body"))
+            try await expectEqual(Self.places(of: ["Черчение"], six), ["notifier.notice.facts", "notifier.class_day.lessons"])
+            try await expectEqual(Self.places(of: ["в 8:07"], six), ["notifier.notice.facts"])
         }
     }
 

@@ -116,7 +116,7 @@ import Testing
             try await eventually(within: .seconds(30), "the request is at the broker") {
                 try await story.journal.database.rows("select count(*) from outbox", as: Int.self) == [0]
             }
-            #expect(try await story.contract(withdrawn)?.term.waitsFor == .ledger)
+            try await expectEqual(story.contract(withdrawn)?.term.waitsFor, .ledger)
             await six.stop("journal")
             await six.start("ledger")
             try await eventually(within: .seconds(30), "it is reserved") { try await story.stateAtLedger(withdrawn) == ["reserved"] }
@@ -125,18 +125,18 @@ import Testing
             try await eventually(within: .seconds(30), "it has gone back") {
                 try await story.contract(withdrawn)?.funding?.answer?.returned == Money(roubles: 10_000)
             }
-            #expect(try await story.members().isEmpty)
+            try await expect(story.members().isEmpty)
 
             // The one place is free again. This time nobody has agreed to the parents' part, and the yes comes while Ledger is away.
             let id = try await story.confirm(agreed: .zero)
             try await eventually(within: .seconds(30), "the parent is asked") { try await story.contract(id)?.term.waitsFor == .parent }
             await six.stop("ledger")
             try await story.change(id) { try AgreeToSplit.run($0, part: part, by: story.mother, on: story.today, in: $1) }
-            #expect(try await story.members().isEmpty)
+            try await expect(story.members().isEmpty)
             await six.start("ledger")
             try await eventually(within: .seconds(30), "he is enrolled") { try await story.members() == [story.child] }
             try await eventually(within: .seconds(30), "the copy has the reserve") { try await story.reserved() == Money(roubles: 10_000) }
-            #expect(try await story.ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+            try await expect(story.ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
         }
     }
 }

@@ -88,8 +88,8 @@ import Testing
             try? await running.value
             // The one in the middle: another test may hold the machine for a moment.
             #expect(waits.sorted()[1] < 2, "\(waits)")
-            #expect(Set(try server.told.map(\.content.title)) == Set(Self.children))
-            #expect(try server.told.allSatisfy { $0.content.text.hasPrefix("Вошла в школу (главный вход), ") })
+            expectEqual(Set(try server.told.map(\.content.title)), Set(Self.children))
+            try expect(server.told.allSatisfy { $0.content.text.hasPrefix("Вошла в школу (главный вход), ") })
         }
     }
 }

@@ -45,12 +45,12 @@ import Testing
             try await host.turns.begin(school.staff)
             let papers = (1...32).map { _ in Task { try await get("/test/menu", "staff").status } }
             try await eventually { host.turns.waiting == 32 }
-            #expect(try await get("/test/light", "staff").status == .noContent)
-            #expect(try await get("/test/menu", "mother").status == .ok)
+            try await expectEqual(get("/test/light", "staff").status, .noContent)
+            try await expectEqual(get("/test/menu", "mother").status, .ok)
             let refused = try await get("/test/menu", "staff")
             #expect(refused.status == .tooManyRequests && refused.headers[.retryAfter] == "60")
             host.turns.end(school.staff)
-            for paper in papers { #expect(try await paper.value == .ok) }
+            for paper in papers { try await expectEqual(paper.value, .ok) }
         }
     }
 
@@ -59,9 +59,9 @@ import Testing
             try await host.backgroundTurns.begin(school.staff)
             let second = Task { try await get("/test/loading", "staff").status }
             try await eventually { host.backgroundTurns.waiting == 1 }
-            #expect(try await get("/test/menu", "staff").status == .ok)
+            try await expectEqual(get("/test/menu", "staff").status, .ok)
             host.backgroundTurns.end(school.staff)
-            #expect(try await second.value == .noContent)
+            try await expectEqual(second.value, .noContent)
         }
     }
 
@@ -71,7 +71,7 @@ import Testing
                 let answer = try await get(path, "staff")
                 #expect(answer.status == .internalServerError, "\(path)")
             }
-            #expect(try await get("/test/menu", "staff").status == .ok)
+            try await expectEqual(get("/test/menu", "staff").status, .ok)
         }
     }
 }

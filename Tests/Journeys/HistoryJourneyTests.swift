@@ -88,7 +88,7 @@ import Testing
                 let reading = Reading(
                     device: "hall", key: "1", deviceTime: entered, card: nil, cardText: "1", direction: .entered, person: child)
                 let arrival = RecordReadings.Arrival(reading: reading, receivedAt: entered + 1, sentAt: nil, isStored: true)
-                #expect(try RecordReadings(arrivals: [arrival], today: today).run(in: tx, outbox: outbox).passages == 1)
+                try expectEqual(RecordReadings(arrivals: [arrival], today: today).run(in: tx, outbox: outbox).passages, 1)
             }
 
             try await eventually(within: .seconds(30), "Notifier has heard of all") {
@@ -98,7 +98,7 @@ import Testing
             #expect(earlier.map(\.kind).sorted { $0.rawValue < $1.rawValue } == [.entered, .mark, .remark])
             #expect(earlier.first { $0.kind == .mark }.map { zone.timeOfDay(of: $0.at).text } == "23:55")
             // No republication waits for what belongs to none.
-            #expect(try await notifier.database.rows("select count(*) from republished", as: Int.self) == [0])
+            try await expectEqual(notifier.database.rows("select count(*) from republished", as: Int.self), [0])
 
             // A letter that is due at any hour; the evening of yesterday is within the day of which it tells.
             try await notifier.database.execute(

@@ -30,7 +30,7 @@ import Testing
             #expect(named.count >= 4 && !text.contains("[[asset"))
             #expect(named.contains { $0.hasPrefix("/notifier/assets/push.") })
             for address in named {
-                #expect(try await client.execute(uri: address, method: .get).status == .ok, "\(address)")
+                try await expectEqual(client.execute(uri: address, method: .get).status, .ok, "\(address)")
             }
         }
     }
@@ -51,7 +51,7 @@ import Testing
             let manifest = try JSONDecoder().decode(Manifest.self, from: Data(file.body.readableBytesView))
             #expect(manifest.id == id && manifest.icons.count == 3)
             for icon in manifest.icons {
-                #expect(try await client.execute(uri: icon.src, method: .get).status == .ok, "\(icon.src)")
+                try await expectEqual(client.execute(uri: icon.src, method: .get).status, .ok, "\(icon.src)")
             }
         }
     }

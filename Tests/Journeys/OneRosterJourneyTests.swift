@@ -142,7 +142,7 @@ import Testing
             var rows = ["Предмет;Группа;Классы;Кто;Номер", "Алгебра;;7Б;учитель;S1"]
             for group in 1...2 { rows.append("Английский язык;\(group) группа;7Б;учитель;S\(group + 1)") }
             for pupil in 1...28 { rows.append("Английский язык;\(pupil <= 15 ? 1 : 2) группа;7Б;ученик;P\(pupil)") }
-            #expect(try await old.bringGroups(try TableFile(text: rows.joined(separator: "\n"))))
+            try await expect(old.bringGroups(try TableFile(text: rows.joined(separator: "\n"))))
             // A number that this installation has made means somebody else in the next.
             try await old.identity.database.execute("update person set roster_number = '0-1001' where roster_number = 'P5'")
             try await old.identity.database.execute("update list_number set number = '0-1001' where number = 'P5'")
@@ -182,19 +182,19 @@ import Testing
             #expect(!zip.rows(.users).contains { $0["familyName"].hasPrefix("Чуж") })
 
             _ = try await ImportRoster(roster: try Roster(files: curator)).run(old.identity.database, old.identity.outbox)
-            #expect(try await old.bringPeople(zip) == 0, "its own export changes nothing in a school")
-            #expect(try await old.bringGroups(try GroupList.table(of: zip)) == false)
+            try await expectEqual(old.bringPeople(zip), 0, "its own export changes nothing in a school")
+            try await expectEqual(old.bringGroups(try GroupList.table(of: zip)), false)
             let before = try await old.picture()
             #expect(before.count == 102, "28 pupils, 40 parents, 3 teachers, and 31 places in groups")
 
             try await SixServices.with(hears: { Self.hears($0) }) { second in
                 let new = try await Installation(second, [("school.csv", Self.schools)] + curator)
-                #expect(try await new.bringPeople(zip) == 71)
+                try await expectEqual(new.bringPeople(zip), 71)
                 try await new.waitForJournal()
-                #expect(try await new.bringGroups(try GroupList.table(of: zip)))
-                #expect(try await new.bringPeople(zip) == 0)
-                #expect(try await new.bringGroups(try GroupList.table(of: zip)) == false)
-                #expect(try await new.picture() == before)
+                try await expect(new.bringGroups(try GroupList.table(of: zip)))
+                try await expectEqual(new.bringPeople(zip), 0)
+                try await expectEqual(new.bringGroups(try GroupList.table(of: zip)), false)
+                try await expectEqual(new.picture(), before)
             }
         }
     }

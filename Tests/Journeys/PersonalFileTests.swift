@@ -66,9 +66,9 @@ extension KeptReading {
         }
         let pupil = try await marks(book, .by(world.child, of: world.child, isPupil: true))
         #expect(pupil == ["sent", "photo", "got", "sheet", "five", "course", "address"])
-        #expect(try await marks(book, .by(world.mother, of: world.child)) == ["five", "remark", "mothers"])
-        #expect(try await marks(book, .by(world.mother, of: world.mother)) == ["asked", "answered", "order", "mothers", "letter"])
-        for reader in [world.aunt, world.neighbour] { #expect(try await marks(book, .by(reader, of: reader)).isEmpty) }
+        try await expectEqual(marks(book, .by(world.mother, of: world.child)), ["five", "remark", "mothers"])
+        try await expectEqual(marks(book, .by(world.mother, of: world.mother)), ["asked", "answered", "order", "mothers", "letter"])
+        for reader in [world.aunt, world.neighbour] { try await expect(marks(book, .by(reader, of: reader)).isEmpty) }
     }
 
     @Test("Journal: files on notes are the parents', tests the pupil's", .database(JournalService.migrations))
@@ -104,8 +104,8 @@ extension KeptReading {
                 values (\(UUID.v7()), \(world.school), \(world.child), current_date, 'mark-withdrawn', \(world.colleague), 'x', now(), true)
                 """)
         }
-        #expect(try await marks(book, .by(world.mother, of: world.child)) == ["note", "certificate", "diploma"])
-        #expect(try await marks(book, .by(world.child, of: world.child, isPupil: true)) == ["diploma", "test"])
+        try await expectEqual(marks(book, .by(world.mother, of: world.child)), ["note", "certificate", "diploma"])
+        try await expectEqual(marks(book, .by(world.child, of: world.child, isPupil: true)), ["diploma", "test"])
         let files = try await file(book, .by(world.mother, of: world.child)).parts.filter { $0.table == "attached_file" }.flatMap(\.rows)
         #expect(files.count == 2)
         for row in files {
@@ -120,6 +120,6 @@ extension KeptReading {
         _ = try await World.OfLedger.settle(world, in: database)
         let tables = Set(try await file(Ledger.WhatIsKept.book, .by(world.mother, of: world.child)).parts.map(\.table))
         #expect(tables.isSuperset(of: ["transfer", "charge", "refund_request", "cash_out", "subsidy", "subscription", "card_payment"]))
-        #expect(try await file(Ledger.WhatIsKept.book, .by(world.otherMother, of: world.classmate)).parts.isEmpty)
+        try await expect(file(Ledger.WhatIsKept.book, .by(world.otherMother, of: world.classmate)).parts.isEmpty)
     }
 }

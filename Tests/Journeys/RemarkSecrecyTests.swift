@@ -87,7 +87,7 @@ import Testing
         try await world.settle(in: database)
         let things = try await World.OfJournal.settle(world, in: database)
         _ = try await write(seed, world, in: database)
-        #expect(try await walk(JournalService.self, world, things) >= 10, "his own pages open")
+        try await expect(walk(JournalService.self, world, things) >= 10, "his own pages open")
         let told = try await database.rows(
             "select type from outbox where convert_from(body, 'UTF8') like \("%\(Self.secret)%")", as: String.self)
         #expect(Set(told) == [RemarkChanged.name], "no other event has it")
@@ -119,8 +119,8 @@ import Testing
                 WhenSomethingHappens.notice(of: $0.event, version: $0.version)
             }
         }
-        #expect(try await walk(NotifierService.self, world, things) >= 3, "his own pages open")
-        #expect(try await database.rows("select count(*) from alert where person_id = \(world.child)", as: Int.self) == [0])
+        try await expect(walk(NotifierService.self, world, things) >= 3, "his own pages open")
+        try await expectEqual(database.rows("select count(*) from alert where person_id = \(world.child)", as: Int.self), [0])
 
         // The letter of the day, for both of them at any hour.
         try await database.execute(
@@ -145,7 +145,7 @@ import Testing
                 }
             }
         }
-        #expect(try await hears(NotifierService.self))
+        try await expect(hears(NotifierService.self))
         let others = [
             try await hears(IdentityService.self), try await hears(LedgerService.self), try await hears(CanteenService.self),
             try await hears(AccessService.self), try await hears(JournalService.self),

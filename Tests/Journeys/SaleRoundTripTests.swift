@@ -98,7 +98,7 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
             }
         }
         #expect(atTill == 5)
-        #expect(try await ledger.hear(canteen.said()) == [2, 0])
+        try await expectEqual(ledger.hear(canteen.said()), [2, 0])
         let accepted: [Delivery] = try await ledger.said()
         #expect(awaited.completed == nil)
         // What follows a commit tells the other copies; a test beside this one may have done it already.
@@ -109,8 +109,8 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
         #expect(awaited.completed == stored)
         let telling: [Int] = try await notifier.hear(accepted + canteen.said())
         #expect(telling[0] == 3 && telling[1] <= 1, "\(telling)")
-        #expect(try await notifier.database.rows("select kind from notice", as: String.self) == ["purchase"])
-        #expect(try await notifier.database.rows("select balance_kopecks from child_account", as: Int.self) == [8_500])
+        try await expectEqual(notifier.database.rows("select kind from notice", as: String.self), ["purchase"])
+        try await expectEqual(notifier.database.rows("select balance_kopecks from child_account", as: Int.self), [8_500])
     }
 
     /// A pupil with a card and 100 roubles, and tea for 15; gives the key of the till.

@@ -34,7 +34,7 @@ extension StrangerTests {
                 // A route of certificates may find the register by the child.
                 if isHis, case .resolved = about { continue }
                 let seen = try await knock(client, route.method, real, token)
-                #expect(try await seen == knock(client, route.method, imagined, token), "\(said) is answered otherwise than for nothing")
+                try await expectEqual(seen, knock(client, route.method, imagined, token), "\(said) is answered otherwise than for nothing")
                 #expect(isOwn(about) || seen.status == .notFound, "\(said): \(seen.status)")
                 #expect(!seen.namesChild, "\(said) reads the name")
             }
@@ -70,7 +70,7 @@ extension StrangerTests {
                 }
                 let seen = try await knock(at: world.municipality)
                 #expect(seen.status == .notFound, "\(said): \(seen.status)")
-                #expect(try await seen == knock(at: .v7()), "\(said) is answered otherwise than for nothing")
+                try await expectEqual(seen, knock(at: .v7()), "\(said) is answered otherwise than for nothing")
                 guard person == world.farOfficial else { continue }
                 let own = try await knock(at: world.otherMunicipality)
                 #expect(!own.namesChild && own.status.code < 500, "\(said), by its own register: \(own.status)")

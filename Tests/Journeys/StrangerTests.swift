@@ -108,7 +108,7 @@ import Web
                     #expect(!seen.namesChild, "\(where_) reads the name")
                 }
             }
-            #expect(try await state(of: database) == before, "a stranger's knock changes nothing that is kept")
+            try await expectEqual(state(of: database), before, "a stranger's knock changes nothing that is kept")
             // Whoever was let in to the child, but not to this: told so about this child, and nothing about any other.
             let second = world.withoutTopic
             let token = try await world.token(try #require(second.person), kids: second.kids)
@@ -134,7 +134,7 @@ import Web
             try await world.joinMunicipality(in: database, isIdentity: S.name == IdentityService.name)
             let joined = try await state(of: database)
             try await knockAsMunicipality(client, book, world, things)
-            #expect(try await state(of: database) == joined, "a municipality's knock at a school changes nothing that is kept")
+            try await expectEqual(state(of: database), joined, "a municipality's knock at a school changes nothing that is kept")
             try await openOwnPages(client, book, world)
             try await knockAtMunicipality(client, book, world, things)
         }
@@ -157,7 +157,7 @@ import Web
                     #expect(![.notFound, .forbidden].contains(seen.status) && seen.status.code < 500, "\(where_): \(seen.status)")
                 } else {
                     #expect(seen.status == .notFound, "\(where_): \(seen.status)")
-                    #expect(try await seen == knock(client, route.method, imagined, token), "\(where_)")
+                    try await expectEqual(seen, knock(client, route.method, imagined, token), "\(where_)")
                 }
             }
         }

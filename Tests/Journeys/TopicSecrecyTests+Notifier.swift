@@ -99,9 +99,9 @@ extension TopicSecrecyTests {
         for (topic, adult) in walk.adults {
             let alerts = try await database.rows(
                 "select subject || body_text || body_html from letter where person_id = \(adult) and kind = 'alert'", as: String.self)
-            TopicWalk.expect(alerts.map { (place: "an alert", text: $0) }, of: topic, Self.marks, shared: Self.shared)
+            TopicWalk.expectOpened(alerts.map { (place: "an alert", text: $0) }, of: topic, Self.marks, shared: Self.shared)
             let evening = letters.filter { $0.personID == adult }.map { (place: "the evening letter", text: $0.text + $0.html) }
-            TopicWalk.expect(evening, of: topic, ofDay, shared: Self.shared)
+            TopicWalk.expectOpened(evening, of: topic, ofDay, shared: Self.shared)
         }
 
         // Tomorrow morning's weekly letter tells of today. It names no gate and no goods, and sums them up instead.
@@ -113,7 +113,7 @@ extension TopicSecrecyTests {
         let ofWeek = everything.merging([.attendance: ["ПРОПУЩЕННОЕ", "Сверху вход"], .meals: ["буфет на"]]) { $1 }
         for (topic, adult) in walk.adults {
             let own = weekly.filter { $0.personID == adult }.map { (place: "the weekly letter", text: $0.text + $0.html) }
-            TopicWalk.expect(own, of: topic, ofWeek, shared: Self.shared)
+            TopicWalk.expectOpened(own, of: topic, ofWeek, shared: Self.shared)
         }
     }
 }

@@ -59,7 +59,7 @@ struct TopicWalk: Sendable {
             for mark in marks.values.joined() + shared { #expect(whole.contains(mark), "the mother reads «\(mark)»") }
             for (topic, adult) in adults {
                 let pages = try await read(paths, as: adult, closed: Set(Topic.allCases).subtracting([topic]), client)
-                Self.expect(pages, of: topic, marks, shared: shared)
+                Self.expectOpened(pages, of: topic, marks, shared: shared)
                 // Data for programs name the same addresses for everybody; a page offers them.
                 for page in pages where page.place.hasSuffix("html") {
                     for link in Self.links(in: page.text) where Self.isClosed(link, to: topic, doors) {
@@ -71,7 +71,7 @@ struct TopicWalk: Sendable {
     }
 
     /// What the adult of a topic was given holds all marks of that topic, and no others.
-    static func expect(_ texts: [(place: String, text: String)], of topic: Topic, _ marks: Marks, shared: [String] = []) {
+    static func expectOpened(_ texts: [(place: String, text: String)], of topic: Topic, _ marks: Marks, shared: [String] = []) {
         for mark in marks[topic] ?? [] {
             let isFound = texts.contains { $0.text.range(of: mark, options: .literal) != nil }
             #expect(isFound, "«\(topic.rawValue)» does not open its own «\(mark)» in \(texts.first?.place ?? "no text")")

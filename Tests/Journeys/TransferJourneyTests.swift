@@ -159,7 +159,7 @@ import Testing
             if Bool.random(using: &dice) { try await story.repeatEverything(first) }
             if absence != .whileAsked, let partner {
                 try await eventually(within: .seconds(60), "the others have arrived") { try await story.record(first).missing == [partner] }
-                #expect(try await story.record(first).state == .confirmed)
+                try await expectEqual(story.record(first).state, .confirmed)
                 let again = AskPartsAgain(id: first, by: nil, now: Date(timeIntervalSinceNow: 120))
                 try await identity.database.transaction { try again.run(in: $0, identity.outbox) }
             }

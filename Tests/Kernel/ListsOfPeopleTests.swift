@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite("Lists of people") struct ListsOfPeopleTests {
@@ -32,14 +33,14 @@ import Testing
 
     @Test("only namesakes get their patronymics") func patronymics() throws {
         let people = ["Агеев Пётр Ильич", "Агеев Петр Романович", "Агеев Пётр", "Агеев Иван Ильич"].map { ($0, "5А") }
-        #expect(try labels(people) == ["Агеев Пётр Ильич", "Агеев Петр Романович", "Агеев Пётр", "Агеев Иван"])
+        try expectEqual(labels(people), ["Агеев Пётр Ильич", "Агеев Петр Романович", "Агеев Пётр", "Агеев Иван"])
     }
 
     @Test("the same full name gets the class, and within one class a number") func fullNamesakes() throws {
-        #expect(try labels([("Ким Ян", "5А"), ("Ким Ян", "5А")]) == ["Ким Ян (1)", "Ким Ян (2)"])
-        #expect(
-            try labels([("Ким Ян Ильич", "5А"), ("Ким Ян Ильич", "6Б"), ("Ким Ян Ильич", "5А")])
-                == ["Ким Ян Ильич (5А, 1)", "Ким Ян Ильич (6Б)", "Ким Ян Ильич (5А, 2)"])
+        try expectEqual(labels([("Ким Ян", "5А"), ("Ким Ян", "5А")]), ["Ким Ян (1)", "Ким Ян (2)"])
+        try expectEqual(
+            labels([("Ким Ян Ильич", "5А"), ("Ким Ян Ильич", "6Б"), ("Ким Ян Ильич", "5А")]),
+            ["Ким Ян Ильич (5А, 1)", "Ким Ян Ильич (6Б)", "Ким Ян Ильич (5А, 2)"])
     }
 
     @Test("neither somebody who is given twice nor the erased are namesakes") func noNamesakes() {

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite struct MoneyTests {
@@ -34,7 +35,7 @@ import Testing
     @Test func jsonIsOneIntegerOfKopecks() throws {
         let text = try JSONEncoder().encode([Money(kopecks: -4550)])
         #expect(String(decoding: text, as: UTF8.self) == "[-4550]")
-        #expect(try JSONDecoder().decode([Money].self, from: text) == [Money(kopecks: -4550)])
+        try expectEqual(JSONDecoder().decode([Money].self, from: text), [Money(kopecks: -4550)])
         #expect(throws: DecodingError.self) { try JSONDecoder().decode([Money].self, from: Data("[45.5]".utf8)) }
     }
 

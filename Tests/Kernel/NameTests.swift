@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite struct ClassNameTests {
@@ -62,7 +63,7 @@ import Testing
             #expect(last < next)
             #expect(next.text == next.uuidString.lowercased())
             #expect(next.uuid.6 >> 4 == 7 && next.uuid.8 >> 6 == 0b10)
-            #expect(abs(try #require(next.moment).timeIntervalSince(moment)) < 0.0011)
+            expect(abs(try #require(next.moment).timeIntervalSince(moment)) < 0.0011)
             last = next
         }
         #expect(Set((0..<1000).map { _ in UUID.v7(at: Date(timeIntervalSince1970: 1)) }).count == 1000)

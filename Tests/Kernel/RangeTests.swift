@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite("Ranges of days, sums, counts and texts") struct RangeTests {
@@ -12,7 +13,7 @@ import Testing
     @Test("a day that was kept beyond them is read as their end, or written as it is") func keptDays() throws {
         let read = try JSONDecoder().decode([Day].self, from: Data(#"["0001-01-01","9999-12-31"]"#.utf8))
         #expect(read == [Day.range.lowerBound, Day.range.upperBound])
-        #expect((try #require(Day(year: 9999, month: 12, day: 31)) + 1).iso == "10000-01-01")
+        expectEqual((try #require(Day(year: 9999, month: 12, day: 31)) + 1).iso, "10000-01-01")
     }
 
     @Test("sums that do not fit are counted with, and are not possible") func sums() {

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite struct DayTests {
@@ -18,7 +19,7 @@ import Testing
             let parts = calendar.dateComponents(
                 [.year, .month, .day, .weekday], from: Date(timeIntervalSince1970: Double(number) * 86_400))
             #expect(parts.year == day.year && parts.month == day.month && parts.day == day.day)
-            #expect(try #require(parts.weekday) == day.weekday % 7 + 1)
+            try expectEqual(#require(parts.weekday), day.weekday % 7 + 1)
         }
     }
 
@@ -43,7 +44,7 @@ import Testing
 
     @Test func jsonIsItsText() throws {
         let day = try #require(Day("2024-02-29"))
-        #expect(String(decoding: try JSONEncoder().encode([day]), as: UTF8.self) == #"["2024-02-29"]"#)
+        expectEqual(String(decoding: try JSONEncoder().encode([day]), as: UTF8.self), #"["2024-02-29"]"#)
         #expect(throws: DecodingError.self) { try JSONDecoder().decode([Day].self, from: Data(#"["29.02.2024"]"#.utf8)) }
     }
 }

@@ -1,4 +1,5 @@
 import Kernel
+import Support
 import Testing
 
 @Suite("Working days") struct WorkingDayTests {
@@ -9,6 +10,6 @@ import Testing
             ("2026-03-06", 1, "2026-03-10"), ("2027-04-30", 1, "2027-05-04"), ("2023-01-06", 1, "2023-01-09"),
         ])
     func deadline(from: String, count: Int, last: String) throws {
-        #expect(try #require(Day(from)).adding(workingDays: count).iso == last)
+        try expectEqual(#require(Day(from)).adding(workingDays: count).iso, last)
     }
 }

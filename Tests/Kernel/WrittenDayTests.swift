@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @Suite struct WrittenDayTests {
@@ -13,7 +14,7 @@ import Testing
             "14 May 2013", "41408", " 14.05.2013 ",
         ])
     func read(_ text: String) throws {
-        #expect(try WrittenDay(text).day == Day(year: 2013, month: 5, day: 14))
+        try expectEqual(WrittenDay(text).day, Day(year: 2013, month: 5, day: 14))
     }
 
     @Test("What may be two days is neither, and what is none is said to be so")
@@ -30,9 +31,9 @@ import Testing
 
     @Test("Two digits mean the latest year that has been")
     func century() throws {
-        #expect(try WrittenDay("01.09.98", lastYear: 2026).day.year == 1998)
-        #expect(try WrittenDay("01.09.26", lastYear: 2026).day.year == 2026)
-        #expect(try WrittenDay("01.09.27", lastYear: 2026).day.year == 1927)
+        try expectEqual(WrittenDay("01.09.98", lastYear: 2026).day.year, 1998)
+        try expectEqual(WrittenDay("01.09.26", lastYear: 2026).day.year, 2026)
+        try expectEqual(WrittenDay("01.09.27", lastYear: 2026).day.year, 1927)
     }
 
     @Test("A day written in any of these ways is read as it was meant", arguments: 0..<300)
@@ -43,6 +44,6 @@ import Testing
             day.iso, "\(two(day.day)).\(two(day.month)).\(day.year)", "\(day.day).\(day.month).\(two(day.year % 100))",
             "\(day.daysSince1970 + 25_569)", "\(day.iso) 00:00:00",
         ]
-        for text in texts { #expect(try WrittenDay(text, lastYear: 2030).day == day, "\(text)") }
+        for text in texts { try expectEqual(WrittenDay(text, lastYear: 2030).day, day, "\(text)") }
     }
 }

@@ -23,10 +23,10 @@ import Testing
             let before = TransferInFamily(id: old, from: school.masha, to: school.egor, amount: .roubles(10), by: school.mother)
             try await school.database.transaction { try before.run(in: $0, school.outbox, at: school.now) }
             for token in [old, new, old, new] {
-                #expect(try await mother.post(path, ["id": token.text, "to": school.egor.text, "amount": "10"]).status == .seeOther)
+                try await expectEqual(mother.post(path, ["id": token.text, "to": school.egor.text, "amount": "10"]).status, .seeOther)
             }
-            #expect(try await school.account(school.egor)?.balance == .roubles(20))
-            #expect(try await school.database.rows("select id from transfer where id = \(new)", as: UUID.self).isEmpty)
+            try await expectEqual(school.account(school.egor)?.balance, .roubles(20))
+            try await expect(school.database.rows("select id from transfer where id = \(new)", as: UUID.self).isEmpty)
         }
     }
 }

@@ -68,14 +68,14 @@ import Web
             let much = try await mother.post(path, ["id": id.text, "to": school.egor.text, "amount": "301"])
             #expect(much.status == .unprocessableContent)
             #expect(much.body.contains("можно перевести не больше 300") && much.body.contains("value=\"301\"") && much.body.contains(id.text))
-            #expect(try await mother.post(path, ["to": school.egor.text, "amount": "много"]).body.contains("Укажите сумму больше нуля"))
+            try await expect(mother.post(path, ["to": school.egor.text, "amount": "много"]).body.contains("Укажите сумму больше нуля"))
             // Another family's child, whatever the form says.
-            #expect(try await mother.post(path, ["to": school.timur.text, "amount": "5"]).body.contains("Выберите одного из своих детей."))
+            try await expect(mother.post(path, ["to": school.timur.text, "amount": "5"]).body.contains("Выберите одного из своих детей."))
             for _ in 1...2 {
                 let moved = try await mother.post(path, ["id": id.text, "to": school.egor.text, "amount": "100,50"])
                 #expect(moved.status == .seeOther)
             }
-            #expect(try await school.account(school.egor)?.balance == Money(kopecks: 10_050))
+            try await expectEqual(school.account(school.egor)?.balance, Money(kopecks: 10_050))
             let given = try await mother.get("/ledger/children/\(school.masha.text)/statement")
             Self.isWhole(given)
             #expect(given.body.contains("Перевод другому ребёнку: Егор"))
@@ -95,16 +95,16 @@ import Web
                 friend, kids: [.init(id: school.masha, name: "Маша", accent: "sea"), .init(id: school.egor, name: "Егор", accent: "plum")])
             let path = "/ledger/children/\(school.masha.text)/transfers"
             // ID-30: he sees the money and decides nothing about it.
-            #expect(try await friend.get(path).status == .notFound)
-            #expect(try await friend.post(path, ["to": school.egor.text, "amount": "5"]).status == .notFound)
-            #expect(try await friend.get("/ledger/children/\(school.masha.text)/limit").status == .notFound)
-            #expect(try await friend.post("/ledger/children/\(school.masha.text)/limit", ["limit": "5"]).status == .notFound)
-            #expect(try await friend.post("/ledger/children/\(school.egor.text)/transfers", ["to": school.masha.text, "amount": "5"]).status == .notFound)
-            #expect(try await friend.get("/ledger/children/\(school.masha.text)/cash-outs").status == .notFound)
+            try await expectEqual(friend.get(path).status, .notFound)
+            try await expectEqual(friend.post(path, ["to": school.egor.text, "amount": "5"]).status, .notFound)
+            try await expectEqual(friend.get("/ledger/children/\(school.masha.text)/limit").status, .notFound)
+            try await expectEqual(friend.post("/ledger/children/\(school.masha.text)/limit", ["limit": "5"]).status, .notFound)
+            try await expectEqual(friend.post("/ledger/children/\(school.egor.text)/transfers", ["to": school.masha.text, "amount": "5"]).status, .notFound)
+            try await expectEqual(friend.get("/ledger/children/\(school.masha.text)/cash-outs").status, .notFound)
             let statement = try await friend.get("/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Перевод другому ребёнку семьи"))
             #expect(!statement.body.contains("/statement?month=2026-11#line-"))
-            #expect(try await school.account(school.egor)?.balance == .roubles(10))
+            try await expectEqual(school.account(school.egor)?.balance, .roubles(10))
         }
     }
 
@@ -124,17 +124,17 @@ import Web
             Self.isWhole(try await mother.get(form))
             let wrong = try await mother.post(form, ["amount": "31", "reason": "Не брала"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("можно вернуть только 30"))
-            #expect(try await mother.post(form, ["amount": "30", "reason": ""]).body.contains("Коротко опишите, что случилось."))
-            #expect(try await mother.post(form, ["id": UUID.v7().text, "amount": "30", "reason": "Не брала"]).status == .seeOther)
-            #expect(try await mother.get(form).body.contains("ждёт решения школы"))
-            #expect(try await mother.post("/ledger/children/\(school.timur.text)/charges/\(juice.chargeID.text)/refund", ["amount": "1", "reason": "x"]).status == .notFound)
+            try await expect(mother.post(form, ["amount": "30", "reason": ""]).body.contains("Коротко опишите, что случилось."))
+            try await expectEqual(mother.post(form, ["id": UUID.v7().text, "amount": "30", "reason": "Не брала"]).status, .seeOther)
+            try await expect(mother.get(form).body.contains("ждёт решения школы"))
+            try await expectEqual(mother.post("/ledger/children/\(school.timur.text)/charges/\(juice.chargeID.text)/refund", ["amount": "1", "reason": "x"]).status, .notFound)
 
             let cashier = try await cabinet.reader(cashier, sections: ["refunds"])
             let sales = try await cashier.get("/ledger/refunds")
             Self.isWhole(sales)
             #expect(sales.body.contains("Булочка") && !sales.body.contains("Маша"))
             #expect(sales.body.contains(form), "a sale of the cashier's page, which named no till")
-            #expect(try await cashier.get("/ledger/refunds?code=0270-000-001").body.contains(form))
+            try await expect(cashier.get("/ledger/refunds?code=0270-000-001").body.contains(form))
             let nothing = try await cashier.get("/ledger/refunds?code=0270000002").body
             #expect(!nothing.contains(form) && nothing.contains("нет записей по такому счёту"))
             let asked = try await cashier.post(
@@ -148,18 +148,18 @@ import Web
             #expect(!waiting.body.contains("Маша"))
             let requests = try await school.database.read { try $0.rows("select id from refund_request order by amount", as: UUID.self) }
             let path = "/ledger/children/\(school.masha.text)/refunds/"
-            #expect(try await cashier.post(path + requests[0].text + "/confirmation", [:]).status == .notFound)
+            try await expectEqual(cashier.post(path + requests[0].text + "/confirmation", [:]).status, .notFound)
             let decided = try #require(try await tutor.post(path + requests[0].text + "/confirmation", [:]).location)
-            #expect(try await tutor.get(decided).body.contains(/class="notice" role="status">[^<]*озвращено/))
+            try await expect(tutor.get(decided).body.contains(/class="notice" role="status">[^<]*озвращено/))
             let silent = try await tutor.post(path + requests[1].text + "/refusal", ["answer": " "])
             #expect(silent.status == .unprocessableContent && silent.body.contains("почему деньги не возвращены"))
-            #expect(try await tutor.post(path + requests[1].text + "/refusal", ["answer": "Булочка выдана"]).status == .seeOther)
+            try await expectEqual(tutor.post(path + requests[1].text + "/refusal", ["answer": "Булочка выдана"]).status, .seeOther)
             let statement = try await mother.get("/ledger/children/\(school.masha.text)/statement")
             Self.isWhole(statement)
             for text in ["Возврат ошибочного списания: Сок", "заявитель: вы; подтвердил: тьютор", "+30,00", "не возвращено", "Булочка выдана", "#sale-\(bun.saleID.text)"] {
                 #expect(statement.body.contains(text), "\(text)")
             }
-            #expect(try await school.account(school.masha)?.balance == .roubles(255))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(255))
         }
     }
 
@@ -173,10 +173,10 @@ import Web
             let mother = try await cabinet.mother()
             let path = "/ledger/children/\(school.masha.text)/cash-outs"
             Self.isWhole(try await mother.get(path))
-            #expect(try await mother.post(path, ["amount": "301", "way": "cashDesk"]).body.contains("можно вернуть не больше 300"))
-            #expect(try await mother.post(path, ["amount": "5", "way": "bank"]).body.contains("Укажите реквизиты для перевода"))
-            #expect(try await mother.post(path, ["id": UUID.v7().text, "amount": "200", "way": "cashDesk"]).status == .seeOther)
-            #expect(try await mother.get(path).body.contains("ответ до 30\u{a0}ноября"))
+            try await expect(mother.post(path, ["amount": "301", "way": "cashDesk"]).body.contains("можно вернуть не больше 300"))
+            try await expect(mother.post(path, ["amount": "5", "way": "bank"]).body.contains("Укажите реквизиты для перевода"))
+            try await expectEqual(mother.post(path, ["id": UUID.v7().text, "amount": "200", "way": "cashDesk"]).status, .seeOther)
+            try await expect(mother.get(path).body.contains("ответ до 30\u{a0}ноября"))
             let accountant = try await cabinet.accountant()
             let list = try await accountant.get("/ledger/cash-outs")
             Self.isWhole(list)
@@ -185,11 +185,11 @@ import Web
             let pay = "/ledger/schools/\(school.school.text)/cash-outs/\(id.text)/payment"
             let silent = try await accountant.post(pay, ["paper": ""])
             #expect(silent.status == .unprocessableContent && silent.body.contains("Укажите номер расходного ордера"))
-            #expect(try await accountant.post(pay, ["paper": "РКО-7"]).status == .seeOther)
-            #expect(try await mother.get(path).body.contains("ордер № РКО-7"))
+            try await expectEqual(accountant.post(pay, ["paper": "РКО-7"]).status, .seeOther)
+            try await expect(mother.get(path).body.contains("ордер № РКО-7"))
             let statement = try await mother.get("/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Выплачено со счёта") && statement.body.contains("−200,00"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -207,7 +207,7 @@ import Web
             #expect(days.body.contains("−128,00") && !days.body.contains("+300,00") && days.body.contains("Остаток на начало 300"))
             let byCard = try await mother.get(path + "?kind=top-ups&method=bankCard")
             #expect(!byCard.body.contains("+300,00"))
-            #expect(try await mother.get(path + "?method=cashDesk").body.contains("+300,00"))
+            try await expect(mother.get(path + "?method=cashDesk").body.contains("+300,00"))
             let refusals = try await mother.get(path + "?kind=refused")
             #expect(refusals.body.contains("Торт &lt;большой&gt;") && !refusals.body.contains("−128,00"))
             // What is left out is said, and turning the pages leaves the same out.
@@ -262,7 +262,7 @@ import Web
                 "id": UUID.v7().text, "account": "0270 000 001", "title": "Питание многодетных", "certificate": "17/1", "issuer": "УСЗН",
                 "from": "2026-11-01", "until": "2027-05-31", "pays_for": "collective", "amount": "100", "every": "schoolDay",
             ]
-            for _ in 1...2 { #expect(try await accountant.post("/ledger/subsidies", form).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(accountant.post("/ledger/subsidies", form).status, .seeOther) }
             let again = try await accountant.post("/ledger/subsidies", form.merging(["id": UUID.v7().text]) { $1 })
             #expect(again.body.contains("По этой справке у ребёнка уже есть дотация."))
             let list = try await accountant.get("/ledger/subsidies")
@@ -281,10 +281,10 @@ import Web
             }
             let id = try #require(try await school.database.read { try $0.first("select id from subsidy", as: UUID.self) })
             let end = "/ledger/schools/\(school.school.text)/subsidies/\(id.text)/end"
-            #expect(try await mother.post(end, [:]).status == .notFound)
-            #expect(try await accountant.post(end, [:]).status == .seeOther)
-            #expect(try await mother.get("/ledger/children/\(school.masha.text)/subsidies").body.contains("прекращена досрочно"))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(mother.post(end, [:]).status, .notFound)
+            try await expectEqual(accountant.post(end, [:]).status, .seeOther)
+            try await expect(mother.get("/ledger/children/\(school.masha.text)/subsidies").body.contains("прекращена досрочно"))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -297,13 +297,13 @@ import Web
             let path = "/ledger/children/\(school.masha.text)/low-balance"
             let wrong = try await mother.post(path, ["below": "много"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"много\""))
-            #expect(try await mother.post(path, ["below": "200"]).status == .seeOther)
-            #expect(try await mother.get("/ledger/children/\(school.masha.text)/limit").body.contains("value=\"200\""))
+            try await expectEqual(mother.post(path, ["below": "200"]).status, .seeOther)
+            try await expect(mother.get("/ledger/children/\(school.masha.text)/limit").body.contains("value=\"200\""))
             let charges = [80, 40, 10].map { school.charge(school.masha, $0) }
             try await school.database.transaction { tx in
                 try WhenChargeIsAsked(now: school.now).react(to: (charges + charges).map { Received($0) }, in: tx, school.outbox)
             }
-            #expect(try await school.said().filter { $0 == BalanceLow.name }.count == 1)
+            try await expectEqual(school.said().filter { $0 == BalanceLow.name }.count, 1)
         }
     }
 
@@ -319,16 +319,16 @@ import Web
                 #expect(seen.status == .ok)
                 return seen.body
             }
-            #expect(try await masha.post("\(home)/left-today", ["shown": "yes"]).status == .notFound)
-            #expect(try await left().isEmpty)
-            #expect(try await mother.post("\(home)/left-today", ["shown": "yes"]).status == .seeOther)
-            #expect(try await mother.get("\(home)/limit").body.contains("Скрыть сумму"))
+            try await expectEqual(masha.post("\(home)/left-today", ["shown": "yes"]).status, .notFound)
+            try await expect(left().isEmpty)
+            try await expectEqual(mother.post("\(home)/left-today", ["shown": "yes"]).status, .seeOther)
+            try await expect(mother.get("\(home)/limit").body.contains("Скрыть сумму"))
             for (limit, sum) in [("", "300"), ("120", "120"), ("500", "300")] {
-                #expect(try await mother.post("\(home)/limit", ["limit": limit]).status == .seeOther)
-                #expect(try await left().contains("<b>\(sum)\u{a0}₽</b>"))
+                try await expectEqual(mother.post("\(home)/limit", ["limit": limit]).status, .seeOther)
+                try await expect(left().contains("<b>\(sum)\u{a0}₽</b>"))
             }
-            #expect(try await mother.post("\(home)/left-today", ["shown": "no"]).status == .seeOther)
-            #expect(try await left().isEmpty)
+            try await expectEqual(mother.post("\(home)/left-today", ["shown": "no"]).status, .seeOther)
+            try await expect(left().isEmpty)
         }
     }
 

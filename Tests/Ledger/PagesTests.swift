@@ -172,16 +172,16 @@ struct Cabinet: Sendable {
             Self.isWhole(try await mother.get(path))
             let set = try await mother.post(path, ["limit": "150,50"])
             #expect(set.status == .seeOther)
-            #expect(try await school.account(school.masha)?.dailyLimit == Money(kopecks: 15_050))
+            try await expectEqual(school.account(school.masha)?.dailyLimit, Money(kopecks: 15_050))
             for wrong in ["-5", "много", "100000000"] {
                 let again = try await mother.post(path, ["limit": wrong])
                 #expect(again.status == .unprocessableContent)
                 #expect(again.body.contains("Укажите сумму от 0 до"))
                 #expect(again.body.contains("value=\"\(wrong)\""))
             }
-            #expect(try await mother.post(path, ["limit": ""]).status == .seeOther)
-            #expect(try await school.account(school.masha)?.dailyLimit == nil)
-            #expect(try await school.said().filter { $0 == "ledger.account.changed.v1" }.count == 5)
+            try await expectEqual(mother.post(path, ["limit": ""]).status, .seeOther)
+            try await expect(school.account(school.masha)?.dailyLimit == nil)
+            try await expectEqual(school.said().filter { $0 == "ledger.account.changed.v1" }.count, 5)
         }
     }
 
@@ -209,7 +209,7 @@ struct Cabinet: Sendable {
             for last in [told(3, [sweets], ended: true), told(2, [sweets])] {
                 try await school.database.transaction { try KnownBans.remember([last], in: $0) }
             }
-            #expect(try await mother.get(path).body.contains("Ничего не запрещено."))
+            try await expect(mother.get(path).body.contains("Ничего не запрещено."))
         }
     }
 
@@ -226,7 +226,7 @@ struct Cabinet: Sendable {
                 #expect(found.body.contains("I44F2EUE1"))
                 #expect(!found.body.contains("Маша"))
             }
-            #expect(try await accountant.get("/ledger/desk?code=1").body.contains("Сверьте цифры с договором."))
+            try await expect(accountant.get("/ledger/desk?code=1").body.contains("Сверьте цифры с договором."))
             let path = "/ledger/children/\(school.masha.text)/top-ups"
             let form = ["id": UUID.v7().text, "amount": "500", "receipt": "ПКО-118"]
             for _ in 1...2 {
@@ -235,7 +235,7 @@ struct Cabinet: Sendable {
                 let after = try await accountant.get(taken.location ?? "")
                 #expect(after.body.contains("500\u{a0}₽ зачислено на счёт 0270\u{a0}000\u{a0}001, чек № ПКО-118."))
             }
-            #expect(try await school.account(school.masha)?.balance == .roubles(500))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
             let used = try await accountant.post(path, ["id": UUID.v7().text, "amount": "5", "receipt": "ПКО-118"])
             #expect(used.body.contains("Эта касса уже выдала чек с таким номером."))
             let changed = try await accountant.post(path, form.merging(["amount": "600"]) { $1 })
@@ -243,7 +243,7 @@ struct Cabinet: Sendable {
             let wrong = try await accountant.post(path, ["amount": "0", "receipt": ""])
             #expect(wrong.body.contains("Укажите сумму больше нуля"))
             #expect(wrong.body.contains("Укажите номер выданного чека."))
-            #expect(try await school.account(school.masha)?.balance == .roubles(500))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
         }
     }
 
@@ -257,7 +257,7 @@ struct Cabinet: Sendable {
             Self.isWhole(piece)
             #expect(!piece.body.contains("<html"))
             #expect(piece.body.contains("500\u{a0}₽"))
-            #expect(try await cabinet.mother().get(path, accept: "application/json").body.contains(#""balance":50000"#))
+            try await expect(cabinet.mother().get(path, accept: "application/json").body.contains(#""balance":50000"#))
         }
     }
 
@@ -287,11 +287,11 @@ struct Cabinet: Sendable {
                 #expect(seen.status == .seeOther && seen.location?.hasPrefix("/identity/sign-in") == true)
             }
             for reader in [strangers[0], strangers[1], strangers[3]] {
-                #expect(try await reader.get("/ledger/desk").status == .notFound)
-                #expect(try await reader.get("/ledger/cash-outs").status == .notFound)
-                #expect(try await reader.get("/ledger/refunds").status == .notFound)
+                try await expectEqual(reader.get("/ledger/desk").status, .notFound)
+                try await expectEqual(reader.get("/ledger/cash-outs").status, .notFound)
+                try await expectEqual(reader.get("/ledger/refunds").status, .notFound)
             }
-            #expect(try await strangers[3].get("/ledger/money").status == .notFound)
+            try await expectEqual(strangers[3].get("/ledger/money").status, .notFound)
             let elsewhere = try await strangers[2].get("/ledger/desk?code=0270000001")
             #expect(!elsewhere.body.contains("I44F2EUE1"))
         }

@@ -101,10 +101,10 @@ import Testing
     @Test("The money lasts for weekdays only, and a month that ends first says nothing")
     func forecast() throws {
         // Friday the 20th: Monday to Thursday can be paid.
-        #expect(try picture(today: 20).lastsUntil == day(26))
-        #expect(try picture(today: 20, lunch: nil).lastsUntil == nil)
-        #expect(try picture(today: 20, lunch: 401).lastsUntil == nil)
-        #expect(try picture(today: 27).lastsUntil == nil)
+        try expectEqual(picture(today: 20).lastsUntil, day(26))
+        try expect(picture(today: 20, lunch: nil).lastsUntil == nil)
+        try expect(picture(today: 20, lunch: 401).lastsUntil == nil)
+        try expect(picture(today: 27).lastsUntil == nil)
     }
 
     @Test("The drawing is well-formed, without styles of its own, and every word in it is escaped")

@@ -96,7 +96,7 @@ import Web
                     #expect(kept[0] <= 1 && (kept[0] == 1 || table != "transfer"), "seed \(seed), round \(round): \(kept) in \(table)")
                 }
             }
-            #expect(try await school.firstDifference() == nil, "seed \(seed)")
+            try await expect(school.firstDifference() == nil, "seed \(seed)")
         }
     }
 

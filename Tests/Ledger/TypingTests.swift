@@ -57,18 +57,18 @@ import Testing
             let payment = try await Self.pay("100", cabinet, emulator)
             for (place, typed) in (Self.spellings + ["I44F2EUE1", "i44f2eue1", "Ш44А2УГУ1", "I44F2ЕUЕ1"]).enumerated() {
                 let code = Self.query(typed)
-                #expect(try await accountant.get("/ledger/desk?code=\(code)").body.contains("\(school.masha.text)/top-ups"), "\(typed)")
-                #expect(try await accountant.get("/ledger/desk/cards?code=\(code)").body.contains(payment.id.text), "\(typed)")
+                try await expect(accountant.get("/ledger/desk?code=\(code)").body.contains("\(school.masha.text)/top-ups"), "\(typed)")
+                try await expect(accountant.get("/ledger/desk/cards?code=\(code)").body.contains(payment.id.text), "\(typed)")
                 let subsidy = Self.subsidy.merging(["account": typed, "certificate": "17/\(place)"]) { $1 }
-                #expect(try await accountant.post("/ledger/subsidies", subsidy).status == .seeOther, "\(typed)")
+                try await expectEqual(accountant.post("/ledger/subsidies", subsidy).status, .seeOther, "\(typed)")
                 let certificate = Self.certificate.merging(["account": typed]) { $1 }
-                #expect(try await accountant.post("/ledger/certificates", certificate).status == .seeOther, "\(typed)")
+                try await expectEqual(accountant.post("/ledger/certificates", certificate).status, .seeOther, "\(typed)")
             }
-            #expect(try await accountant.get("/ledger/desk?code=0270-000-009").body.contains("Сверьте цифры с договором."))
-            #expect(try await !accountant.get("/ledger/desk/cards?code=0270-000-002").body.contains(payment.id.text))
+            try await expect(accountant.get("/ledger/desk?code=0270-000-009").body.contains("Сверьте цифры с договором."))
+            try await expect(!accountant.get("/ledger/desk/cards?code=0270-000-002").body.contains(payment.id.text))
             // A payment's own number keeps its hyphens.
-            #expect(
-                try await accountant.get("/ledger/desk/cards?code=\(payment.id.text)").body.contains("card-payments/\(payment.id.text)"))
+            try await expect(
+                accountant.get("/ledger/desk/cards?code=\(payment.id.text)").body.contains("card-payments/\(payment.id.text)"))
         }
     }
 
@@ -77,7 +77,7 @@ import Testing
         try await story { cabinet, _ in
             let school = cabinet.school
             let accountant = try await cabinet.accountant()
-            #expect(try await accountant.post("/ledger/subsidies", Self.subsidy).status == .seeOther)
+            try await expectEqual(accountant.post("/ledger/subsidies", Self.subsidy).status, .seeOther)
             let again = try await accountant.post("/ledger/subsidies", Self.subsidy.merging(["certificate": "1577-720-574"]) { $1 })
             #expect(again.status == .unprocessableContent && again.body.contains("По этой справке у ребёнка уже есть дотация."))
             let list = """
@@ -113,39 +113,39 @@ import Testing
             try await school.decide([lunch])
 
             let payment = try await Self.pay(typed, cabinet, emulator)
-            #expect(try await school.account(school.masha)?.balance == .roubles(700) + sum)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(700) + sum)
             try await send(accountant, "\(office)/card-payments/\(payment.id.text)/refunds", ["amount": typed, "reason": "Ошиблись"])
-            #expect(try await school.account(school.masha)?.balance == .roubles(700))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(700))
             try await send(accountant, "/ledger/children/\(school.timur.text)/top-ups", ["amount": typed, "receipt": "ПКО-1"])
-            #expect(try await school.account(school.timur)?.balance == sum)
+            try await expectEqual(school.account(school.timur)?.balance, sum)
             try await send(mother, "\(home)/transfers", ["amount": typed, "to": school.egor.text])
-            #expect(try await school.account(school.egor)?.balance == sum)
+            try await expectEqual(school.account(school.egor)?.balance, sum)
             try await send(mother, "\(home)/limit", ["limit": typed])
-            #expect(try await stored("select daily_limit from meals_account where daily_limit is not null") == [sum])
+            try await expectEqual(stored("select daily_limit from meals_account where daily_limit is not null"), [sum])
             try await send(mother, "\(home)/low-balance", ["below": typed])
-            #expect(try await mother.get("\(home)/limit").body.contains("name=\"below\" type=\"text\" value=\"\(kopecks / 100)"))
+            try await expect(mother.get("\(home)/limit").body.contains("name=\"below\" type=\"text\" value=\"\(kopecks / 100)"))
             try await send(mother, "\(home)/cash-outs", ["amount": typed, "way": "cashDesk"])
-            #expect(try await stored("select amount from cash_out") == [sum])
+            try await expectEqual(stored("select amount from cash_out"), [sum])
             try await send(mother, "\(home)/charges/\(lunch.chargeID.text)/refund", ["amount": typed, "reason": "Не брала"])
-            #expect(try await stored("select amount from refund_request") == [sum])
+            try await expectEqual(stored("select amount from refund_request"), [sum])
             try await send(accountant, "/ledger/subsidies", Self.subsidy.merging(["amount": typed]) { $1 })
-            #expect(try await stored("select amount from subsidy") == [sum])
+            try await expectEqual(stored("select amount from subsidy"), [sum])
             try await send(accountant, "/ledger/certificates", Self.certificate.merging(["nominal": typed]) { $1 })
-            #expect(try await stored("select nominal from certificate") == [sum])
+            try await expectEqual(stored("select nominal from certificate"), [sum])
             let service = ["title": "Шахматы", "provider": "Школа", "rhythm": "month", "price": typed, "from": "2026-09-01"]
             let page = try await send(accountant, "\(office)/services", service)
             try await send(accountant, "\(page)/price", ["price": typed])
-            #expect(Set(try await stored("select price from service_price")) == [sum])
+            expectEqual(Set(try await stored("select price from service_price")), [sum])
         }
     }
 
     @Test("A partner's program keeps to its dialect: no groups of digits, no units") func partners() async throws {
         try await Cabinet.story(school) { cabinet in
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
-            #expect(try await terminal.pay("1", "0270-000-001", "200")["result"] == "4")
-            #expect(!terminal.isCredited(try await terminal.pay("2", "0270000001", Self.query("200 руб"))))
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .zero)
-            #expect(terminal.isCredited(try await terminal.pay("3", "0270000001", "200")))
+            try await expectEqual(terminal.pay("1", "0270-000-001", "200")["result"], "4")
+            expect(!terminal.isCredited(try await terminal.pay("2", "0270000001", Self.query("200 руб"))))
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .zero)
+            expect(terminal.isCredited(try await terminal.pay("3", "0270000001", "200")))
         }
     }
 }

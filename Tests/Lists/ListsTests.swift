@@ -40,7 +40,7 @@ import Web
         let short = LongLoading(.v7(), rows: 1, for: nil, database)
         try await short.run(failure: { _ in "" }) { $0.add(1) }
         await #expect(throws: Late.self) { try await short.run(failure: { _ in "" }) { _ in throw Late() } }
-        #expect(try await database.rows("select count(*) from list_loading", as: Int.self) == [0])
+        try await expectEqual(database.rows("select count(*) from list_loading", as: Int.self), [0])
     }
 
     @Test("An upload is deleted after a day, unless its endpoint keeps it longer") func forgotten() async throws {
@@ -55,13 +55,13 @@ import Web
                     now: now - upload.age, until: upload.until, in: tx)
             }
         }
-        #expect(try await DeleteOldLists(database, logger: Logger(label: "test")).round() == 2)
+        try await expectEqual(DeleteOldLists(database, logger: Logger(label: "test")).round(), 2)
         let kept = try await database.rows("select file_name from brought_list order by 1", as: String.self)
         #expect(kept == ["fresh", "waiting"])
     }
 
     @Test("every text of the pages has its Russian") func catalogue() throws {
         let root = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
-        #expect(try CatalogueCheck.missing(in: root.appending(path: "Shared/Lists").path) == [])
+        try expectEqual(CatalogueCheck.missing(in: root.appending(path: "Shared/Lists").path), [])
     }
 }

@@ -33,6 +33,6 @@ import Testing
         // Another's key signs for nobody.
         let stranger = Mailer(relay, signedBy: try await self.key(), logger: Logger(label: "mail"))
         try await stranger.send(letter(1, subject: "x"))
-        #expect(try await server.taken(4)[3].isSigned == false)
+        try await expectEqual(server.taken(4)[3].isSigned, false)
     }
 }

@@ -64,7 +64,7 @@ import Testing
             )
         }
         await #expect { try await mailer.send(letter(to: "a@пример..рф")) } throws: { MailDiagnosis("\($0)") == .noMailbox }
-        #expect(try await mailer.send(letter(to: "a@пример.рф")) == "250 taken")
-        #expect(try await server.taken(1).map(\.to) == [["a@xn--e1afmkfd.xn--p1ai"]])
+        try await expectEqual(mailer.send(letter(to: "a@пример.рф")), "250 taken")
+        try await expectEqual(server.taken(1).map(\.to), [["a@xn--e1afmkfd.xn--p1ai"]])
     }
 }

@@ -45,7 +45,7 @@ private func mailer(_ server: MailServer, tls: Bool = false, password: String? =
         let server = try await MailServer("plain")
         let mailer = mailer(server)
         for number in 1...20 { try await mailer.send(letter(number)) }
-        #expect(Set(try await server.taken(20).map(\.peer)).count == 1)
+        expectEqual(Set(try await server.taken(20).map(\.peer)).count, 1)
     }
 
     @Test("a refusal for good, a refusal for now and a lost answer are told apart") func failures() async throws {
@@ -93,7 +93,7 @@ private func mailer(_ server: MailServer, tls: Bool = false, password: String? =
             return
         }
         try await mailer.send(letter())
-        #expect(try await server.taken(1)[0].hello == name)
+        try await expectEqual(server.taken(1)[0].hello, name)
     }
 
     @Test("a server may take ten minutes for a letter; one that never answers may have taken it") func patience() async throws {
@@ -135,7 +135,7 @@ private func mailer(_ server: MailServer, tls: Bool = false, password: String? =
         let certificate = (file: "\(folder)/cert.pem", key: "\(folder)/key.pem")
         let server = try await MailServer("tls", certificate: certificate)
         try await mailer(server, tls: true, password: "right horse", authority: certificate.file, name: "localhost").send(letter())
-        #expect(try await server.taken(1)[0].tls)
+        try await expect(server.taken(1)[0].tls)
         for wrong in [
             mailer(server, tls: true, password: "wrong", authority: certificate.file, name: "localhost"),
             mailer(server, tls: true, password: "right horse", authority: certificate.file, name: "127.0.0.1"),
@@ -143,7 +143,7 @@ private func mailer(_ server: MailServer, tls: Bool = false, password: String? =
         ] {
             await #expect(throws: (any Error).self) { try await wrong.send(letter()) }
         }
-        #expect(try await server.taken(1).count == 1)
+        try await expectEqual(server.taken(1).count, 1)
     }
 
     @Test("no header can be smuggled in by a value") func noInjection() {

@@ -136,12 +136,12 @@ private struct Pair {
 @Suite("A consumer catches up by itself") struct CatchUpTests {
     @Test("a new queue is filled a page at a time, and a restart fetches nothing again") func newQueue() async throws {
         try await Pair.with(pupils: 1200) { pair async throws in
-            #expect(try await pair.lacking() == ["identity": 1])
-            #expect(try await pair.settle() == [500, 500, 200])
-            #expect(try await pair.lacking() == [:])
-            #expect(try await pair.consumer.pupils() == pair.owner.pupils())
-            #expect(try await pair.owner.database.read { try Peer.all(in: $0) }.map(\.waitsFor) == [[], []])
-            #expect(try await Pair(pair.owner.database, pair.consumer.database).settle() == [])
+            try await expectEqual(pair.lacking(), ["identity": 1])
+            try await expectEqual(pair.settle(), [500, 500, 200])
+            try await expectEqual(pair.lacking(), [:])
+            try await expectEqual(pair.consumer.pupils(), pair.owner.pupils())
+            try await expectEqual(pair.owner.database.read { try Peer.all(in: $0) }.map(\.waitsFor), [[], []])
+            try await expectEqual(Pair(pair.owner.database, pair.consumer.database).settle(), [])
         }
     }
 
@@ -149,9 +149,9 @@ private struct Pair {
         try await Pair.with(pupils: 3) { pair async throws in
             try await pair.settle()
             let early = try await Pair(pair.owner.database, pair.consumer.database, needed: 2)
-            #expect(try await early.settle() == [])
-            #expect(try await early.owner.database.read { try Peer.all(in: $0) }.map(\.waitsFor) == [[], ["identity"]])
-            #expect(try await Pair(pair.owner.database, pair.consumer.database, offered: 2, needed: 2).settle() == [3])
+            try await expectEqual(early.settle(), [])
+            try await expectEqual(early.owner.database.read { try Peer.all(in: $0) }.map(\.waitsFor), [[], ["identity"]])
+            try await expectEqual(Pair(pair.owner.database, pair.consumer.database, offered: 2, needed: 2).settle(), [3])
         }
     }
 
@@ -161,10 +161,10 @@ private struct Pair {
             try await pair.settle()
             try await pair.addStrayCopy()
             try await pair.consumer.database.execute("update owner_epoch set epoch = 9")
-            #expect(try await pair.lacking() == ["identity": 1])
+            try await expectEqual(pair.lacking(), ["identity": 1])
             try await pair.settle()
-            #expect(try await pair.lacking() == [:])
-            #expect(try await pair.consumer.pupils().count == max(pupils, 1))
+            try await expectEqual(pair.lacking(), [:])
+            try await expectEqual(pair.consumer.pupils().count, max(pupils, 1))
         }
     }
 
@@ -174,11 +174,11 @@ private struct Pair {
             while case let sent = try await pair.step(), !sent.isEmpty {
                 try await pair.deliver(sent.filter { $0.type != Pupil.name })
             }
-            #expect(try await pair.lacking() == ["identity": 1])
+            try await expectEqual(pair.lacking(), ["identity": 1])
             try await pair.consumer.database.execute("update needed_state set all_sent_at = all_sent_at - interval '16 minutes'")
             try await pair.settle()
-            #expect(try await pair.lacking() == [:])
-            #expect(try await pair.consumer.pupils().count == 1)
+            try await expectEqual(pair.lacking(), [:])
+            try await expectEqual(pair.consumer.pupils().count, 1)
         }
     }
 
@@ -222,8 +222,8 @@ private struct Pair {
                 try await pair.deliver(now.shuffled(using: &chance))
             }
             try await pair.deliver(late)
-            #expect(try await pair.lacking() == [:])
-            #expect(try await pair.consumer.pupils() == pair.owner.pupils())
+            try await expectEqual(pair.lacking(), [:])
+            try await expectEqual(pair.consumer.pupils(), pair.owner.pupils())
         }
     }
 }

@@ -32,7 +32,7 @@ import Testing
         let school = try School()
         try await school.declare([Self.deadlyBells()])
         try await school.say((1...40).map { BellRang(bell: .v7(), version: $0) })
-        for _ in 0..<8 { #expect(try await Doomed.run("bells", in: school, conninfo) == .killed(by: SIGKILL)) }
+        for _ in 0..<8 { try await expectEqual(Doomed.run("bells", in: school, conninfo), .killed(by: SIGKILL)) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             let loop = school.loop(Self.deadlyBells())
             group.addTask { try await loop.run() }
@@ -40,7 +40,7 @@ import Testing
             try await eventually { try await school.dead().list().map(\.reason) == ["it was taken 8 times and never finished"] }
             group.cancelAll()
         }
-        #expect(try await school.dead().list().first?.body.contains("\"version\":13") == true)
+        try await expectEqual(school.dead().list().first?.body.contains("\"version\":13"), true)
         try await school.clean([Self.deadlyBells()])
     }
 
@@ -51,7 +51,7 @@ import Testing
             (1...40).map {
                 BrokerMessage(exchange: school.prefix + "school.edge", routingKey: "device.gate-1.reading", body: Array("\($0)".utf8))
             })
-        for _ in 0..<8 { #expect(try await Doomed.run("readings", in: school, conninfo) == .killed(by: SIGKILL)) }
+        for _ in 0..<8 { try await expectEqual(Doomed.run("readings", in: school, conninfo), .killed(by: SIGKILL)) }
         try await withThrowingTaskGroup(of: Void.self) { group in
             let loop = school.loop(readings("13"))
             group.addTask { try await loop.run() }
@@ -101,7 +101,7 @@ import Testing
         try await eventually("and the other stands by") { try await school.count("select count(*) from outbox") < total - 2000 }
         relay.kill9()
         #expect(relay.end == .killed(by: SIGKILL))
-        #expect(try await school.count("select count(*) from outbox") > 0)
+        try await expect(school.count("select count(*) from outbox") > 0)
         mayGo.signal()
         try await holding.value
         try await eventually { try await school.count("select count(*) from outbox") == 0 }

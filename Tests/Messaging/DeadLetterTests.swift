@@ -22,12 +22,12 @@ import Testing
             ])
         }
         let dead = school.dead()
-        #expect(try await Set(dead.list().map(\.id)) == [twin, other])
-        #expect(try await dead.drop(other) == 1)
-        #expect(try await dead.replay(twin) == 1)
+        try await expectEqual(Set(dead.list().map(\.id)), [twin, other])
+        try await expectEqual(dead.drop(other), 1)
+        try await expectEqual(dead.replay(twin), 1)
         let channel = BrokerChannel(school.broker)
-        #expect(try await channel.get(from: school.prefix + "school.bells")?.messageID == twin)
-        #expect(try await channel.get(from: school.prefix + "school.bells") == nil)
+        try await expectEqual(channel.get(from: school.prefix + "school.bells")?.messageID, twin)
+        try await expect(channel.get(from: school.prefix + "school.bells") == nil)
         await channel.close()
         try await school.clean([bells()])
     }
@@ -46,9 +46,9 @@ import Testing
         let dead = school.dead()
         let first = try await dead.list()
         #expect(first.count == 2)
-        for _ in 0..<45 { #expect(try await Set(dead.list().map(\.id)) == Set(first.map(\.id))) }
-        #expect(try await dead.list().sorted { $0.id < $1.id } == first.sorted { $0.id < $1.id })
-        #expect(try await dead.drop() == 2)
+        for _ in 0..<45 { try await expectEqual(Set(dead.list().map(\.id)), Set(first.map(\.id))) }
+        try await expectEqual(dead.list().sorted { $0.id < $1.id }, first.sorted { $0.id < $1.id })
+        try await expectEqual(dead.drop(), 2)
         try await school.clean([bells()])
     }
 
@@ -86,11 +86,11 @@ import Testing
         #expect(letter.key == "device.gate-7.reading")
         #expect(letter.reason.contains("the broker gave it up"))
         // Under a name that stays the same however often one looks.
-        #expect(try await school.dead("school.edge").show(letter.id) == letter)
+        try await expectEqual(school.dead("school.edge").show(letter.id), letter)
         try await withThrowingTaskGroup(of: Void.self) { group in
             let loop = school.loop(edge)
             group.addTask { try await loop.run() }
-            #expect(try await school.dead("school.edge").replay(letter.id) == 1)
+            try await expectEqual(school.dead("school.edge").replay(letter.id), 1)
             try await eventually {
                 try await school.count("select count(*) from reading where key = 'device.gate-7.reading' and body = '71'") == 1
             }

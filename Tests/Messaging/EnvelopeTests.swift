@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Messaging
@@ -79,12 +80,12 @@ import Testing
     func events(_ index: Int) throws {
         func check<E: Event>(_ type: E.Type) throws {
             let body = Array(try EventCoding.encoder.encode(E.example))
-            #expect(try QuickDocument(body).value(0, as: E.self) == E.example)
+            try expectEqual(QuickDocument(body).value(0, as: E.self), E.example)
             // As others may write it: with space between, in another order, with fields that we do not know.
             var fields = try #require(try JSONSerialization.jsonObject(with: Data(body)) as? [String: Any])
             fields["somethingNew"] = ["a": [1, 2.5, NSNull()], "b": true] as [String: Any]
             let other = try JSONSerialization.data(withJSONObject: fields, options: [.prettyPrinted, .withoutEscapingSlashes])
-            #expect(try QuickDocument(Array(other)).value(0, as: E.self) == E.example)
+            try expectEqual(QuickDocument(Array(other)).value(0, as: E.self), E.example)
         }
         try check(EventCatalogue.all[index])
     }

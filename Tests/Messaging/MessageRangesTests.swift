@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Messaging
@@ -16,7 +17,7 @@ import Testing
     }
 
     @Test("a sum, a count or a text beyond its range is never accepted; the end of the range is") func ranges() throws {
-        #expect(try read(amount: Money.mostPossible.kopecks, attempt: Int.counts.upperBound).amount == .mostPossible)
+        try expectEqual(read(amount: Money.mostPossible.kopecks, attempt: Int.counts.upperBound).amount, .mostPossible)
         #expect(throws: Unacceptable.self) { try read(amount: Money.mostPossible.kopecks + 1) }
         #expect(throws: Unacceptable.self) { try read(amount: .min) }
         #expect(throws: Unacceptable.self) { try read(attempt: Int.counts.upperBound + 1) }

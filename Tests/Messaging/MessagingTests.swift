@@ -71,7 +71,7 @@ import Testing
             let last = UUID.v7()
             try await school.database.transaction { try school.outbox.publish(BellRang(bell: last, version: 1), in: $0) }
             try await eventually { try await school.count("select count(*) from heard where bell = \(last)") == 1 }
-            #expect(try await school.count("select count(*) from heard") == 51)
+            try await expectEqual(school.count("select count(*) from heard"), 51)
         }
     }
 
@@ -112,8 +112,8 @@ import Testing
             try await eventually { try await school.count("select count(*) from outbox") == 0 }
             try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 2), in: $0) }
             try await eventually { try await school.count("select count(*) from state") == 2 }
-            #expect(try await school.count("select max(version) from state") == (remembers ? 1 : 2))
-            #expect(try await school.count("select count(*) from inbox") == (remembers ? 2 : 0))
+            try await expectEqual(school.count("select max(version) from state"), remembers ? 1 : 2)
+            try await expectEqual(school.count("select count(*) from inbox"), remembers ? 2 : 0)
         }
     }
 
@@ -133,12 +133,12 @@ import Testing
             try await eventually { try await dead.list().count == 2 }
             let cursed = try #require(try await dead.list().first { $0.reason == "a cursed bell" })
             #expect(cursed.type == BellRang.name && cursed.body.contains("\"version\":666"))
-            #expect(try await dead.show(cursed.id) == cursed)
-            #expect(try await dead.list().contains { $0.reason.contains("not a readable") })
-            #expect(try await dead.replay(cursed.id) == 1)
+            try await expectEqual(dead.show(cursed.id), cursed)
+            try await expect(dead.list().contains { $0.reason.contains("not a readable") })
+            try await expectEqual(dead.replay(cursed.id), 1)
             try await eventually { try await dead.list().first { $0.id == cursed.id }?.attempts == 2 }
-            #expect(try await dead.drop() == 2)
-            #expect(try await dead.list().isEmpty)
+            try await expectEqual(dead.drop(), 2)
+            try await expect(dead.list().isEmpty)
         }
     }
 
@@ -180,8 +180,8 @@ import Testing
             }
             try await school.say((2...200).map { BellRang(bell: .v7(), version: $0) })
             try await eventually { try await school.count("select count(*) from heard") == 200 }
-            #expect(try await school.count("select count(distinct version) from heard") == 200)
-            #expect(try await school.dead().list().isEmpty)
+            try await expectEqual(school.count("select count(distinct version) from heard"), 200)
+            try await expect(school.dead().list().isEmpty)
         }
     }
 
@@ -197,7 +197,7 @@ import Testing
             }
             try await eventually { try await school.count("select count(*) from heard") == 1 }
             try await eventually { try await school.count("select count(*) from outbox where failure = 'no queue takes it'") == 1 }
-            #expect(try await school.count("select count(*) from outbox") == 1)
+            try await expectEqual(school.count("select count(*) from outbox"), 1)
             let channel = BrokerChannel(school.broker)
             let lost = try await channel.get(from: school.prefix + "unrouted")
             #expect(lost?.routingKey == "school.nobody.hears.v1")

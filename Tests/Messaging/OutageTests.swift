@@ -29,8 +29,8 @@ import Testing
         try await eventually { held.withLock { $0 } }
         await loop.handle(loop.taken([delivery]))
         try await locked
-        #expect(try await school.dead().list().map(\.reason) == [])
-        #expect(try await school.count("select coalesce(max(times), 0) from attempted") <= 1)
+        try await expectEqual(school.dead().list().map(\.reason), [])
+        try await expect(school.count("select coalesce(max(times), 0) from attempted") <= 1)
         try await school.clean([bells()])
         await database.close()
     }
@@ -73,12 +73,12 @@ import Testing
         try await eventually { try await channel.state(ofQueue: school.prefix + "school.bells").messages == 0 }
         // Tried in vain again and again: more often than a message at fault would be waited for.
         try await eventually { log.count(of: "messages wait") >= 5 }
-        #expect(try await school.levels() == [])
-        #expect(try await school.dead().list().isEmpty)
+        try await expectEqual(school.levels(), [])
+        try await expect(school.dead().list().isEmpty)
         #expect(loop.status == .connected)
         try await server.start()
         try await eventually { try await school.count("select count(*) from heard") == 150 }
-        #expect(try await school.levels() == [])
+        try await expectEqual(school.levels(), [])
         await channel.close()
         running.cancel()
         _ = try? await running.value
@@ -116,10 +116,10 @@ import Testing
             try await eventually { try await school.count("select count(*) from heard") == 2000 }
             group.cancelAll()
         }
-        #expect(try await school.count("select count(distinct body) from reading") == 2000)
-        #expect(try await school.count("select count(*) from reading") == 2000)
-        #expect(try await school.count("select count(distinct key) from reading") == 2)
-        #expect(try await school.dead().list().isEmpty)
+        try await expectEqual(school.count("select count(distinct body) from reading"), 2000)
+        try await expectEqual(school.count("select count(*) from reading"), 2000)
+        try await expectEqual(school.count("select count(distinct key) from reading"), 2)
+        try await expect(school.dead().list().isEmpty)
         try await school.clean([one])
         for database in databases { await database.close() }
     }
@@ -138,10 +138,10 @@ import Testing
             insert into republished select r, 'q', gen_random_uuid(), now() - make_interval(days => n)
             from unnest(array[34, 36], array[gen_random_uuid(), gen_random_uuid()]) as run (n, r)
             """)
-        #expect(try await InboxSweeper(school.database).sweep(slice: 10) == 25)
-        #expect(try await school.count("select count(*) from inbox") == 5)
-        #expect(try await school.count("select count(*) from inbox where seen_at < now() - interval '35 days'") == 0)
-        #expect(try await school.count("select count(*) from attempted") == 1)
-        #expect(try await school.count("select count(*) from republished") == 1)
+        try await expectEqual(InboxSweeper(school.database).sweep(slice: 10), 25)
+        try await expectEqual(school.count("select count(*) from inbox"), 5)
+        try await expectEqual(school.count("select count(*) from inbox where seen_at < now() - interval '35 days'"), 0)
+        try await expectEqual(school.count("select count(*) from attempted"), 1)
+        try await expectEqual(school.count("select count(*) from republished"), 1)
     }
 }

@@ -17,8 +17,8 @@ import Testing
         let second = school.relay()
         _ = try await first.carry()
         try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
-        #expect(try await second.carry() == 0)
-        #expect(try await first.carry() == 1)
+        try await expectEqual(second.carry(), 0)
+        try await expectEqual(first.carry(), 1)
         let running = Task { try await first.run() }
         running.cancel()
         _ = try? await running.value
@@ -55,8 +55,8 @@ import Testing
         try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
         try await school.database.execute("update outbox set created_at = now() - interval '90 seconds'")
         let back = school.relay()
-        #expect(try await back.carry() == 0)
-        #expect(try #require(back.oldestAge) >= 90)
+        try await expectEqual(back.carry(), 0)
+        try expect(#require(back.oldestAge) >= 90)
         #expect(back.obstacle.contains("its session"))
         try await eventually("another may send") { try await back.carry() == 1 }
         _ = try await back.carry()
@@ -71,12 +71,12 @@ import Testing
         let (hung, other) = (school.relay(), school.relay())
         _ = try await hung.carry()
         try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
-        #expect(try await other.carry() == 0)
+        try await expectEqual(other.carry(), 0)
         try await eventually("another may send") { try await other.carry() == 1 }
         // When it wakes, it leaves the sending to the other.
         try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
-        #expect(try await hung.carry() == 0)
-        #expect(try await other.carry() == 1)
+        try await expectEqual(hung.carry(), 0)
+        try await expectEqual(other.carry(), 1)
         try await school.clean([bells()])
     }
 
@@ -86,14 +86,14 @@ import Testing
         let sending = school.relay()
         _ = try await sending.carry()
         var words = school.database.listen("relay_school").makeAsyncIterator()
-        #expect(await words.next() == "")
+        await expectEqual(words.next(), "")
         // Another process: what is committed there fires a signal of its own.
         let other = Outbox(service: "school", prefix: school.outbox.prefix)
         let waiting = Relay(other, database: school.database.configuration, broker: school.broker, logger: school.logger)
         let running = Task { try await waiting.run() }
         try await school.database.transaction { try other.publish(BellRang(bell: .v7(), version: 1), in: $0) }
-        #expect(await words.next() == "")
-        #expect(try await sending.carry() == 1)
+        await expectEqual(words.next(), "")
+        try await expectEqual(sending.carry(), 1)
         running.cancel()
         _ = try? await running.value
         try await school.clean([bells()])
@@ -107,12 +107,12 @@ import Testing
         try await school.database.execute("update outbox set created_at = now() - interval '90 seconds'")
         _ = try await relay.carry()
         _ = try await relay.carry()
-        #expect(try await school.count("select count(*) from outbox where try_after > now()") == 1)
-        #expect(try #require(relay.oldestAge) >= 90)
+        try await expectEqual(school.count("select count(*) from outbox where try_after > now()"), 1)
+        try expect(#require(relay.oldestAge) >= 90)
         // Also beside what leaves at once.
         try await school.database.transaction { try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: $0) }
-        #expect(try await relay.carry() == 1)
-        #expect(try #require(relay.oldestAge) >= 90)
+        try await expectEqual(relay.carry(), 1)
+        try expect(#require(relay.oldestAge) >= 90)
         // And nothing that was sent does.
         try await school.database.execute("delete from outbox")
         _ = try await relay.carry()
@@ -151,16 +151,16 @@ import Testing
             try school.outbox.publish(BellRang(bell: one, version: 2), in: tx)
             try school.outbox.publish(BellRang(bell: other, version: 1), in: tx)
         }
-        #expect(try await relay.carry() == 1)
-        #expect(try await school.count("select count(*) from outbox") == 2)
+        try await expectEqual(relay.carry(), 1)
+        try await expectEqual(school.count("select count(*) from outbox"), 2)
         // What is said about the same thing meanwhile waits; about another it does not.
         try await school.database.transaction { tx in
             try school.outbox.publish(BellRang(bell: one, version: 3), in: tx)
             try school.outbox.publish(BellRang(bell: other, version: 2), in: tx)
         }
         try await school.database.execute("update outbox set try_after = now() + interval '1 day' where try_after > '-infinity'")
-        #expect(try await relay.carry() == 1)
-        #expect(try await school.count("select count(*) from outbox where partition_key = \(one)") == 3)
+        try await expectEqual(relay.carry(), 1)
+        try await expectEqual(school.count("select count(*) from outbox where partition_key = \(one)"), 3)
         try await channel.purge(full)
         try await school.database.execute("update outbox set try_after = now() where try_after > '-infinity'")
         try await eventually {
@@ -198,8 +198,8 @@ import Testing
                 """)
             try school.outbox.publish(BellRang(bell: .v7(), version: 1), in: tx)
         }
-        #expect(try await relay.carry() == 2)
-        #expect(try await school.count("select count(*) from outbox where failure like 'cannot be sent%'") == 1)
+        try await expectEqual(relay.carry(), 2)
+        try await expectEqual(school.count("select count(*) from outbox where failure like 'cannot be sent%'"), 1)
         try await school.clean([bells()])
     }
 }

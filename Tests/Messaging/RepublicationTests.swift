@@ -23,8 +23,8 @@ import Testing
             let said = try await Republication.run([states], to: school.prefix + "school.bells", outbox: school.outbox, database: school.database)
             #expect(said.first?.count == 1200)
             try await eventually { try await school.count("select count(*) from state where ended") == 1 }
-            #expect(try await school.count("select count(*) from state where not ended") == 1200)
-            #expect(try await school.count("select count(*) from republished") == 0)
+            try await expectEqual(school.count("select count(*) from state where not ended"), 1200)
+            try await expectEqual(school.count("select count(*) from republished"), 0)
         }
     }
 
@@ -40,7 +40,7 @@ import Testing
             }
             #expect(bodies == ["true", "true"])
             try await eventually { try await school.count("select count(*) from heard") == 2 }
-            #expect(try await school.count("select count(*) from republished") == 0)
+            try await expectEqual(school.count("select count(*) from republished"), 0)
         }
     }
 
@@ -58,10 +58,10 @@ import Testing
         await two.handle(two.taken([state]))
         await one.handle(one.taken([opened]))
         await two.handle(two.taken([closed]))
-        #expect(try await school.levels() == [])
-        #expect(try await school.count("select count(*) from state where ended and bell = \(gone)") == 1)
-        #expect(try await school.count("select count(*) from state where not ended and bell = \(named)") == 1)
-        #expect(try await school.count("select count(*) from republished") == 0)
+        try await expectEqual(school.levels(), [])
+        try await expectEqual(school.count("select count(*) from state where ended and bell = \(gone)"), 1)
+        try await expectEqual(school.count("select count(*) from state where not ended and bell = \(named)"), 1)
+        try await expectEqual(school.count("select count(*) from republished"), 0)
         try await school.clean([bells()])
     }
 
@@ -77,11 +77,11 @@ import Testing
             delivery.properties.headers[HearingLoop.Header.level] = 4
             await loop.handle(loop.taken([delivery]))
         }
-        #expect(try await school.levels() == ["l4"])
-        #expect(try await school.dead().list().map(\.reason) == [
+        try await expectEqual(school.levels(), ["l4"])
+        try await expectEqual(school.dead().list().map(\.reason), [
             "1 of 1 named states have not been handled in a day; see what was parked, then republish again"
         ])
-        #expect(try await school.count("select count(*) from state where ended") == 0)
+        try await expectEqual(school.count("select count(*) from state where ended"), 0)
         try await school.clean([bells()])
     }
 }

@@ -79,11 +79,11 @@ private struct Carrier: Instrument {
         let one = try Delivery.bell(BellRang(bell: .v7(), version: 1), cause: Cause(traceParent: Self.trace))
         let two = try Delivery.bell(BellRang(bell: .v7(), version: 1))
         await loop.handle(loop.taken([one]))
-        #expect(try await said(school).map(\.traceparent) == [Self.trace, Self.trace])
+        try await expectEqual(said(school).map(\.traceparent), [Self.trace, Self.trace])
         try await school.database.execute("delete from outbox")
         try await school.database.execute("delete from inbox")
         await loop.handle(loop.taken([one, two]))
-        #expect(try await said(school).map(\.traceparent) == [Self.trace, nil, nil])
-        #expect(try await said(school).map(\.causationid) == [one.messageID, two.messageID, nil])
+        try await expectEqual(said(school).map(\.traceparent), [Self.trace, nil, nil])
+        try await expectEqual(said(school).map(\.causationid), [one.messageID, two.messageID, nil])
     }
 }

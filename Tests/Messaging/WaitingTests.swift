@@ -33,15 +33,15 @@ import Testing
         try await school.run([hearing], retryDelay: .milliseconds(50)) {
             try await school.say([BellRang(bell: .v7(), version: 404)])
             try await eventually { try await school.dead().list().count == 1 }
-            #expect(try await school.levels() == ["l1", "l2", "l3", "l4"])
+            try await expectEqual(school.levels(), ["l1", "l2", "l3", "l4"])
             let letter = try #require(try await school.dead().list().first)
             #expect(letter.reason == "no such bell yet")
             #expect(letter.attempts == 5 && letter.key == BellRang.name && !letter.failedAt.isEmpty)
             // A replay has all its levels before it, and is handled when its time has come.
             try await school.database.execute("insert into writer values (\(UUID.v7()), 1)")
-            #expect(try await school.dead().replay() == 1)
+            try await expectEqual(school.dead().replay(), 1)
             try await eventually { try await school.count("select count(*) from heard where version = 404") == 1 }
-            #expect(try await school.dead().list().isEmpty)
+            try await expect(school.dead().list().isEmpty)
         }
     }
 
@@ -57,10 +57,10 @@ import Testing
                 levels += try await school.levels()
                 return levels.count { $0 == "l4" } >= 8
             }
-            #expect(try await school.dead().list().isEmpty)
+            try await expect(school.dead().list().isEmpty)
             try await school.database.execute("insert into writer values (\(UUID.v7()), 1)")
             try await eventually { try await school.count("select count(*) from heard") == 2 }
-            #expect(try await school.dead().list().isEmpty)
+            try await expect(school.dead().list().isEmpty)
         }
     }
 
@@ -74,9 +74,9 @@ import Testing
         try await school.database.execute("insert into attempted values ('school.bells', \(id), 7)")
         await loop.handle(loop.taken([delivery]))
         await loop.handle(loop.taken([delivery]))
-        #expect(try await school.levels() == ["l4", "l4"])
-        #expect(try await school.count("select count(*) from heard") == 0)
-        #expect(try await school.dead().list().isEmpty)
+        try await expectEqual(school.levels(), ["l4", "l4"])
+        try await expectEqual(school.count("select count(*) from heard"), 0)
+        try await expect(school.dead().list().isEmpty)
         try await school.clean([hearing])
     }
 
@@ -86,7 +86,7 @@ import Testing
         try await school.run([hearing]) {
             try await school.say([BellRang(bell: .v7(), version: 666)])
             try await eventually { try await school.dead().list().map(\.reason) == ["against the rule"] }
-            #expect(try await school.levels() == [])
+            try await expectEqual(school.levels(), [])
         }
     }
 
@@ -98,11 +98,11 @@ import Testing
         let id = try #require(delivery.messageID.flatMap(UUID.init(uuidString:)))
         try await school.database.execute("insert into attempted values ('school.bells', \(id), 6)")
         await loop.handle(loop.taken([delivery]))
-        #expect(try await school.count("select count(*) from heard") == 1)
-        #expect(try await school.count("select count(*) from attempted") == 0)
+        try await expectEqual(school.count("select count(*) from heard"), 1)
+        try await expectEqual(school.count("select count(*) from attempted"), 0)
         // It failed, but it was not what ended the process.
         await loop.handle(loop.taken([try Delivery.bell(BellRang(bell: .v7(), version: 666), isRedelivered: true)]))
-        #expect(try await school.count("select count(*) from attempted") == 0)
+        try await expectEqual(school.count("select count(*) from attempted"), 0)
         try await school.clean([bells()])
     }
 
@@ -125,8 +125,8 @@ import Testing
             try await eventually { try await school.count("select count(*) from heard") == 1 }
             group.cancelAll()
         }
-        #expect(try await school.levels() == ["l1"])
-        #expect(try await school.dead().list().isEmpty)
+        try await expectEqual(school.levels(), ["l1"])
+        try await expect(school.dead().list().isEmpty)
         try await school.clean([bells()])
     }
 }

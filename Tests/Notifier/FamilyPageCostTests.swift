@@ -121,10 +121,10 @@ import Testing
                     return try box.chain(before: message, limit: limit, in: tx).map(\.id)
                 }
             }
-            #expect(try await earlier(limit: 10) == [ids[3], ids[2], ids[1], ids[0]])
-            #expect(try await earlier(limit: 3) == [ids[3], ids[2], ids[1]])
+            try await expectEqual(earlier(limit: 10), [ids[3], ids[2], ids[1], ids[0]])
+            try await expectEqual(earlier(limit: 3), [ids[3], ids[2], ids[1]])
             try await both[1].post("/notifier/messages/marked", [("act", "delete"), ("message", ids[1].text)])
-            #expect(try await earlier(limit: 10) == [ids[3], ids[2]])
+            try await expectEqual(earlier(limit: 10), [ids[3], ids[2]])
         }
     }
 }

@@ -107,7 +107,7 @@ import Web
             _ = try await sender.send(at: noon.addingTimeInterval(300))
             let catalogue = parts.pages.catalogue
             let later = noon.addingTimeInterval(300)
-            #expect(try await school.database.transaction { try ComposePings(catalogue: catalogue).compose(at: later, in: $0) } > 0)
+            try await expect(school.database.transaction { try ComposePings(catalogue: catalogue).compose(at: later, in: $0) } > 0)
 
             let pupils = Set(school.people.filter(\.isPupil).map(\.id))
             let letters = try await school.database.rows(
@@ -118,7 +118,7 @@ import Web
             let pings = try await school.database.rows("select person_id, title || body || path from ping", as: UUID.self, String.self)
             // Whoever holds a telephone reads what it shows: there it stands for nobody.
             #expect(!pings.isEmpty && pings.allSatisfy { !$0.1.contains(secret) }, "seed \(seed)")
-            #expect(try await school.database.rows("select person_id from alert", as: UUID.self).allSatisfy { !pupils.contains($0) })
+            try await expect(school.database.rows("select person_id from alert", as: UUID.self).allSatisfy { !pupils.contains($0) })
 
             var found = 0
             for person in school.people where person.isPupil || !person.children.isEmpty {

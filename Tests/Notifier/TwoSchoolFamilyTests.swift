@@ -33,7 +33,7 @@ import Testing
         let form = [
             ("phone", "8916000000\(index)"), ("email", "at\(index)@example.org"), ("day", school.today.iso), ("on", "passages email"),
         ]
-        #expect(try await browsers.of(school.person(.secretary, of: index)).post(application, form).status == .seeOther)
+        try await expectEqual(browsers.of(school.person(.secretary, of: index)).post(application, form).status, .seeOther)
     }
 
     /// To which addresses her letters of a kind went that hold some words.
@@ -51,15 +51,15 @@ import Testing
         try await story { [self] browsers in
             try await apply(at: 1, browsers)
             let office = try await browsers.of(school.person(.secretary))
-            #expect(try await office.post(application + "/end").status == .seeOther)
+            try await expectEqual(office.post(application + "/end").status, .seeOther)
             for index in 0...1 {
                 let said = [("headline", "Собрание"), ("text", "Слово \(index)"), ("people", "guardians"), ("until", school.today.iso)]
-                #expect(
-                    try await browsers.of(school.person(.director, of: index)).post("/notifier/announcements", said).status == .seeOther)
-                #expect(try await addresses(of: .announcement, with: "Слово \(index)") == (index == 1 ? ["at1@example.org"] : []))
+                try await expectEqual(
+                    browsers.of(school.person(.director, of: index)).post("/notifier/announcements", said).status, .seeOther)
+                try await expectEqual(addresses(of: .announcement, with: "Слово \(index)"), index == 1 ? ["at1@example.org"] : [])
             }
             for path in [application, "/notifier/applications", "/notifier/fates?all=1"] {
-                #expect(try await !office.get(path).body.contains("at1@example.org"), "\(path)")
+                try await expect(!office.get(path).body.contains("at1@example.org"), "\(path)")
             }
             let there = try await browsers.of(school.person(.secretary, of: 1))
             for path in ["/notifier/applications", "/notifier/fates?all=1"] {
@@ -90,7 +90,7 @@ import Testing
             }
             let alerts = SendAlerts(
                 database: school.database, pages: pages, publicAddress: "https://school.test", logger: Logger(label: "test"))
-            #expect(try await alerts.send(at: noon + 120).letters == applied.count)
+            try await expectEqual(alerts.send(at: noon + 120).letters, applied.count)
             let digests = Digests(pages: pages, publicAddress: "https://school.test", lag: -5)
             let evening = max(Date(), SchoolZone.moscow.date(today, TimeOfDay(hour: 23, minute: 0) ?? .midnight))
             for count in [applied.count, 0] {
@@ -100,7 +100,7 @@ import Testing
             for kind in [LetterKind.alert, .digest] {
                 for index in 0...1 {
                     let wanted = applied.contains(index) ? ["at\(index)@example.org"] : []
-                    #expect(try await addresses(of: kind, with: "предмет\(index)") == wanted, "\(kind)")
+                    try await expectEqual(addresses(of: kind, with: "предмет\(index)"), wanted, "\(kind)")
                 }
             }
         }
@@ -152,7 +152,7 @@ import Testing
         async throws
     {
         try await story { [self] browsers in
-            #expect(try await browsers.of(mother).get("/notifier/home").body.contains("дневник, посещаемость и питание"))
+            try await expect(browsers.of(mother).get("/notifier/home").body.contains("дневник, посещаемость и питание"))
             let grants = children.map { Guardianship(childID: $0.id, topics: [.portfolio], isPrimary: false, until: nil, isLegal: false) }
             let rights = RightsChanged(personID: mother.id, version: 3, roles: [], children: grants)
             try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
@@ -176,8 +176,8 @@ import Testing
                 personID: teacher.id, version: 2, roles: [RoleHeld(schoolID: school.schools[1], role: .subjectTeacher)], children: [])
             for isHere in [true, false] {
                 if !isHere { try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) } }
-                #expect(try await his.get("/notifier/messages/new").body.contains(schoolClass.text) == isHere)
-                #expect(try await hers.get("/notifier/messages/new").body.contains(teacher.id.text) == isHere)
+                try await expectEqual(his.get("/notifier/messages/new").body.contains(schoolClass.text), isHere)
+                try await expectEqual(hers.get("/notifier/messages/new").body.contains(teacher.id.text), isHere)
                 let sent = try await his.post("/notifier/messages", [("to", "pupils \(schoolClass.text)"), ("text", "Всем")])
                 #expect(sent.status == (isHere ? .seeOther : .notFound))
             }

@@ -40,7 +40,7 @@ import Web
                 [("headline", "Собрание"), ("text", "В актовом зале"), ("people", "guardians"), ("until", until), ("class", "7Б")])
             #expect(refused.status == .unprocessableContent)
             #expect(refused.body.contains("Выберите из списка") && refused.body.contains("В актовом зале"))
-            #expect(try await school.database.rows("select count(*) from announcement", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from announcement", as: Int.self), [0])
         }
     }
 

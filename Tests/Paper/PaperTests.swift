@@ -99,7 +99,7 @@ import Testing
     func classOnOneSheet() async throws {
         let table = DataTable(columns: [.init("Ученик")], rows: (1...30).map { .init([.number($0)]) })
         let pdf = try await paper([.init("7Б", orientation: .landscape, blocks: [.table(table)], signatures: [head])]).bytes(.pdf, visit)
-        #expect(try await PrintedText.pages(of: pdf).count == 1)
+        try await expectEqual(PrintedText.pages(of: pdf).count, 1)
     }
 
     @Test("Any text is printed as text, and none ends the process")
@@ -116,8 +116,8 @@ import Testing
         }
         let book = paper(
             parts + [.init(blocks: [.table(.init(columns: [], rows: [.init([], .heading)]))])], binding: .book(certifiedBy: head))
-        #expect(try await PrintedText.pages(of: book.bytes(.pdf, visit)).joined().contains("<b>&amp;</b>"))
-        #expect(try await TableFile.read(book.bytes(.xlsx, visit), name: "odd.xlsx").grids().count == parts.count + 1)
+        try await expect(PrintedText.pages(of: book.bytes(.pdf, visit)).joined().contains("<b>&amp;</b>"))
+        try await expectEqual(TableFile.read(book.bytes(.xlsx, visit), name: "odd.xlsx").grids().count, parts.count + 1)
     }
 
     @Test("Sums have their kopecks on paper, and the XLSX has the same table with its signatures")
@@ -186,6 +186,6 @@ import Testing
 
     @Test("Its texts are translated")
     func translated() throws {
-        #expect(try CatalogueCheck.missing(in: Self.root.appending(path: "Shared/Paper").path) == [])
+        try expectEqual(CatalogueCheck.missing(in: Self.root.appending(path: "Shared/Paper").path), [])
     }
 }

@@ -33,7 +33,7 @@ import Testing
             try await watcher.rows(
                 "select count(*) from pg_stat_activity where datname = current_database() and application_name = 'alone' and state = 'active'", as: Int.self) == [0]
         }
-        #expect(try await single.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(single.rows("select 1", as: Int.self), [1])
         await single.close()
     }
 
@@ -42,7 +42,7 @@ import Testing
         try await watcher.execute(
             "select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and application_name = 'alone' and state = 'active'")
         await #expect { try await task.value } throws: { ($0 as? PostgresError)?.isConnectionLost == true }
-        #expect(try await single.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(single.rows("select 1", as: Int.self), [1])
         await single.close()
     }
 
@@ -54,24 +54,24 @@ import Testing
             try await watcher.rows("select count(*) from pg_stat_activity where pid = \(old[0])", as: Int.self) == [0]
         }
         try await sleep(0)
-        #expect(try await single.rows("select pg_backend_pid()", as: Int32.self) != old)
+        try await expect(single.rows("select pg_backend_pid()", as: Int32.self) != old)
         await single.close()
     }
 
     @Test("an error is the statement's own and leaves the connection usable") func failure() async throws {
         func divide(_ number: Int32) async throws -> [Int32] { try await single.rows("select 6 / \(number)", as: Int32.self) }
-        #expect(try await divide(2) == [3])
+        try await expectEqual(divide(2), [3])
         let session = try await single.rows("select pg_backend_pid()", as: Int32.self)
         await #expect { _ = try await divide(0) } throws: { ($0 as? PostgresError)?.sqlState == "22012" }
-        #expect(try await divide(3) == [2])
-        #expect(try await single.rows("select pg_backend_pid()", as: Int32.self) == session)
+        try await expectEqual(divide(3), [2])
+        try await expectEqual(single.rows("select pg_backend_pid()", as: Int32.self), session)
         await single.close()
     }
 
     @Test("answers and values of many megabytes go through whole") func large() async throws {
         for size in [10, 100_000, 8_000_000, 10] {
             let text = String(repeating: "ж", count: size)
-            #expect(try await single.rows("select \(text) || \(text)", as: String.self) == [text + text])
+            try await expectEqual(single.rows("select \(text) || \(text)", as: String.self), [text + text])
             let counts = try await single.rows("select n from generate_series(1, \(Int32(size / 10))) as n", as: Int32.self)
             #expect(counts.count == size / 10)
         }

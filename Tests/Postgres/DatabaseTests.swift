@@ -68,7 +68,7 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
                 try transaction.execute("insert into thing values (2, 0)")
             }
         } throws: { ($0 as? PostgresError)?.constraint == "thing_amount_positive" }
-        #expect(try await database.rows("select id from thing", as: Int.self).isEmpty)
+        try await expect(database.rows("select id from thing", as: Int.self).isEmpty)
     }
 
     @Test("a savepoint undoes its own part only") func savepoint() async throws {
@@ -79,21 +79,21 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
             }
             try transaction.execute("insert into thing values (3, 7)")
         }
-        #expect(try await database.rows("select id from thing order by id", as: Int.self) == [1, 3])
+        try await expectEqual(database.rows("select id from thing order by id", as: Int.self), [1, 3])
     }
 
     @Test("a pipeline does all or says which failed") func pipeline() async throws {
         try await database.transaction { transaction in
             try transaction.pipeline((1...200).map { "insert into thing values (\($0), \($0))" })
         }
-        #expect(try await database.rows("select count(*) from thing", as: Int.self) == [200])
+        try await expectEqual(database.rows("select count(*) from thing", as: Int.self), [200])
         await #expect {
             try await database.transaction { transaction in
                 try transaction.pipeline(["insert into thing values (300, 1)", "insert into thing values (1, 1)", "insert into thing values (301, 1)"])
             }
         } throws: { ($0 as? PostgresError)?.sqlState == "23505" }
-        #expect(try await database.rows("select count(*) from thing", as: Int.self) == [200])
-        #expect(try await database.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(database.rows("select count(*) from thing", as: Int.self), [200])
+        try await expectEqual(database.rows("select 1", as: Int.self), [1])
     }
 
     @Test("transactions that collide are run again until both are done") func serialization() async throws {
@@ -110,13 +110,13 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
             }
             try await group.waitForAll()
         }
-        #expect(try await database.rows("select amount from thing", as: Int.self) == [5])
+        try await expectEqual(database.rows("select amount from thing", as: Int.self), [5])
     }
 
     @Test("what took a chance and lost it is undone and run again, and knows it; three times at most") func runAgain() async throws {
         try await database.transaction { transaction in
             if transaction.isRepeat {
-                #expect(try transaction.rows("select id from thing", as: Int.self).isEmpty)
+                try expect(transaction.rows("select id from thing", as: Int.self).isEmpty)
                 try transaction.execute("insert into thing values (2, 1)")
             } else {
                 try transaction.execute("insert into thing values (1, 1)")
@@ -127,7 +127,7 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
                 }
             }
         }
-        #expect(try await database.rows("select id from thing", as: Int.self) == [2])
+        try await expectEqual(database.rows("select id from thing", as: Int.self), [2])
         let runs = Mutex(0)
         await #expect(throws: RunAgain.self) {
             try await database.transaction { _ in
@@ -167,7 +167,7 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
         let other = Database(.init(conninfo: TestDatabase.current.conninfo, poolSize: 1), logger: Logger(label: "test"))
         try await other.execute("select pg_terminate_backend(\(Int32(pid)))")
         try await eventually { try await other.rows("select count(*) from pg_stat_activity where pid = \(pid)", as: Int.self) == [0] }
-        #expect(try await database.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(database.rows("select 1", as: Int.self), [1])
         await other.close()
     }
 
@@ -179,7 +179,7 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
         }
         await #expect(throws: PoolExhausted.self) { try await small.execute("select 1") }
         _ = try await slow.value
-        #expect(try await small.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(small.rows("select 1", as: Int.self), [1])
         await small.close()
     }
 
@@ -189,20 +189,20 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
         struct Stop: Error {}
         await #expect(throws: Stop.self) { try await database.transaction { $0.afterCommit(lost); throw Stop() } }
         let clock = ContinuousClock()
-        #expect(await clock.measure { await kept.wait(upTo: .seconds(5)) } < .seconds(2))
-        #expect(await clock.measure { await lost.wait(upTo: .milliseconds(100)) } >= .milliseconds(90))
+        await expect(clock.measure { await kept.wait(upTo: .seconds(5)) } < .seconds(2))
+        await expect(clock.measure { await lost.wait(upTo: .milliseconds(100)) } >= .milliseconds(90))
     }
 
     @Test("a listener hears what is said after a commit, also after its connection broke") func listens() async throws {
         let heard = database.listen("news")
         var iterator = heard.makeAsyncIterator()
-        #expect(await iterator.next() == "")
+        await expectEqual(iterator.next(), "")
         try await database.notify("news", "one")
-        #expect(await iterator.next() == "one")
+        await expectEqual(iterator.next(), "one")
         try await database.execute("select pg_terminate_backend(pid) from pg_stat_activity where datname = current_database() and query = 'LISTEN news'")
-        #expect(await iterator.next() == "")
+        await expectEqual(iterator.next(), "")
         try await database.notify("news", "two")
-        #expect(await iterator.next() == "two")
+        await expectEqual(iterator.next(), "two")
     }
 }
 
@@ -244,7 +244,7 @@ private let none: [Migrations] = [Migrations("test", files: [("001-things", "cre
         }
         let (first, second) = (open(one), open(two))
         try await first.execute("create table secret (id bigint)")
-        #expect(try await first.rows("select current_schema()::text", as: String.self) == [one])
+        try await expectEqual(first.rows("select current_schema()::text", as: String.self), [one])
         await #expect { _ = try await second.rows("select id from \(unescaped: one).secret", as: Int.self) } throws: {
             ($0 as? PostgresError)?.sqlState == "42501"
         }

@@ -43,7 +43,7 @@ import Testing
         }
         #expect(error?.isConnectionLost == true)
         #expect(error?.message == "the server at 127.0.0.1:\(cable.port) has stopped answering")
-        #expect(try await database.rows("select 3::bigint", as: Int.self) == [3])
+        try await expectEqual(database.rows("select 3::bigint", as: Int.self), [3])
         await database.close()
     }
 
@@ -59,14 +59,14 @@ import Testing
         try await busy.execute("select 1")
         try await idle.execute("select 1")
         var notifications = idle.listen("bells").makeAsyncIterator()
-        #expect(await notifications.next() == "")
+        await expectEqual(notifications.next(), "")
         primary.ignoreNewcomers()
         primary.cut()
         await #expect(throws: PostgresError.self) { try await busy.execute("select 1") }
         // Stands for a new connection.
-        #expect(await notifications.next() == "")
+        await expectEqual(notifications.next(), "")
         try await idle.notify("bells", "rang")
-        #expect(await notifications.next() == "rang")
+        await expectEqual(notifications.next(), "rang")
         await busy.close()
         await idle.close()
     }
@@ -80,7 +80,7 @@ import Testing
             try transaction.setStatementTimeout(timeout)
             try transaction.execute("select pg_sleep(7)")
         }
-        #expect(try await database.rows("show statement_timeout", as: String.self) == ["1s"])
+        try await expectEqual(database.rows("show statement_timeout", as: String.self), ["1s"])
         cable.cut()
         let error = await #expect(throws: PostgresError.self) { try await database.execute("select 1") }
         #expect(error?.isConnectionLost == true)

@@ -68,7 +68,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             #expect(log.roundTrips == 2)
             #expect(log.statements.count == 4)
         }
-        #expect(try await stored() == [11, 12, 21, 22])
+        try await expectEqual(stored(), [11, 12, 21, 22])
     }
 
     @Test("writes alone are answered before COMMIT is sent, and many go in parts") func alone() async throws {
@@ -80,7 +80,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             }
             #expect(log.roundTrips == trips)
         }
-        #expect(try await stored() == Array(0...201))
+        try await expectEqual(stored(), Array(0...201))
     }
 
     @Test("a failure undoes everything, whatever it travels with, and the connection goes on") func failures()
@@ -110,8 +110,8 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
         let fired: Int = signals.value.load(ordering: .relaxed)
         #expect(fired == 0)
         try await database.transaction { try $0.executeLater(insert(5)) }
-        #expect(try await stored() == [1, 5])
-        #expect(try await session() == before)
+        try await expectEqual(stored(), [1, 5])
+        try await expectEqual(session(), before)
     }
 
     @Test("a failure that is swallowed is no commit, and a later statement's catch does not take it for its own")
@@ -130,7 +130,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             do { try tx.execute(insert(2)) } catch is PostgresError { throw Undone() }
         }
         #expect(error?.isDuplicate == true)
-        #expect(try await stored() == [1])
+        try await expectEqual(stored(), [1])
     }
 
     @Test("a write belongs to the savepoint in which it was asked for") func savepoints() async throws {
@@ -159,7 +159,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             return caught
         }
         #expect(caught == ["outer", "last", "own"])
-        #expect(try await stored() == [1, 4, 5, 7])
+        try await expectEqual(stored(), [1, 4, 5, 7])
     }
 
     @Test("what a failed attempt has not sent is forgotten, and a serialization failure runs it again")
@@ -172,7 +172,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             try tx.execute(insert(tx.isRepeat ? 4 : 3))
             if !tx.isRepeat { try tx.executeLater("do $$ begin raise serialization_failure; end $$") }
         }
-        #expect(try await stored() == [2, 4])
+        try await expectEqual(stored(), [2, 4])
     }
 
     @Test("no statement is forgotten while a write needs it") func prepared() async throws {
@@ -181,7 +181,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
             try tx.executeLater("insert into thing values (\(2 as Int32))")
             for id in 3...300 { try tx.executeLater("insert into thing values (\(unescaped: "\(id)"))") }
         }
-        #expect(try await stored() == Array(1...300))
+        try await expectEqual(stored(), Array(1...300))
     }
 
     @Test("a connection that is lost on the way to COMMIT is no commit, and nothing runs twice") func lost()
@@ -198,6 +198,6 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
         let count: Int = runs.value.load(ordering: .relaxed)
         #expect(error?.isConnectionLost == true)
         #expect(count == 1)
-        #expect(try await stored().isEmpty)
+        try await expect(stored().isEmpty)
     }
 }

@@ -30,7 +30,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
             let error = $0 as? PostgresError
             return error?.isCancelled == true && error?.advice.contains("limit") == true
         }
-        #expect(try await impatient.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(impatient.rows("select 1", as: Int.self), [1])
         await impatient.close()
     }
 
@@ -66,7 +66,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
         #expect(single.waiting == 0)
         slow.cancel()
         await #expect(throws: CancellationError.self) { _ = try await slow.value }
-        #expect(try await single.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(single.rows("select 1", as: Int.self), [1])
         await single.close()
     }
 
@@ -85,7 +85,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
         task.cancel()
         go.value.store(true, ordering: .sequentiallyConsistent)
         await #expect(throws: CancellationError.self) { try await task.value }
-        #expect(try await database.rows("select id from counter", as: Int.self).isEmpty)
+        try await expect(database.rows("select id from counter", as: Int.self).isEmpty)
     }
 
     @Test("a deadlock is resolved by running one of the two again") func deadlock() async throws {
@@ -107,7 +107,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
             try await group.waitForAll()
         }
         #expect(attempts.value.withLock { $0 } >= 3)
-        #expect(try await database.rows("select value from counter order by id", as: Int.self) == [2, 2])
+        try await expectEqual(database.rows("select value from counter order by id", as: Int.self), [2, 2])
     }
 
     @Test("a transaction is repeated three times and no more") func mostRepeats() async throws {
@@ -131,8 +131,8 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
                 _ = try? transaction.execute("select 1 / 0")
             }
         }
-        #expect(try await database.rows("select id from counter", as: Int.self).isEmpty)
-        #expect(await ContinuousClock().measure { await signal.wait(upTo: .milliseconds(60)) } >= .milliseconds(50))
+        try await expect(database.rows("select id from counter", as: Int.self).isEmpty)
+        await expect(ContinuousClock().measure { await signal.wait(upTo: .milliseconds(60)) } >= .milliseconds(50))
     }
 
     @Test("a read-only transaction refuses to write") func readOnly() async throws {
@@ -154,16 +154,16 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
                 try transaction.execute("insert into counter values (3, 3)")
             }
         }
-        #expect(try await database.rows("select id from counter order by id", as: Int.self) == [1, 3])
+        try await expectEqual(database.rows("select id from counter order by id", as: Int.self), [1, 3])
     }
 
     @Test("one text with values of different types is prepared for each") func typesOfOneText() async throws {
         let single = open(conninfo)
         func same(_ value: some Bindable) -> SQL { "select \(value)::text" }
         for _ in 0..<3 {
-            #expect(try await single.rows(same(7 as Int), as: String.self) == ["7"])
-            #expect(try await single.rows(same(8 as Int32), as: String.self) == ["8"])
-            #expect(try await single.rows(same("nine"), as: String.self) == ["nine"])
+            try await expectEqual(single.rows(same(7 as Int), as: String.self), ["7"])
+            try await expectEqual(single.rows(same(8 as Int32), as: String.self), ["8"])
+            try await expectEqual(single.rows(same("nine"), as: String.self), ["nine"])
         }
         await single.close()
     }
@@ -181,10 +181,10 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
 
     @Test("a table changed under a prepared statement costs one failure and heals") func outdatedPlan() async throws {
         let single = open(conninfo)
-        #expect(try await single.rows("select * from counter", as: Int.self, Int.self).isEmpty)
+        try await expect(single.rows("select * from counter", as: Int.self, Int.self).isEmpty)
         try await database.execute("alter table counter add column note text")
         await #expect(throws: PostgresError.self) { _ = try await single.rows("select * from counter", as: Int.self, Int.self) }
-        #expect(try await single.rows("select * from counter", as: Int.self, Int.self, String?.self).isEmpty)
+        try await expect(single.rows("select * from counter", as: Int.self, Int.self, String?.self).isEmpty)
         await single.close()
     }
 
@@ -196,16 +196,16 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
                 try transaction.pipeline(["insert into counter values (1, 1)", "select 1 / 0", "insert into counter values (2, 2)"])
             }
         } throws: { ($0 as? PostgresError)?.sqlState == "22012" }
-        #expect(try await single.rows("select pg_backend_pid()", as: Int.self) == before)
-        #expect(try await single.rows("select id from counter", as: Int.self).isEmpty)
+        try await expectEqual(single.rows("select pg_backend_pid()", as: Int.self), before)
+        try await expect(single.rows("select id from counter", as: Int.self).isEmpty)
         await single.close()
     }
 
     @Test("many rows are written by one statement from arrays") func setBased() async throws {
         let ids = Array(1...5000)
         let values = ids.map { $0 * 2 }
-        #expect(try await database.execute("insert into counter select * from unnest(\(ids), \(values))") == 5000)
-        #expect(try await database.rows("select sum(value)::bigint from counter where id = any(\(ids))", as: Int.self) == [25_005_000])
+        try await expectEqual(database.execute("insert into counter select * from unnest(\(ids), \(values))"), 5000)
+        try await expectEqual(database.rows("select sum(value)::bigint from counter where id = any(\(ids))", as: Int.self), [25_005_000])
     }
 
     @Test("a transaction cut off in the middle says what the operator should do, and the next one works") func cutOff() async throws {
@@ -223,7 +223,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
             }
         } throws: { ($0 as? PostgresError)?.isConnectionLost == true && ($0 as? PostgresError)?.advice.isEmpty == false }
         try await cutter.value
-        #expect(try await single.rows("select id from counter", as: Int.self).isEmpty)
+        try await expect(single.rows("select id from counter", as: Int.self).isEmpty)
         await single.close()
     }
 
@@ -236,10 +236,10 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
 
     @Test("a signal's wait ends by its time, however short") func shortWaits() async {
         let signal = CommitSignal()
-        for _ in 0..<200 { #expect(await signal.wait(upTo: .nanoseconds(1)) == false) }
+        for _ in 0..<200 { await expectEqual(signal.wait(upTo: .nanoseconds(1)), false) }
         // None of those waits is left behind to take the next firing.
         signal.fire()
-        #expect(await signal.wait(upTo: .seconds(60)))
+        await expect(signal.wait(upTo: .seconds(60)))
     }
 }
 
@@ -251,7 +251,7 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
         let database = open(server.conninfo, size: 3)
         let listened = database.listen("news")
         var news = listened.makeAsyncIterator()
-        #expect(await news.next() == "")
+        await expectEqual(news.next(), "")
         try await database.execute("create table counter (id bigint primary key)")
         try await withThrowingTaskGroup(of: Void.self) { group in
             for _ in 0..<3 { group.addTask { try await database.execute("select pg_sleep(0.2)") } }
@@ -267,10 +267,10 @@ private func open(_ conninfo: String, size: Int = 1, wait: Duration = .seconds(5
         try await server.start()
         // No caller after the restart meets a connection from before it.
         for number in 2...8 { _ = try await database.transaction { try $0.execute("insert into counter values (\(number))") } }
-        #expect(try await database.rows("select count(*) from counter", as: Int.self) == [7])
-        #expect(await news.next() == "")
+        try await expectEqual(database.rows("select count(*) from counter", as: Int.self), [7])
+        await expectEqual(news.next(), "")
         try await database.notify("news", "back")
-        #expect(await news.next() == "back")
+        await expectEqual(news.next(), "back")
         await database.close()
     }
 }

@@ -30,9 +30,9 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
             return try await group.reduce(into: []) { $0 += $1 }
         }
         #expect(applied.sorted() == ["a/001-one", "a/answer", "a/b_view"])
-        #expect(try await database.rows("select answer from b_view", as: String.self) == ["one"])
+        try await expectEqual(database.rows("select answer from b_view", as: String.self), ["one"])
         try await Migrations.verify(first, in: database)
-        #expect(try await Migrations.apply(first, to: database).isEmpty)
+        try await expect(Migrations.apply(first, to: database).isEmpty)
     }
 
     @Test("a text of a higher revision takes the place of the one before; nobody's rights change") func raised() async throws {
@@ -42,8 +42,8 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
         let before = try await database.rows(rights, as: Int.self, String?.self)
         let next = series(answering("two", revision: 2))
         await #expect(throws: Migrations.Refused.pending(["a/answer"])) { try await Migrations.verify(next, in: database) }
-        #expect(try await Migrations.apply(next, to: database) == ["a/answer"])
-        #expect(try await answer() == "two")
+        try await expectEqual(Migrations.apply(next, to: database), ["a/answer"])
+        try await expectEqual(answer(), "two")
         try await Migrations.verify(next, in: database)
         let after = try await database.rows(rights, as: Int.self, String?.self)
         #expect(before.count == 1 && after.count == 1 && before[0] == after[0])
@@ -66,8 +66,8 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
             await #expect(throws: refusal) { try await Migrations.apply(old, to: database) }
             await #expect(throws: refusal) { try await Migrations.verify(old, in: database) }
         }
-        #expect(try await answer() == "two")
-        #expect(try await database.rows("select to_regclass('two') is null", as: Bool.self) == [true])
+        try await expectEqual(answer(), "two")
+        try await expectEqual(database.rows("select to_regclass('two') is null", as: Bool.self), [true])
         try await Migrations.verify(now, in: database)
     }
 
@@ -78,7 +78,7 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
         await #expect(throws: refusal) { try await Migrations.apply(changed, to: database) }
         await #expect(throws: refusal) { try await Migrations.verify(changed, in: database) }
         #expect(refusal.description.contains("a/answer.sql was changed") && refusal.description.contains("raise the number"))
-        #expect(try await answer() == "one")
+        try await expectEqual(answer(), "one")
     }
 
     @Test("when one of them fails, none is applied, and the same run goes through after it was mended") func halfApplied() async throws {
@@ -88,10 +88,10 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
             try await Migrations.apply(next("create or replace view z_view as select nothing from nowhere;"), to: database)
         }
         #expect(failure?.file == "a/z_view" && failure?.cause.sqlState == "42P01")
-        #expect(try await answer() == "one")
-        #expect(try await database.rows("select revision from living_text", as: Int.self) == [1])
-        #expect(try await Migrations.apply(next("create or replace view z_view as select answer() as a;"), to: database) == ["a/answer", "a/z_view"])
-        #expect(try await answer() == "two")
+        try await expectEqual(answer(), "one")
+        try await expectEqual(database.rows("select revision from living_text", as: Int.self), [1])
+        try await expectEqual(Migrations.apply(next("create or replace view z_view as select answer() as a;"), to: database), ["a/answer", "a/z_view"])
+        try await expectEqual(answer(), "two")
     }
 
     @Test("the last numbered file and they are one: what it leaves to them is nobody's for no moment") func withTheLast() async throws {
@@ -104,12 +104,12 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
         }
         #expect(failure?.file == "a/z_view")
         // Files before the last stay, each with its own transaction.
-        #expect(try await database.rows("select name from migration order by number", as: String.self) == ["001-one", "002-two"])
-        #expect(try await answer() == "one")
+        try await expectEqual(database.rows("select name from migration order by number", as: String.self), ["001-one", "002-two"])
+        try await expectEqual(answer(), "one")
         let mended = ("z_view", "-- revision 1\ncreate or replace view z_view as select answer() as a;")
         let applied = try await Migrations.apply(series(answering("one", revision: 1), mended, files: files), to: database)
         #expect(applied == ["a/003-less", "a/answer", "a/z_view"])
-        #expect(try await answer() == "one")
+        try await expectEqual(answer(), "one")
     }
 
     @Test("whatever a numbered file does to a function, its living text comes after it") func afterNumbered() async throws {
@@ -119,9 +119,9 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
             (name: "002-habit", text: "create or replace function answer() returns text language sql as $$ select 'history' $$"),
         ]
         let next = series(answering("one", revision: 1), files: files)
-        #expect(try await Migrations.apply(next, to: database) == ["a/002-habit", "a/answer"])
-        #expect(try await answer() == "one")
-        #expect(try await Migrations.apply(next, to: database).isEmpty)
+        try await expectEqual(Migrations.apply(next, to: database), ["a/002-habit", "a/answer"])
+        try await expectEqual(answer(), "one")
+        try await expect(Migrations.apply(next, to: database).isEmpty)
     }
 
     @Test("a function whose result changes is dropped and made in the same transaction") func otherResult() async throws {
@@ -132,7 +132,7 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
         await #expect(throws: Migrations.Refused.self) { try await Migrations.apply(next, to: database) }
         let mended = series(("answer", next[0].functions[0].text.replacing("create function", with: "create or replace function")))
         try await Migrations.apply(mended, to: database)
-        #expect(try await database.rows("select answer()", as: Int.self) == [2])
+        try await expectEqual(database.rows("select answer()", as: Int.self), [2])
     }
 
     @Test("a text without a revision, or with a statement that cannot be repeated, is refused", arguments: [
@@ -151,7 +151,7 @@ private func series(_ functions: (name: String, text: String)..., files: [(name:
             guard case .badFunction("a/f", _) = $0 as? Migrations.Refused else { return false }
             return true
         }
-        #expect(try await database.rows("select to_regclass('one') is null", as: Bool.self) == [true])
+        try await expectEqual(database.rows("select to_regclass('one') is null", as: Bool.self), [true])
     }
 
     @Test("statements are told apart whatever stands in comments, quotes and bodies") func statements() {

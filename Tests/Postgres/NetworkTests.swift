@@ -93,12 +93,12 @@ import Testing
             #expect(error?.isConnectionLost == true)
             return error?.sqlState
         }
-        #expect(await code(conninfo("password", "wrong")) == "28P01")
-        #expect(await code(conninfo("dbname", "nowhere")) == "3D000")
-        #expect(await code(conninfo("port", 1)) == "08001")
+        await expectEqual(code(conninfo("password", "wrong")), "28P01")
+        await expectEqual(code(conninfo("dbname", "nowhere")), "3D000")
+        await expectEqual(code(conninfo("port", 1)), "08001")
         let role = "few_\(UUID().uuidString.prefix(8).lowercased())"
         try await database.transaction { try $0.script("create role \(role) login password 'x' connection limit 0") }
-        #expect(await code("\(conninfo) user=\(role) password=x") == "53300")
+        await expectEqual(code("\(conninfo) user=\(role) password=x"), "53300")
         try await database.transaction { try $0.script("drop role \(role)") }
         #expect(Opening.sqlState(in: "ВАЖНО:  53300: оставшиеся слоты подключений зарезервированы") == "53300")
     }
@@ -160,8 +160,8 @@ import Testing
         for _ in 0..<2 { try await Roles.prepare(service, role: "second_\(service)", password: "y", by: administrator) }
         let own = open("\(conninfo) user=second_\(service) password=y")
         try await own.execute("create table bell (id bigint)")
-        #expect(try await own.rows("select current_schema()::text", as: String.self) == [service])
-        #expect(try await administrator.rows("select pg_has_role('second_\(unescaped: service)', 'member')", as: Bool.self) == [false])
+        try await expectEqual(own.rows("select current_schema()::text", as: String.self), [service])
+        try await expectEqual(administrator.rows("select pg_has_role('second_\(unescaped: service)', 'member')", as: Bool.self), [false])
         for each in [own, administrator] { await each.close() }
         try await database.transaction { tx in
             try tx.script(

@@ -83,7 +83,7 @@ private let things = [
         for await _ in begun.stream { break }
         try await database.execute("insert into thing values (2)")
         written.signal()
-        #expect(try await counts == [1, 1])
+        try await expectEqual(counts, [1, 1])
     }
 
     @Test("a transaction that writes remembers nothing, and notes end with their read") func writing() async throws {
@@ -91,7 +91,7 @@ private let things = [
             for _ in 0..<3 { tx.memory(Visits.self).count += 1 }
             return tx.memory(Visits.self).count
         }
-        #expect(try await [database.read(visit), database.read(visit), database.transaction(.repeatableRead, visit)] == [3, 3, 0])
+        try await expectEqual([database.read(visit), database.read(visit), database.transaction(.repeatableRead, visit)], [3, 3, 0])
         let counts = try await database.transaction { tx in
             try [2, 3].map { id in
                 _ = try tx.rows("insert into thing values (\(id)) returning id", as: Int.self)
@@ -105,8 +105,8 @@ private let things = [
         let mode: SQL = "select current_setting('plan_cache_mode')"
         // The first time the statement is prepared, the second time it goes with the beginning.
         for _ in 0..<2 {
-            #expect(try await database.read(keepingPlans: true) { try $0.rows(mode, as: String.self) } == ["force_generic_plan"])
-            #expect(try await database.read { try $0.rows(mode, as: String.self) } == ["auto"])
+            try await expectEqual(database.read(keepingPlans: true) { try $0.rows(mode, as: String.self) }, ["force_generic_plan"])
+            try await expectEqual(database.read { try $0.rows(mode, as: String.self) }, ["auto"])
         }
         let afterPipeline = try await database.read(keepingPlans: true) { tx in
             try tx.pipeline([mode, mode])

@@ -26,10 +26,10 @@ private let noTables = [Migrations("records", files: [("001-nothing", "select 1"
     @Test("the order of columns does not matter, nor do columns that nobody asks for") func anyOrder() async throws {
         let sql: SQL = "select nullif(n, 2)::text as note, n * 10 as copy_id, true, n as reader_id from generate_series(1, 3) n"
         let loans = [Loan(reader: 1, copy: 10, note: "1"), Loan(reader: 2, copy: 20, note: nil), Loan(reader: 3, copy: 30, note: "3")]
-        #expect(try await database.records(sql, as: Loan.self) == loans)
-        #expect(try await database.read { try $0.records(sql, as: Loan.self) } == loans)
-        #expect(try await database.read { try $0.record(sql, as: Loan.self) } == loans[0])
-        #expect(try await database.read { try $0.record("\(sql) where false", as: Loan.self) } == nil)
+        try await expectEqual(database.records(sql, as: Loan.self), loans)
+        try await expectEqual(database.read { try $0.records(sql, as: Loan.self) }, loans)
+        try await expectEqual(database.read { try $0.record(sql, as: Loan.self) }, loans[0])
+        try await expect(database.read { try $0.record("\(sql) where false", as: Loan.self) } == nil)
     }
 
     @Test("rows may be asked for different columns, and for one column twice") func changingQuestions() async throws {
@@ -40,12 +40,12 @@ private let noTables = [Migrations("records", files: [("001-nothing", "select 1"
     }
 
     @Test("a column that is missing, doubled, null or of another type is named") func mismatches() async throws {
-        #expect(await mismatch("select 1 as reader_id") == "column «copy_id» read as Int: the statement has no such column")
-        #expect(
-            await mismatch("select 1 as reader_id, 2 as reader_id")
-                == "column «reader_id» read as Int: the statement has 2 columns of this name")
-        #expect(await mismatch("select null::int as reader_id") == "column «reader_id» read as Int: is null")
-        #expect(await mismatch("select 'one'::text as reader_id") == "column «reader_id» read as Int: the server's type is text")
+        await expectEqual(mismatch("select 1 as reader_id"), "column «copy_id» read as Int: the statement has no such column")
+        await expectEqual(
+            mismatch("select 1 as reader_id, 2 as reader_id"),
+            "column «reader_id» read as Int: the statement has 2 columns of this name")
+        await expectEqual(mismatch("select null::int as reader_id"), "column «reader_id» read as Int: is null")
+        await expectEqual(mismatch("select 'one'::text as reader_id"), "column «reader_id» read as Int: the server's type is text")
     }
 
     @Test("a row that is kept after its statement cannot be read") func keptRow() async throws {

@@ -64,7 +64,7 @@ private final class Answer: Sendable {
             await withTaskGroup(of: Void.self) { group in
                 for _ in 0..<200 {
                     let signal = CommitSignal()
-                    group.addTask { #expect(await signal.wait(upTo: .seconds(120))) }
+                    group.addTask { await expect(signal.wait(upTo: .seconds(120))) }
                     Task.detached { signal.fire() }
                 }
             }
@@ -82,7 +82,7 @@ private final class Answer: Sendable {
         task.cancel()
         await #expect(throws: CancellationError.self) { try await task.value }
         try await eventually { try await watcher.rows(running, as: Int.self) == [0] }
-        #expect(try await single.rows("select 1", as: Int.self) == [1])
+        try await expectEqual(single.rows("select 1", as: Int.self), [1])
         await single.close()
     }
 }

@@ -45,13 +45,13 @@ import Testing
             after: "insert into book (title) values ('other'); insert into page (book_id) values (2); delete from book where id = 1")
         try await TestDatabase.with(migrations) { next async throws in
             let database = next.database
-            #expect(try await database.rows("select title from book", as: String.self) == ["«Первая», with 'quotes'"])
-            #expect(try await database.rows("insert into book (title) values ('new') returning id", as: Int.self) == [2])
-            #expect(try await database.rows("insert into page (book_id) values (1) returning id", as: Int.self) == [1])
-            #expect(try await database.rows("select count(*) from page", as: Int.self) == [1])
+            try await expectEqual(database.rows("select title from book", as: String.self), ["«Первая», with 'quotes'"])
+            try await expectEqual(database.rows("insert into book (title) values ('new') returning id", as: Int.self), [2])
+            try await expectEqual(database.rows("insert into page (book_id) values (1) returning id", as: Int.self), [1])
+            try await expectEqual(database.rows("select count(*) from page", as: Int.self), [1])
             await #expect(throws: PostgresError.self) { try await database.execute("delete from page") }
         }
-        #expect(try await number(after: "select 1") == first)
+        try await expectEqual(number(after: "select 1"), first)
     }
 
     @Test(
@@ -64,7 +64,7 @@ import Testing
         ])
     func changed(_ change: String) async throws {
         let first = try await number(after: change)
-        #expect(try await number(after: "select 1") != first)
+        try await expect(number(after: "select 1") != first)
     }
 
     /// Runs a case, and gives the server's process of its session.
@@ -83,7 +83,8 @@ import Testing
                 union all select mode from pg_locks where locktype = 'advisory' and pid = pg_backend_pid()
                 union all select pg_listening_channels()
                 """
-            try await expectEqual(next.database.rows(left, as: String.self), [])
+            let found: [String] = try await next.database.rows(left, as: String.self)
+            #expect(found.isEmpty)
         }
         try await expectEqual(session(), first)
     }
@@ -120,7 +121,7 @@ import Testing
         }
         try await TestDatabase.with(migrations) { next async throws in
             await #expect(throws: (any Error).self) { try await left.execute("insert into book (title) values ('late')") }
-            #expect(try await next.database.rows("select count(*) from book", as: Int.self) == [1])
+            try await expectEqual(next.database.rows("select count(*) from book", as: Int.self), [1])
         }
         await left.close()
     }

@@ -29,7 +29,7 @@ struct ConsumerTests {
                 }
                 #expect(numbers == Array(0..<1000))
             }
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 0)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 0)
             await publisher.close()
         }
     }
@@ -55,7 +55,7 @@ struct ConsumerTests {
                 #expect(rest.allSatisfy { $0.isRedelivered })
                 await second.acknowledge(rest)
             }
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 0)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 0)
             await publisher.close()
         }
     }
@@ -76,7 +76,7 @@ struct ConsumerTests {
                 await consumer.reject(again[0], requeue: false)
                 await consumer.acknowledge([both[1]])
             }
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 0)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 0)
             await publisher.close()
         }
     }
@@ -167,7 +167,7 @@ struct ConsumerTests {
             #expect(none == nil)
             await consumer.acknowledge(deliveries)
             await consumer.close()
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 0)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 0)
             await publisher.close()
         }
     }
@@ -203,15 +203,15 @@ struct ConsumerTests {
     func tools() async throws {
         let broker = try TestBroker()
         try await broker.withQueue { exchange, queue in
-            #expect(try await broker.channel.get(from: queue) == nil)
+            try await expect(broker.channel.get(from: queue) == nil)
             let publisher = broker.publisher()
             try await publisher.publish(numbered(0..<7, to: exchange))
             let one = try #require(try await broker.channel.get(from: queue))
             try await broker.channel.reject(one, requeue: true)
             try await eventually("it is back") { try await broker.channel.state(ofQueue: queue).messages == 7 }
-            #expect(try await broker.channel.purge(queue) == 7)
-            #expect(try await broker.channel.exists(exchange: exchange))
-            #expect(try await !broker.channel.exists(exchange: exchange + "x"))
+            try await expectEqual(broker.channel.purge(queue), 7)
+            try await expect(broker.channel.exists(exchange: exchange))
+            try await expect(!broker.channel.exists(exchange: exchange + "x"))
             await #expect(throws: BrokerError.self) { _ = try await broker.channel.state(ofQueue: queue + "x") }
             await publisher.close()
         }

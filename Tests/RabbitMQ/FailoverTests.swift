@@ -50,7 +50,7 @@ import Testing
                 }
                 try await publisher.publish(numbered(0..<1, to: exchange))
                 var deliveries = consumer.deliveries.makeAsyncIterator()
-                #expect(await take(1, from: &deliveries).map(\.number) == [0])
+                await expectEqual(take(1, from: &deliveries).map(\.number), [0])
             }
             await publisher.close()
         }
@@ -66,14 +66,14 @@ import Testing
     }
 
     @Test("heartbeats are quicker where there is another node to turn to, unless the operator sets them") func heartbeats() throws {
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one", name: "test").heartbeatSeconds == 10)
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").heartbeatSeconds == 2)
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").heartbeatSeconds == 7)
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one", name: "test").heartbeatSeconds, 10)
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").heartbeatSeconds, 2)
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").heartbeatSeconds, 7)
     }
 
     @Test("a cluster gets two heartbeats for its confirms, a single node twenty seconds") func confirmTimeouts() throws {
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one", heartbeatSeconds: 1, name: "test").confirmTimeout == .seconds(20))
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").confirmTimeout == .seconds(4))
-        #expect(try BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").confirmTimeout == .seconds(14))
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one", heartbeatSeconds: 1, name: "test").confirmTimeout, .seconds(20))
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one,two", name: "test").confirmTimeout, .seconds(4))
+        try expectEqual(BrokerConfiguration(url: "amqp://a:b@one,two", heartbeatSeconds: 7, name: "test").confirmTimeout, .seconds(14))
     }
 }

@@ -12,7 +12,7 @@ struct PublisherTests {
         try await broker.withQueue { exchange, queue in
             let publisher = broker.publisher()
             try await publisher.publish(numbered(0..<500, to: exchange))
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 500)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 500)
             for number in 0..<3 {
                 let delivery = try #require(try await broker.channel.get(from: queue))
                 #expect(delivery.number == number)
@@ -65,7 +65,7 @@ struct PublisherTests {
             #expect(back.map(\.messageID) == ["message-3", nil])
             #expect(back.allSatisfy { $0.code == 312 && $0.exchange == exchange })
             #expect(failure?.isRetryable == false)
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 18)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 18)
             try await publisher.publish(numbered(0..<1, to: exchange, key: "known.again"))
             await publisher.close()
         }
@@ -106,7 +106,7 @@ struct PublisherTests {
             }
             #expect(error.kind == .notFound && error.message.contains("no-such-exchange"))
             try await publisher.publish(numbered(0..<10, to: exchange))
-            #expect(try await broker.channel.state(ofQueue: queue).messages == 10)
+            try await expectEqual(broker.channel.state(ofQueue: queue).messages, 10)
             await publisher.close()
         }
     }

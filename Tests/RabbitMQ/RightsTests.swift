@@ -133,8 +133,8 @@ extension PrivateNodeTests {
             #expect(delivery.messageID == "one" && delivery.body == message.body && delivery.headers["attempt"] == 1)
             #expect(delivery.properties.isPersistent)
             try await channel.acknowledge(delivery)
-            #expect(try await channel.get(from: "canteen.ledger") == nil)
-            #expect(try await channel.purge("retry.l2") == 1)
+            try await expect(channel.get(from: "canteen.ledger") == nil)
+            try await expectEqual(channel.purge("retry.l2"), 1)
             await canteen.close()
         }
 

@@ -11,21 +11,21 @@ struct RulesTests {
         let gathering = Gathering<Int>(upTo: 5)
         let iterator = gathering.makeAsyncIterator()
         for number in 0..<7 { gathering.add([number]) }
-        #expect(await iterator.next() == [0, 1, 2, 3, 4])
+        await expectEqual(iterator.next(), [0, 1, 2, 3, 4])
         gathering.add([7, 8])
-        #expect(await iterator.next() == [5, 6, 7, 8])
+        await expectEqual(iterator.next(), [5, 6, 7, 8])
         async let next = gathering.makeAsyncIterator().next()
         gathering.add([9])
-        #expect(await next == [9])
+        await expectEqual(next, [9])
         gathering.add([10])
         gathering.end()
-        #expect(await iterator.next() == [10])
-        #expect(await iterator.next() == nil)
+        await expectEqual(iterator.next(), [10])
+        await expect(iterator.next() == nil)
         // A reader that is cancelled while it waits does not wait on.
         let endless = Gathering<Int>(upTo: 1)
         let reader = Task { await endless.makeAsyncIterator().next() }
         reader.cancel()
-        #expect(await reader.value == nil)
+        await expect(reader.value == nil)
     }
 
     @Test("Whoever fetches waits until the reader has taken what is there, and no longer when the end has come or nobody wants it any more")
@@ -49,7 +49,7 @@ struct RulesTests {
         // Two may wait: of one connection that is gone, and of the one after it.
         gathering.add([1])
         let both = [Task { await gathering.whenTaken() }, Task { await gathering.whenTaken() }]
-        #expect(await iterator.next() == [1])
+        await expectEqual(iterator.next(), [1])
         for task in both { await task.value }
 
         gathering.add([8])

@@ -70,7 +70,7 @@ extension PrivateNodeTests {
             try await Task.sleep(for: .seconds(2))
             try await node.thaw()
             try await made
-            #expect(try await channel.purge(queue) == 0)
+            try await expectEqual(channel.purge(queue), 0)
             try await channel.delete(queues: [queue])
             await channel.close()
         }

@@ -16,7 +16,7 @@ struct TopologyTests {
         ]
         let one = try shares.reduce(Topology.shared) { try $0.merging($1) }
         let other = try shares.reversed().reduce(Topology.shared) { try $0.merging($1) }
-        #expect(try one.merging(Topology()) == other)
+        try expectEqual(one.merging(Topology()), other)
         let republish = one.grants.filter { $0.exchange == "school.republish" }
         #expect(republish.map(\.user) == ["journal", "ledger"])
         #expect(republish.last?.keys == ["canteen\\.ledger", "notifier\\.feed"])
@@ -62,7 +62,7 @@ struct TopologyTests {
         #expect(Set(bindings.map(\.key)) == ["ledger.#", "*.x.canteen.ledger", "x.canteen.ledger"])
         let retry = topology.grants.first { $0.user == "x.canteen" && $0.exchange == "x.school.retry" }
         #expect(retry?.keys == ["l[1-4]\\.x\\.canteen\\.ledger"])
-        #expect(try PrivateNode.school.prefixed(by: "") == PrivateNode.school)
+        try expectEqual(PrivateNode.school.prefixed(by: ""), PrivateNode.school)
     }
 
     @Test("A password's hash is RabbitMQ's: the salt, then SHA-256 over salt and password")
@@ -88,7 +88,7 @@ struct TopologyTests {
         let files = try shares.enumerated().map { index, share in
             let file = folder.appending(path: "\(index).json")
             let text = try JSONEncoder().encode(share)
-            #expect(try JSONDecoder().decode(Topology.self, from: text) == share)
+            try expectEqual(JSONDecoder().decode(Topology.self, from: text), share)
             try text.write(to: file)
             return file.path
         }
@@ -142,7 +142,7 @@ extension PrivateNodeTests {
             // The next version of the code does not know that queue, nor a binding somebody made by hand.
             try await channel.declare(
                 Topology(bindings: [.init(exchange: "school.events", queue: "canteen.ledger", key: "by.hand")]))
-            #expect(try await topology("check", PrivateNode.school).output.contains("not in the code: binding school.events canteen.ledger by.hand"))
+            try await expect(topology("check", PrivateNode.school).output.contains("not in the code: binding school.events canteen.ledger by.hand"))
             let back = try await topology("apply", PrivateNode.school)
             #expect(back.status == 0, "\(back.output)")
             #expect(back.output.contains("unbound binding school.events journal.feed canteen.#"))

@@ -29,7 +29,7 @@ import Testing
             #expect(failed.map { Array($0.errors.keys) } == ["device \(RoundSeed.poisoned)"] && failed?.changed == changed)
         }
         try await database.execute("update device set ended = true")
-        #expect(try await users.round() == 1)
+        try await expectEqual(users.round(), 1)
         try await management.delete("vhosts", place.virtualHost)
     }
 
@@ -51,9 +51,9 @@ import Testing
         try await RoundSeed.write("", in: database)
         try await RoundSeed.poison("unclear_return", in: database)
         await #expect(throws: ItemsFailed.self) { try await returned.collect() }
-        #expect(try await database.rows("select count(*) from unclear_return", as: Int.self) == [1])
+        try await expectEqual(database.rows("select count(*) from unclear_return", as: Int.self), [1])
         try await RoundSeed.heal(database)
         _ = try await returned.collect()
-        #expect(try await database.rows("select count(*) from unclear_return", as: Int.self) == [2])
+        try await expectEqual(database.rows("select count(*) from unclear_return", as: Int.self), [2])
     }
 }

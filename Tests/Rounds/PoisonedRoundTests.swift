@@ -13,16 +13,16 @@ import Testing
         try await TestDatabase.with(service.migrations) { own in
             let parts: Parts = try await service.parts(database: own.database)
             try await seed.plant(in: own.database)
-            #expect(try await seed.servedSchools(in: own.database) == [])
+            try await expectEqual(seed.servedSchools(in: own.database), [])
 
             let failed = await #expect(throws: ItemsFailed.self) { try await ListedRounds.run(seed.round, of: service, parts) }
             let errors: [String] = (failed?.errors ?? [:]).map { "\($0.key): \($0.value)" }
             #expect(errors.count == 1 && errors[0].contains(/\s11111111-\S+: poisoned/), "\(errors)")
-            #expect(try await seed.servedSchools(in: own.database) == [RoundSeed.healthy])
+            try await expectEqual(seed.servedSchools(in: own.database), [RoundSeed.healthy])
 
             try await RoundSeed.heal(own.database)
             _ = try await ListedRounds.run(seed.round, of: service, parts)
-            #expect(try await seed.servedSchools(in: own.database) == [RoundSeed.poisoned, RoundSeed.healthy])
+            try await expectEqual(seed.servedSchools(in: own.database), [RoundSeed.poisoned, RoundSeed.healthy])
         }
     }
 

@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test("before the first backup every gauge is there, at zero") func never() async throws {
-        #expect(try await measured() == [0, 0, 0, 0, 0, 0])
+        try await expectEqual(measured(), [0, 0, 0, 0, 0, 0])
     }
 
     @Test("a failed drill shows beside the time of the last one that passed") func outcomes() async throws {
@@ -29,6 +29,6 @@ import Testing
             insert into backup_outcome values
                 ('backup', false, to_timestamp(1800000000), 4096, 1), ('drill', true, to_timestamp(1700000000), 2048, 2.5)
             """)
-        #expect(try await measured() == [1_800_000_000, 0, 4096, 1_700_000_000, 1, 2.5])
+        try await expectEqual(measured(), [1_800_000_000, 0, 4096, 1_700_000_000, 1, 2.5])
     }
 }

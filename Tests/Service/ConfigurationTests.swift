@@ -1,5 +1,6 @@
 import Configuration
 import Foundation
+import Support
 import Testing
 
 @testable import Service
@@ -78,14 +79,14 @@ import Testing
     }
 
     @Test("a list where one value is asked for is refused") func listIsRefused() async throws {
-        #expect(try await faults("http:\n  port: [1, 2]\n") == ["http.port must be a single value, not a list"])
+        try await expectEqual(faults("http:\n  port: [1, 2]\n"), ["http.port must be a single value, not a list"])
     }
 
     @Test("a file that is not there, or is no mapping, is refused by name") func brokenFile() async throws {
         await #expect(throws: ConfigurationRefused.self) {
             try await ServiceConfiguration.load(file: "/nowhere/x.yaml", environment: Self.required, settings: Setting.common)
         }
-        #expect(try await faults("- a\n- b\n").count == 1)
+        try await expectEqual(faults("- a\n- b\n").count, 1)
     }
 
     @Test("secrets are never printed") func secretsAreHidden() async throws {

@@ -93,7 +93,7 @@ private struct Copy {
     func lossyFailover() async throws {
         try await withServer { server, database in
             let copies = [try await Copy(database), try await Copy(database)]
-            for copy in copies { #expect(try await copy.look() == .unchanged) }
+            for copy in copies { try await expectEqual(copy.look(), .unchanged) }
             let data = try await setting("data_directory", database)
             try await ChildProcess.run(
                 try await program("pg_basebackup"), ["-d", server.conninfo, "-D", data + "-behind", "-c", "fast", "--no-sync"])
@@ -111,16 +111,17 @@ private struct Copy {
             #expect(verdicts.count { $0 == .unchanged } == 1, "\(verdicts)")
             let epoch = copies[0].outbox.epoch
             #expect(epoch > 1 && copies[1].outbox.epoch == epoch)
-            #expect(try await copies[0].reactions() == [epoch])
-            #expect(try await database.rows("select \(lostWrite) between lost_from and lost_until from reaction", as: Bool.self) == [true])
+            try await expectEqual(copies[0].reactions(), [epoch])
+            try await expectEqual(
+                database.rows("select \(lostWrite) between lost_from and lost_until from reaction", as: Bool.self), [true])
             #expect(copies.map { $0.log.count(of: Copy.wentBack) }.reduce(0, +) == 1)
             for copy in copies {
                 let readiness = await copy.concern()
                 #expect(readiness.ready && readiness.checks.first?.ok == false)
             }
-            #expect([try await copies[0].republish(), try await copies[1].republish(), try await copies[0].republish()] == [1, 0, 0])
-            #expect(try await database.rows("select distinct routing_key from outbox", as: String.self) == [PupilChanged.name])
-            for copy in copies + [try await Copy(database)] { #expect(try await copy.look() == .unchanged && copy.outbox.epoch == epoch) }
+            expectEqual([try await copies[0].republish(), try await copies[1].republish(), try await copies[0].republish()], [1, 0, 0])
+            try await expectEqual(database.rows("select distinct routing_key from outbox", as: String.self), [PupilChanged.name])
+            for copy in copies + [try await Copy(database)] { try await expect(copy.look() == .unchanged && copy.outbox.epoch == epoch) }
         }
     }
 
@@ -131,35 +132,35 @@ private struct Copy {
             try await copy.look()
             try server.kill()
             try await server.start()
-            #expect(try await copy.look() == .unchanged)
+            try await expectEqual(copy.look(), .unchanged)
 
             let standby = try await standby(of: server, database)
             defer { standby.kill9() }
-            #expect(try await database.read { try Standbys.read(in: $0) }.warning?.contains("«second»") == true)
+            try await expectEqual(database.read { try Standbys.read(in: $0) }.warning?.contains("«second»"), true)
             try await database.execute("alter system set synchronous_standby_names = 'second'")
             try await database.execute("select pg_reload_conf()")
             try await eventually {
                 try await database.rows("select sync_state from pg_stat_replication", as: String.self) == ["sync"]
             }
-            #expect(try await database.read { try Standbys.read(in: $0) }.warning == nil)
+            try await expect(database.read { try Standbys.read(in: $0) }.warning == nil)
             try await copy.look()
             // The promoted server has no standby of its own.
             try await database.execute("alter system reset synchronous_standby_names")
             try await promote(server)
-            #expect(try await copy.look() == .failoverWithoutLoss)
-            #expect(try await copy.look() == .unchanged && copy.outbox.epoch == 1)
-            #expect(try await copy.republish() == 0)
-            #expect(try await copy.reactions().isEmpty)
-            #expect(await copy.concern().checks.first?.ok == true)
+            try await expectEqual(copy.look(), .failoverWithoutLoss)
+            try await expect(copy.look() == .unchanged && copy.outbox.epoch == 1)
+            try await expectEqual(copy.republish(), 0)
+            try await expect(copy.reactions().isEmpty)
+            await expectEqual(copy.concern().checks.first?.ok, true)
 
             try await promote(server)
-            #expect(try await copy.look() == .wentBack(because: "the timeline changed, and commits had not waited for a standby"))
+            try await expectEqual(copy.look(), .wentBack(because: "the timeline changed, and commits had not waited for a standby"))
 
             // A point-in-time recovery, for which the service was stopped.
             try await promote(server)
             try await eventually { (try? await Outbox.open(service: "bell", in: database)) != nil }
             let started = try await Copy(database)
-            #expect(try await started.look() == .wentBack(because: "the timeline changed while this copy was not running"))
+            try await expectEqual(started.look(), .wentBack(because: "the timeline changed while this copy was not running"))
             #expect(started.outbox.epoch > copy.outbox.epoch)
         }
     }
@@ -180,7 +181,7 @@ private struct Copy {
             #expect(metrics.last("zvonok_database_standbys") == 2)
             try await database.execute("alter system reset synchronous_standby_names")
             try await promote(server)
-            #expect(try await copy.look() == .wentBack(because: "the timeline changed, and commits had not waited for every standby"))
+            try await expectEqual(copy.look(), .wentBack(because: "the timeline changed, and commits had not waited for every standby"))
             #expect(copy.outbox.epoch > 1 && metrics.last("zvonok_database_standbys") == 0)
         }
     }
@@ -208,11 +209,11 @@ private struct Copy {
         }
         if isRaisedByOperator { try await database.execute("update owner_epoch set epoch = 7") }
         let copy = try await Copy(database)
-        #expect(try await (copy.look() == .raisedByOperator) == isRaisedByOperator)
-        #expect(try await copy.look() == .unchanged)
+        try await expectEqual(copy.look() == .raisedByOperator, isRaisedByOperator)
+        try await expectEqual(copy.look(), .unchanged)
         #expect(isRaisedByOperator ? copy.outbox.epoch == 7 : copy.outbox.epoch > 16_000)
-        #expect(try await copy.reactions() == [copy.outbox.epoch])
-        #expect(try await copy.republish() == 1)
+        try await expectEqual(copy.reactions(), [copy.outbox.epoch])
+        try await expectEqual(copy.republish(), 1)
     }
 
     @Test("Republishing starts again when a copy adopts the epoch late, or when the copy that does it dies", .database(.messaging))
@@ -224,15 +225,15 @@ private struct Copy {
         for copy in [early, late] { try await copy.look() }
         // A snapshot of the disk was rolled back: the timeline is the same.
         try await database.execute("update database_heartbeat set beat = beat - 1")
-        #expect(try await early.look() != .unchanged)
-        #expect(try await late.republish() == 0, "not under the old epoch")
-        #expect(try await early.republish() == 1)
-        #expect(try await late.look() == .unchanged && late.outbox.epoch == early.outbox.epoch)
+        try await expect(early.look() != .unchanged)
+        try await expectEqual(late.republish(), 0, "not under the old epoch")
+        try await expectEqual(early.republish(), 1)
+        try await expect(late.look() == .unchanged && late.outbox.epoch == early.outbox.epoch)
         try await database.execute("update database_history set republisher = \(early.watch.copyID)")
-        #expect(try await late.republish() == 0, "another copy is at it")
+        try await expectEqual(late.republish(), 0, "another copy is at it")
         try await database.execute(
             "update database_heartbeat set seen_at = now() - interval '1 minute' where copy_id = \(early.watch.copyID)")
-        #expect([try await late.republish(), try await late.republish()] == [1, 0])
+        expectEqual([try await late.republish(), try await late.republish()], [1, 0])
     }
 
     @Test(

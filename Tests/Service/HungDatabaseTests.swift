@@ -7,7 +7,8 @@ import Testing
 
 @testable import Service
 
-@Suite("Readiness beside a hung database", .database(BellService.migrations), .newConnections, .timeLimit(.minutes(8))) struct HungDatabaseTests {
+@Suite("Readiness beside a hung database", .database(BellService.migrations), .newConnections, .timeLimit(.minutes(8)))
+struct HungDatabaseTests {
     @Test("it answers while the statement still waits, and blames the database for the outbox too") func blamesTheDatabase() async throws {
         let direct = TestDatabase.current.database
         let cable = try Cable(to: try await direct.rows("select inet_server_port()::bigint", as: Int.self)[0])

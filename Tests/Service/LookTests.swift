@@ -33,7 +33,7 @@ import Web
     func gathered() async throws {
         let book = LookBook()
         try await book.carry(into: outbox, database)
-        #expect(try await told().isEmpty)
+        try await expect(told().isEmpty)
         for second in 0..<5 { book.note(look(anna, at: 1_795_000_000 + Double(second))) }
         book.note(look(anna, "seeMoney"))
         book.note(look(pyotr))
@@ -60,7 +60,7 @@ import Web
         try await book.carry(into: outbox, database)
         book.note(look(anna, at: 1_795_003_600))
         #expect(book.hasNews)
-        #expect(try await told().map(\.times).reduce(0, +) == 3)
+        try await expectEqual(told().map(\.times).reduce(0, +), 3)
     }
 
     @Test("BY-10: a process that is killed a moment later has told of the look already")
@@ -84,7 +84,7 @@ import Web
         await away.close()
         book.note(look(anna))
         try await book.carry(into: outbox, database)
-        #expect(try await told().map(\.times) == [2])
+        try await expectEqual(told().map(\.times), [2])
     }
 
     @Test("BY-10: a process that is asked to leave carries its looks off first")
@@ -98,6 +98,6 @@ import Web
         book.note(look(anna))
         await group.triggerGracefulShutdown()
         try await running
-        #expect(try await told().count == 1)
+        try await expectEqual(told().count, 1)
     }
 }

@@ -46,7 +46,7 @@ import Testing
         #expect(log.values(of: "heldBy", with: Self.waits).first?.contains(/session \d+, application «old copy»/) == true)
         try await database.execute("insert into go_on default values")
         try await request
-        #expect(try await applied == ["bell/001-first", "bell/002-second"])
+        try await expectEqual(applied, ["bell/001-first", "bell/002-second"])
         #expect(log.values(of: "file", with: Self.retries) == ["bell/002-second"])
     }
 

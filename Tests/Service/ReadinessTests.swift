@@ -33,7 +33,7 @@ import Testing
     }
 
     @Test("with everything there it is ready") func ready() async throws {
-        #expect(try await answer([ReadinessCheck("database") { "answers" }], "/ready").0 == .ok)
+        try await expectEqual(answer([ReadinessCheck("database") { "answers" }], "/ready").0, .ok)
     }
 
     @Test("a check that hangs has failed, and does not hold the answer up") func hangingCheck() async throws {

@@ -42,7 +42,7 @@ import Testing
             }
         }
         #expect(failed.map { Set($0.errors.keys) } == Set(broken.map { "item \($0.text)" }))
-        #expect(try await database.rows("select id from item where done <> 1 and not is_broken", as: UUID.self).isEmpty)
+        try await expect(database.rows("select id from item where done <> 1 and not is_broken", as: UUID.self).isEmpty)
     }
 
     @Test("a batch that fails without any item is not halved") func nobodysFault() async {

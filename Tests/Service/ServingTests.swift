@@ -84,12 +84,12 @@ import Testing
             try await waiting.until { try await (isThere.withLock { $0 } ? database : absent).rows("select 7", as: Int.self) }
         }
         try await eventually { try await readiness(at: ports[0])?.checks.first?.detail.contains("waiting for it to start") == true }
-        #expect(try await readiness(at: ports[0])?.ready == false)
+        try await expectEqual(readiness(at: ports[0])?.ready, false)
         #expect(metrics.last("zvonok_check_ok{check=database}") == 0)
         isThere.withLock { $0 = true }
         let found = try await answer
         #expect(found == [7])
-        #expect(try await readiness(at: ports[0]) == nil)
+        try await expect(readiness(at: ports[0]) == nil)
         await absent.close()
     }
 

@@ -44,8 +44,8 @@ import Testing
             return try await database.rows("select routing_key from outbox", as: String.self)
         }
         let old = try await copy(named: "zvonok bell relay")
-        #expect(try await published() == [])
-        #expect(await Readiness.examine([round.concern], limit: .seconds(60)).checks.first?.detail.contains("before 0.4.0") == true)
+        try await expectEqual(published(), [])
+        await expectEqual(Readiness.examine([round.concern], limit: .seconds(60)).checks.first?.detail.contains("before 0.4.0"), true)
         await old.close()
         try await eventually { try await published() == ["bell.peers.all"] }
         let readiness = await Readiness.examine([round.concern], limit: .seconds(60))
@@ -61,7 +61,8 @@ import Testing
         try await database.execute("insert into republished select run_id, queue || '/' || state, gen_random_uuid() from needed_state")
         let failed = await #expect(throws: ItemsFailed.self) { try await round.round() }
         #expect(failed?.errors.keys.sorted() == ["bell.pupils/\(PupilChanged.name)"])
-        #expect(try await database.rows("select state from needed_state where done_at is not null", as: String.self) == [ClassChanged.name])
+        try await expectEqual(
+            database.rows("select state from needed_state where done_at is not null", as: String.self), [ClassChanged.name])
     }
 
     @Test("versions are compared by their numbers", arguments: [(nil, true), ("0.4.0", true), ("0.9.0", false), ("0.10.0", false)])

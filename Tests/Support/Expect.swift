@@ -10,7 +10,7 @@ public func expect(
     fileID: StaticString = #fileID, filePath: StaticString = #filePath, line: Int = #line
 ) {
     guard !condition else { return }
-    recordFailure(values: nil, comment(), at: SourceLocation(fileID: "\(fileID)", filePath: "\(filePath)", line: line, column: 1))
+    recordFailure(comparing: nil, comment(), fileID: fileID, filePath: filePath, line: line)
 }
 
 /// Records an issue, with the line of source code and both values, unless they are equal. The test goes on.
@@ -19,13 +19,24 @@ public func expectEqual<Value: Equatable>(
     fileID: StaticString = #fileID, filePath: StaticString = #filePath, line: Int = #line
 ) {
     guard actual != expected else { return }
-    let place = SourceLocation(fileID: "\(fileID)", filePath: "\(filePath)", line: line, column: 1)
-    recordFailure(values: "\(String(describingForTest: actual)) is not \(String(describingForTest: expected))", comment(), at: place)
+    recordFailure(comparing: (actual, expected), comment(), fileID: fileID, filePath: filePath, line: line)
 }
 
-private func recordFailure(values: String?, _ comment: Comment?, at place: SourceLocation) {
-    let lines = (try? String(contentsOfFile: place.filePath, encoding: .utf8))?.components(separatedBy: "\n")
-    let source = lines?.dropFirst(place.line - 1).first?.trimmingCharacters(in: .whitespaces)
+/// The same for arrays. Without it, Swift 6.3 does not see that the rows of a query with one column are `Equatable`.
+public func expectEqual<Element: Equatable>(
+    _ actual: [Element], _ expected: [Element], _ comment: @autoclosure () -> Comment? = nil,
+    fileID: StaticString = #fileID, filePath: StaticString = #filePath, line: Int = #line
+) {
+    guard actual != expected else { return }
+    recordFailure(comparing: (actual, expected), comment(), fileID: fileID, filePath: filePath, line: line)
+}
+
+private func recordFailure(comparing pair: (Any, Any)?, _ comment: Comment?, fileID: StaticString, filePath: StaticString, line: Int) {
+    let lines = (try? String(contentsOfFile: "\(filePath)", encoding: .utf8))?.components(separatedBy: "\n")
+    let source = lines?.dropFirst(line - 1).first?.trimmingCharacters(in: .whitespaces)
+    let values = pair.map { "\(String(describingForTest: $0.0)) is not \(String(describingForTest: $0.1))" }
     let parts: [String?] = ["Expectation failed", source, values, comment?.rawValue]
-    Issue.record(Comment(rawValue: parts.compactMap(\.self).joined(separator: ": ")), sourceLocation: place)
+    Issue.record(
+        Comment(rawValue: parts.compactMap(\.self).joined(separator: ": ")),
+        sourceLocation: SourceLocation(fileID: "\(fileID)", filePath: "\(filePath)", line: line, column: 1))
 }

@@ -25,8 +25,9 @@ import Testing
         let file = try TableFile(Data(contentsOf: Self.folder.appending(path: "pupils.\(form)")), name: "pupils.\(form)")
         #expect(file.form.rawValue == form)
         let table = try Table(file, as: [ListedPupil.kind])
-        #expect(
-            try table.pupils == [
+        try expectEqual(
+            table.pupils,
+            [
                 try ListedPupil("000412", "Лосев Фёдор Ильич", "2013-05-14", "7Б"),
                 try ListedPupil("000413", "Алиева Лейла Расул кызы", "2013-02-03", "7Б"),
                 try ListedPupil("001200", "Ли Мэй", "2012-12-31", "7Б"),

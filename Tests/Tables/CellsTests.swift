@@ -16,7 +16,7 @@ import Testing
         ]
         var book = SampleBook(shown.enumerated().map { "<c s=\"\($0 + 1)\"><v>\($1.1)</v></c>" }.joined(separator: ";"))
         (book.formats, book.startsIn1904) = (shown.map(\.0), true)
-        #expect(try cells(book.xlsx) == [shown.map(\.2)])
+        try expectEqual(cells(book.xlsx), [shown.map(\.2)])
     }
 
     @Test("Escapes and phonetic runs are no text; errors and formulas without a value refuse their row") func texts() throws {
@@ -90,14 +90,14 @@ import Testing
             <Row><Cell ss:Index="2"><Data>один&#10;два</Data></Cell><Cell><Data>&lt;3</Data></Cell></Row></Table></Worksheet></Workbook>
             """
         for text in [html, xml] {
-            #expect(try cells(try #require(text.data(using: encoding))) == [["7Б", "Ли Мэй", "Ли Мэй"], ["7Б", "один\nдва", "<3"]])
+            try expectEqual(cells(try #require(text.data(using: encoding))), [["7Б", "Ли Мэй", "Ли Мэй"], ["7Б", "один\nдва", "<3"]])
         }
     }
 
     @Test("A workbook with a password says so") func password() {
         let locked = Data([0xD0, 0xCF, 0x11, 0xE0] + "EncryptedPackage".utf8.flatMap { [$0, 0] })
         for file in [locked, SampleBook.zip([("content.xml", "?"), ("META-INF/manifest.xml", "<m><encryption-data/></m>")])] {
-            #expect(#expect(throws: FileRefused.self) { try cells(file) }?.description.hasPrefix("The file has a password") == true)
+            expectEqual(#expect(throws: FileRefused.self) { try cells(file) }?.description.hasPrefix("The file has a password"), true)
         }
     }
 
@@ -108,7 +108,7 @@ import Testing
     }
 
     @Test("A huge merged range costs nothing; an endless stream and a large file are refused unread") func limits() throws {
-        #expect(try cells(SampleBook("a\n;b", merges: ["A1:XFD1048576"]).xlsx) == [["a", "a"], ["a", "b"]])
+        try expectEqual(cells(SampleBook("a\n;b", merges: ["A1:XFD1048576"]).xlsx), [["a", "a"], ["a", "b"]])
         #expect(throws: TableLimits.tooLarge) { try TableFile.bytes(atPath: "/dev/zero") }
         let path = FileManager.default.temporaryDirectory.appending(path: UUID().uuidString)
         try Data().write(to: path)

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Tables
@@ -28,7 +29,7 @@ import Testing
         #expect(columns.columns.map(\.meaning) == [nil, nil, "class"])
         #expect(columns.columns[1].examples == ["Учитель", "Повар"] && columns.columns[2].examples == ["7Б"])
         #expect(columns.missing == ["фамилия", "имя", "должность"])
-        #expect(FileColumns(of: try TableFile(text: "Орлов;14.05.2013;7Б\nЗуева;15.05.2013;7Б\n"), as: Self.staff) == nil)
+        expect(FileColumns(of: try TableFile(text: "Орлов;14.05.2013;7Б\nЗуева;15.05.2013;7Б\n"), as: Self.staff) == nil)
     }
 
     @Test("A column that was not kept is named once, and not as empty") func bare() throws {

@@ -21,7 +21,7 @@ import Testing
         #expect(read.places == ["name": 1, "class": 2, "category": 3, "until": 4] && read.doubts.isEmpty)
         #expect(read.account.guesses.map(\.values.last) == ["ФИО", "категория", "срок действия"])
         for title in ["Ф.И. учащегося", "Ф.И.О. ребёнка полностью", "Фамилия и имя воспитанника (по списку)"] {
-            #expect(try table("Класс;\(title)\n5А;Агеев Иван").places["name"] == 1, "\(title)")
+            try expectEqual(table("Класс;\(title)\n5А;Агеев Иван").places["name"], 1, "\(title)")
         }
     }
 
@@ -33,13 +33,13 @@ import Testing
         ])
     func others(title: String) throws {
         #expect(throws: FileRefused.self) { try table("Класс;\(title)\n5А;Агеева Ада") }
-        #expect(try table("\(title);Фамилия, имя ученика\nАгеева Ада;Агеев Иван").places == ["name": 1])
+        try expectEqual(table("\(title);Фамилия, имя ученика\nАгеева Ада;Агеев Иван").places, ["name": 1])
     }
 
     @Test("A pupil's telephone is not the parent's") func pupilsPhone() throws {
         let parents: TableKind = TableKind(
             "parents", [.init("name", "ФИО родителя", isRequired: true), .init("child", "ученик"), .init("phone", "телефон")])
-        #expect(try table("ФИО родителя полностью;Телефон ученика\nАгеева Ада;1", as: parents).places == ["name": 0])
+        try expectEqual(table("ФИО родителя полностью;Телефон ученика\nАгеева Ада;1", as: parents).places, ["name": 0])
     }
 
     @Test("A title with unknown further words is asked about until the school has answered") func asked() throws {

@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Tables
@@ -18,7 +19,8 @@ import Testing
 
     @Test("The header says what separates cells, however many commas stand below it")
     func semicolon() throws {
-        #expect(try NamedRows(text: "school;name\n7;Школа, корпус 2, этаж 3, зал\n").rows.first?["name"] == "Школа, корпус 2, этаж 3, зал")
+        try expectEqual(
+            NamedRows(text: "school;name\n7;Школа, корпус 2, этаж 3, зал\n").rows.first?["name"], "Школа, корпус 2, этаж 3, зал")
     }
 
     @Test("A row with another number of cells and an open quotation mark are named by their lines")

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Tables
 import Testing
 
@@ -29,7 +30,7 @@ import Testing
         #expect(zip.row("u1", of: .users)?.list("agentSourcedIds") == ["u2", "u3"] && zip.row("u3", of: .users) == nil)
         let said = zip.account.lines.joined(separator: "\n")
         #expect(said.contains("results.csv): Marks and works are not taken") && said.contains("users.csv, row 4"))
-        #expect(try await read(["письмо.txt": "x"]) == nil)
+        try await expect(read(["письмо.txt": "x"]) == nil)
     }
 
     @Test("EX-5: empty cells at a line's end, empty files, old names of columns and a missing manifest are harmless")

@@ -65,8 +65,8 @@ import Testing
         let classes = TableKind("classes", [.init("school", isRequired: true), .init("class", "класс", isRequired: true)])
         let both = [ListedPupil.kind, classes]
         // What asks for more is meant, and a title that holds two words of another list is no header.
-        #expect(try table("school,class,pupil_number,surname,given_name,birth_date\n", as: both).kind.name == "pupils")
-        #expect(try table("school,class\ndemo,7Б\n", as: both).kind.name == "classes")
+        try expectEqual(table("school,class,pupil_number,surname,given_name,birth_date\n", as: both).kind.name, "pupils")
+        try expectEqual(table("school,class\ndemo,7Б\n", as: both).kind.name, "classes")
         let alike = TableKind("others", [.init("school", isRequired: true), .init("class", isRequired: true)])
         #expect(throws: FileRefused.self) { try table("school,class\ndemo,7Б\n", as: [classes, alike]) }
     }

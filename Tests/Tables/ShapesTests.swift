@@ -38,8 +38,8 @@ import Testing
         let sheets = try table(Self.perClass)
         #expect(values(sheets, "class", "name", "phone") == ["7Б|Ли Мэй|11", "5А|Ким Ян|22"])
         #expect(sheets.rows.map { "\(sheets.place(ofLine: $0.line))" } == ["Sheet «7Б», row 2", "Sheet «5 А класс», row 2"])
-        #expect(values(try table(Self.blocks), "class", "name") == ["7Б|Ли Мэй", "5А|Ким Ян"])
-        #expect(values(try table(Self.merged), "class") == ["7Б", "7Б", "5А"])
+        expectEqual(values(try table(Self.blocks), "class", "name"), ["7Б|Ли Мэй", "5А|Ким Ян"])
+        expectEqual(values(try table(Self.merged), "class"), ["7Б", "7Б", "5А"])
         for header in ["Класс;Литера", "Параллель;Буква", "Параллель;Класс", "Класс;"] {
             let two = try table(SampleBook("\(header);ФИО\n7;б;Ли Мэй"))
             #expect(values(two, "class") == ["7Б"] && two.account.isEmpty, "\(header)")
@@ -73,7 +73,7 @@ import Testing
         let answered = try table(book, as: Self.family.calling([titles[0]: "", titles[1]: "mother_phone"]))
         #expect(answered.doubts.isEmpty && values(answered, "phone", "mother_phone") == ["|2"])
         let both = TableKind("both", [.init("one", "номер"), .init("other", "номер")])
-        #expect(try table(SampleBook("Номер\n7"), as: both).doubts.count == 1)
+        try expectEqual(table(SampleBook("Номер\n7"), as: both).doubts.count, 1)
     }
 
     @Test("Totals stand in any column, units go, and a merged price counts once") func totals() throws {
@@ -119,6 +119,6 @@ import Testing
     }
 
     @Test("An importer that says nothing fails that test") func silent() async {
-        #expect(await AddedCells.vanished(from: Self.merged, seeds: 0..<8) { _ in "" }.count == 8)
+        await expectEqual(AddedCells.vanished(from: Self.merged, seeds: 0..<8) { _ in "" }.count, 8)
     }
 }

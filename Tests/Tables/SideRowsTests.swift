@@ -24,7 +24,7 @@ import Testing
             ("из них девочек;12", nil), ("Итого по разделу 3", nil),
         ] as [(String, Int?)])
     func totals(row: String, count: Int?) throws {
-        #expect(try #require(StatedTotal(row.components(separatedBy: ";"))).count == count)
+        try expectEqual(#require(StatedTotal(row.components(separatedBy: ";"))).count, count)
     }
 
     @Test(
@@ -73,8 +73,8 @@ import Testing
         let kind: TableKind = TableKind(
             "meals", [.init("name", "ФИО", value: .line), .init("category", "категория", "льгота", value: .line)])
         let rows: String = "ФИО;Льгота\nАгеев Иван;м/д\nБелов Олег;нет\nГусев Лев;ОВЗ\n"
-        #expect(try table(rows + "Итого льготников;2", as: kind).account.guesses.isEmpty)
-        #expect(try table(rows + "Итого;2", as: kind).account.guesses.count == 1)
+        try expect(table(rows + "Итого льготников;2", as: kind).account.guesses.isEmpty)
+        try expectEqual(table(rows + "Итого;2", as: kind).account.guesses.count, 1)
     }
 
     @Test("A total is compared with the rows or a column, of its part or of the whole list") func compared() throws {

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Tables
@@ -9,7 +10,7 @@ import Testing
         let beginning = "name,class\n" + String(repeating: "Белова,7Б\n", count: 500)
         for cell in ["a\0\u{301}", "а" + String(repeating: "\u{301}", count: 20_000)] {
             #expect(throws: FileRefused.self) { try TableFile(text: beginning + cell + ",7Б\n") }
-            #expect(try NamedRows(text: beginning + cell + ",7Б\n").damage.map(\.line) == [502])
+            try expectEqual(NamedRows(text: beginning + cell + ",7Б\n").damage.map(\.line), [502])
             #expect(throws: FileRefused.self) {
                 var builder = SheetBuilder(.page)
                 try builder.add(cell)

@@ -51,9 +51,9 @@ import Testing
         let body: String =
             SampleBook.wordTable([[number, broken], [number, changed], [number, table("д;е\nж")], [number, ""]])
             .dropLast("</w:tbl>".count) + deleted
-        #expect(try cells(body) == ["1|а\nб\nв г", "2|стало", "3|д е\nж"])
-        #expect(try file(body).accountOfGrids.lines.joined().contains("tracked changes"))
-        #expect(try cells(SampleBook.wordTable([[paragraph("Список") + table("а;б\nв;г")]])) == ["Список", "а|б", "в|г"])
+        try expectEqual(cells(body), ["1|а\nб\nв г", "2|стало", "3|д е\nж"])
+        try expect(file(body).accountOfGrids.lines.joined().contains("tracked changes"))
+        try expectEqual(cells(SampleBook.wordTable([[paragraph("Список") + table("а;б\nв;г")]])), ["Список", "а|б", "в|г"])
     }
 
     @Test("A paragraph names the class of its table, and a table may go on with or without its header") func split() throws {

@@ -26,8 +26,8 @@ import Testing
         #expect(read.hasPrefix("[('год/7Б.csv', '12'), ('год/7б (2).csv', ''), ('_/a_b', '3')]"))
         let archive = try #require(Archive(bytes))
         #expect(archive.names == ["год/7Б.csv", "год/7б (2).csv", "_/a_b"])
-        #expect(try archive.content(of: "год/7Б.csv") == Data("12".utf8))
-        #expect(try archive.content(of: "none") == nil)
+        try expectEqual(archive.content(of: "год/7Б.csv"), Data("12".utf8))
+        try expect(archive.content(of: "none") == nil)
         #expect(throws: TableLimits.tooLarge) { try archive.content(of: "год/7Б.csv", limit: 1) }
     }
 }

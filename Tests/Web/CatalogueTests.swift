@@ -1,4 +1,5 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Web
@@ -66,8 +67,8 @@ import Testing
             try read.add(path)
             return read
         }
-        #expect(try both(first).text("Desk", .russian) == "Касса")
-        #expect(try both(Self.header + "\nmsgid \"Desk\"\nmsgstr \"\"\n").text("Desk", .russian) == "Касса")
+        try expectEqual(both(first).text("Desk", .russian), "Касса")
+        try expectEqual(both(Self.header + "\nmsgid \"Desk\"\nmsgstr \"\"\n").text("Desk", .russian), "Касса")
         #expect(throws: Catalogue.Unreadable.self) { _ = try both(first.replacing("Касса", with: "Парта")) }
         #expect(throws: Catalogue.Unreadable.self) { _ = try both(Self.header + plural + "б\"\n") }
     }
@@ -89,6 +90,6 @@ import Testing
         try """
             let a = visit.tr("Known"), b = visit.tr("Until %@", day), c = visit.trn(count(of: x), "%d cat", "%d cats")
             """.write(toFile: folder + "/A.swift", atomically: true, encoding: .utf8)
-        #expect(try CatalogueCheck.missing(in: folder) == ["%d cat", "New here", "Until %@"])
+        try expectEqual(CatalogueCheck.missing(in: folder), ["%d cat", "New here", "Until %@"])
     }
 }

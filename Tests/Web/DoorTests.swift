@@ -145,7 +145,7 @@ private final class Kept<Value: Sendable>: Sendable {
                 let sent = try await get(client, path, bad)
                 #expect(sent.headers[.location]?.hasPrefix("/identity/sign-in?to=") == true)
             }
-            #expect(try await get(client, path, nil).status == .seeOther)
+            try await expectEqual(get(client, path, nil).status, .seeOther)
             let renewed = try await get(client, path, old)
             #expect(renewed.headers[.location]?.hasPrefix("/identity/session/renewal?to=") == true)
             let json = try await get(client, path, nil, accept: "application/json")
@@ -175,8 +175,8 @@ private final class Kept<Value: Sendable>: Sendable {
                     #expect(seen == missing, "\(path)")
                 }
             }
-            #expect(try await answer("/test/children/\(child.text)/money").hasPrefix("403"))
-            #expect(try await answer("/test/children/\(child.text)/diary").contains("Asia/Kamchatka"))
+            try await expect(answer("/test/children/\(child.text)/money").hasPrefix("403"))
+            try await expect(answer("/test/children/\(child.text)/diary").contains("Asia/Kamchatka"))
         }
     }
 
@@ -257,11 +257,11 @@ private final class Kept<Value: Sendable>: Sendable {
             let json = try await post(path, "application/json", token)
             #expect(json.status == .contentTooLarge && json.headers[.contentType] == "application/problem+json")
             #expect(String(buffer: json.body).contains("\"status\":413"))
-            #expect(try await post("/test/children/\(stranger.text)/limit", "text/html", token).status == .notFound)
-            #expect(try await post(path, "text/html", nil).status == .seeOther)
+            try await expectEqual(post("/test/children/\(stranger.text)/limit", "text/html", token).status, .notFound)
+            try await expectEqual(post(path, "text/html", nil).status, .seeOther)
             // To the last byte that is read, it is a form as any other.
             let most = ByteBuffer(string: "limit=" + String(repeating: "9", count: Oversize.usual - 6))
-            #expect(try await post(path, "text/html", token, most).status == .unprocessableContent)
+            try await expectEqual(post(path, "text/html", token, most).status, .unprocessableContent)
         }
     }
 

@@ -156,12 +156,12 @@ private final class Clubs: Sendable {
                 let page = try await get(client, path, reader)
                 #expect(page.status == .seeOther && page.headers[.location] == "/test/limit")
             }
-            #expect(try await get(client, path, nil).headers[.location]?.hasPrefix("/identity/sign-in") == true)
+            try await expectEqual(get(client, path, nil).headers[.location]?.hasPrefix("/identity/sign-in"), true)
             let kept = try await database.rows("select sealed from web_refused_page", as: Data.self)
             #expect(
                 kept.count == 1 && kept.allSatisfy { $0.range(of: Data("много".utf8)) == nil && $0.range(of: Data("html".utf8)) == nil })
-            #expect(try await post(client, "/test/limit", "limit=x", own, byBrowser: false).status == .unprocessableContent)
-            #expect(try await get(client, "/test/entrance", nil).status == .notFound)
+            try await expectEqual(post(client, "/test/limit", "limit=x", own, byBrowser: false).status, .unprocessableContent)
+            try await expectEqual(get(client, "/test/entrance", nil).status, .notFound)
         }
     }
 
@@ -176,12 +176,12 @@ private final class Clubs: Sendable {
             let token = UUID().text
             let first = try #require(try await send("/test/clubs", "id=\(token)", own))
             #expect(first != "/test/clubs/\(token)")
-            #expect(try await send("/test/clubs/\(token)", "name=a", own) == "\(first)?name=a")
-            #expect(try await post(client, "/test/clubs/\(token)", "name=a", other, byBrowser: false).status == .notFound)
+            try await expectEqual(send("/test/clubs/\(token)", "name=a", own), "\(first)?name=a")
+            try await expectEqual(post(client, "/test/clubs/\(token)", "name=a", other, byBrowser: false).status, .notFound)
             let second = try #require(try await send("/test/clubs", "id=\(token)", other))
-            #expect(try await send("/test/clubs/\(token)", "name=b", other) == "\(second)?name=b")
+            try await expectEqual(send("/test/clubs/\(token)", "name=b", other), "\(second)?name=b")
             _ = try await send("/test/clubs", "id=\(first.suffix(36))", other)
-            for path in [first, "/test/clubs/\(token)"] { #expect(try await send(path, "name=c", own) == "\(first)?name=c") }
+            for path in [first, "/test/clubs/\(token)"] { try await expectEqual(send(path, "name=c", own), "\(first)?name=c") }
         }
     }
 
@@ -192,15 +192,15 @@ private final class Clubs: Sendable {
             let sent = try await post(client, "/test/entrance", "limit=olga", nil)
             let place = try #require(sent.headers[.location])
             let cookie = try #require(sent.headers[.setCookie]?.split(separator: ";").first.map(String.init))
-            #expect(String(buffer: try await get(client, place, cookie).body).contains("value=\"olga\""))
-            #expect(try await get(client, place, nil).status == .notFound)
-            #expect(try await get(client, place, "\(RefusedPages.cookie)=\(UUID().text)").status == .notFound)
+            expect(String(buffer: try await get(client, place, cookie).body).contains("value=\"olga\""))
+            try await expectEqual(get(client, place, nil).status, .notFound)
+            try await expectEqual(get(client, place, "\(RefusedPages.cookie)=\(UUID().text)").status, .notFound)
             // The next one of the same browser needs no new name for it.
             let next = try await post(client, "/test/entrance", "limit=anna", cookie)
             #expect(next.headers[.setCookie] == nil)
-            #expect(String(buffer: try await get(client, try #require(next.headers[.location]), cookie).body).contains("value=\"anna\""))
-            #expect(try await post(client, "/test/secret", "limit=x", cookie).status == .unprocessableContent)
-            #expect(try await database.rows("select count(*) from web_refused_page", as: Int.self) == [2])
+            expect(String(buffer: try await get(client, try #require(next.headers[.location]), cookie).body).contains("value=\"anna\""))
+            try await expectEqual(post(client, "/test/secret", "limit=x", cookie).status, .unprocessableContent)
+            try await expectEqual(database.rows("select count(*) from web_refused_page", as: Int.self), [2])
         }
     }
 
@@ -209,12 +209,12 @@ private final class Clubs: Sendable {
         let now = Date()
         let old = try await pages.keep("старая", for: "a", at: now - RefusedPages.life - 1)
         let young = try await pages.keep("новая", for: "a", at: now)
-        #expect(try await pages.page(old, for: "a", at: now) == nil)
-        #expect(try await pages.page(young, for: "a", at: now) == Data("новая".utf8))
-        #expect(try await database.rows("select count(*) from web_refused_page", as: Int.self) == [1])
+        try await expect(pages.page(old, for: "a", at: now) == nil)
+        try await expectEqual(pages.page(young, for: "a", at: now), Data("новая".utf8))
+        try await expectEqual(database.rows("select count(*) from web_refused_page", as: Int.self), [1])
         try await database.execute("select setval(pg_get_serial_sequence('web_refused_page', 'number'), \(RefusedPages.most + 10))")
         _ = try await pages.keep("последняя", for: "a", at: now)
-        #expect(try await pages.page(young, for: "a", at: now) == nil)
+        try await expect(pages.page(young, for: "a", at: now) == nil)
     }
 
     @Test(
@@ -230,7 +230,7 @@ private final class Clubs: Sendable {
                 return try await group.reduce(into: Set<String?>()) { $0.insert($1) }
             }
             #expect(together == ["/test/things/1"] && made.now == 1)
-            #expect(try await post(client, "/test/things", "once=1&name=a", own).headers[.location] == "/test/things/1")
+            try await expectEqual(post(client, "/test/things", "once=1&name=a", own).headers[.location], "/test/things/1")
             for (body, reader, count) in [
                 ("name=b&once=1", own, 2), ("name=a&once=2", own, 3), ("name=a&once=1", other, 4), ("name=a", own, 5), ("name=a", own, 6),
             ] {
@@ -238,7 +238,7 @@ private final class Clubs: Sendable {
                 #expect(made.now == count, "\(body)")
             }
             for _ in 1...2 {
-                #expect(try await post(client, "/test/things", "name=&once=9", own, byBrowser: false).status == .unprocessableContent)
+                try await expectEqual(post(client, "/test/things", "name=&once=9", own, byBrowser: false).status, .unprocessableContent)
             }
         }
     }

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Web
@@ -54,7 +55,7 @@ import Testing
         #expect(text.hasPrefix("<b>Главная</b> /test/assets/zvonok."))
         #expect(!text.contains("missing-asset"))
         let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../Shared/Web").standardized.path
-        #expect(try CatalogueCheck.missing(in: folder) == [])
+        try expectEqual(CatalogueCheck.missing(in: folder), [])
     }
 
     @Test("terms are named in the reader's language, as far as their names are usual ones", arguments: [

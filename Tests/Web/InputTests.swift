@@ -129,13 +129,13 @@ private struct OutingInputs: Inputs {
     @Test("a check, a conversion and a sentence of one's own apply in their order") func rules() {
         let near = Input.day("day").within(days: -1...42)
         #expect(read(near, "2027-01-01") != nil)
-        #expect(
-            errors { _ = try reader(["day": "2027-01-02"]).read(near) } == ["day": "Укажите день с 19\u{a0}ноября по 1\u{a0}января 2027."])
+        expectEqual(
+            errors { _ = try reader(["day": "2027-01-02"]).read(near) }, ["day": "Укажите день с 19\u{a0}ноября по 1\u{a0}января 2027."])
         let kind = Input.line("kind", maximumLength: 4).ifEmpty(.verbatim("Empty"))
             .converted(.verbatim("Unknown"), read: Kind.init(rawValue:), written: \.rawValue)
         #expect(read(kind, "play") == .play)
-        #expect(["", "race"].map { text in errors { _ = try reader(["kind": text]).read(kind) }["kind"] } == ["Empty", "Unknown"])
-        #expect(errors { _ = try reader(["kind": "too long"]).read(kind.explained(.verbatim("One"))) } == ["kind": "One"])
+        expectEqual(["", "race"].map { text in errors { _ = try reader(["kind": text]).read(kind) }["kind"] }, ["Empty", "Unknown"])
+        expectEqual(errors { _ = try reader(["kind": "too long"]).read(kind.explained(.verbatim("One"))) }, ["kind": "One"])
     }
 
     @Test("a raw text is what was sent, and an empty one differs from none") func raw() {

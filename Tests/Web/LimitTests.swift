@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Web
@@ -19,7 +20,7 @@ import Testing
             #expect(
                 [format.money(sum), format.signed(sum), format.amount(sum), format.parts(sum).whole].allSatisfy { $0 == "ошибка в сумме" })
         }
-        #expect(format.date(try #require(Day(year: 9999, month: 12, day: 31)) + 1) == "ошибка в дате (10000-01-01)")
+        expectEqual(format.date(try #require(Day(year: 9999, month: 12, day: 31)) + 1), "ошибка в дате (10000-01-01)")
         #expect(Catalogue.russianForm(.min) == 2)
     }
 

@@ -35,7 +35,7 @@ import Testing
         source.yield(ServerEvent("change", "a"))
         reader.cancel()
         var iterator = ended.makeAsyncIterator()
-        #expect(await iterator.next() == true)
+        await expectEqual(iterator.next(), true)
     }
 
     @Test("a frame holds any text: each of its lines is data, none can begin another event") func frames() {

@@ -81,7 +81,7 @@ extension SeededGenerator {
         #expect(read == form.parts, "seed \(seed)")
         // A slice of something larger is the same.
         let larger = Data([1, 2, 3]) + form.body
-        #expect(try Multipart(larger[3...], contentType: form.contentType).parts == form.parts, "seed \(seed)")
+        try expectEqual(Multipart(larger[3...], contentType: form.contentType).parts, form.parts, "seed \(seed)")
     }
 
     @Test("a form that lost its end anywhere is refused as a whole", arguments: Seeds.of(UInt64(1)...60))

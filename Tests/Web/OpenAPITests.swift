@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Support
 import Testing
 
 @testable import Web
@@ -70,13 +71,13 @@ private struct MealPage: Page {
         let document = try document(book)
         let schemas = at(document, "components", "schemas")
         let page = at(schemas, "MealPage")
-        #expect(Set(try #require(at(page, "required") as? [String])) == ["title", "section", "id", "day", "meals", "counts"])
+        expectEqual(Set(try #require(at(page, "required") as? [String])), ["title", "section", "id", "day", "meals", "counts"])
         #expect(at(page, "properties", "id", "format") as? String == "uuid")
         #expect(at(page, "properties", "day", "format") as? String == "date")
         #expect(at(page, "properties", "meals", "items", "$ref") as? String == "#/components/schemas/Meal")
         #expect(at(page, "properties", "counts", "additionalProperties", "type") as? String == "integer")
         #expect(at(schemas, "Meal", "properties", "price", "type") as? String == "integer")
-        #expect(Set(try #require(at(schemas, "Meal", "properties", "accent", "enum") as? [String])) == Set(Accent.allCases.map(\.rawValue)))
+        expectEqual(Set(try #require(at(schemas, "Meal", "properties", "accent", "enum") as? [String])), Set(Accent.allCases.map(\.rawValue)))
         #expect(at(schemas, "Meal", "properties", "after", "items", "$ref") as? String == "#/components/schemas/Meal")
     }
 

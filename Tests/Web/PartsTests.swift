@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Support
 import Testing
 
 @testable import Web
@@ -58,8 +59,8 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
 
     @Test("everything that templates of ours name is there") func names() throws {
         let visit = try visit(viewer: mother)
-        #expect(try TemplateCheck.problems(with: PartsPage(for: visit), in: nil, mayBeEmpty: [".previousShown", ".className", ".state", ".accent", ".note", ".wrong", ".hint", ".address", ".link", ".most", ".suggestions", ".placeholder", ".inputMode", ".autocomplete", ".describedBy", ".spelling", "choices"]) == [])
-        #expect(try TemplateCheck.problems(with: StatePage.problem(visit, Problem(.badRequest, "x", detail: "y")), in: nil) == [])
+        try expectEqual(TemplateCheck.problems(with: PartsPage(for: visit), in: nil, mayBeEmpty: [".previousShown", ".className", ".state", ".accent", ".note", ".wrong", ".hint", ".address", ".link", ".most", ".suggestions", ".placeholder", ".inputMode", ".autocomplete", ".describedBy", ".spelling", "choices"]), [])
+        try expectEqual(TemplateCheck.problems(with: StatePage.problem(visit, Problem(.badRequest, "x", detail: "y")), in: nil), [])
     }
 
     private struct Misspelt: Page {
@@ -80,7 +81,7 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         #expect(found.contains("state-page: «sentence» is no stored property"))
         #expect(found.contains("state-page: «icon» is no stored property"))
         #expect(found.contains { $0.contains("nothing in «detail»") })
-        #expect(try TemplateCheck.problems(with: 1, template: "no-such", in: nil) == ["no-such: there is no template «no-such»"])
+        try expectEqual(TemplateCheck.problems(with: 1, template: "no-such", in: nil), ["no-such: there is no template «no-such»"])
     }
 
     @Test("what people wrote is escaped wherever a part shows it; nothing outside a part leaks into it") func escaping() throws {
@@ -119,32 +120,32 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
 
     @Test("a family sees its sections, a pupil no money, staff theirs, a stranger none") func sections() throws {
         func addresses(_ visit: Visit) -> [String] { Navigation.entries(for: visit).map(\.section) }
-        #expect(
-            try addresses(visit(viewer: mother)) == [
+        try expectEqual(
+            addresses(visit(viewer: mother)), [
                 "home", "diary", "timetable", "results", "absence", "attendance", "meals", "library", "security", "money", "services",
                 "portfolio", "classmates", "family-study", "navigator", "contracts", "certificate",
                 "announcements", "messages", "appeals", "letters", "family", "profile",
             ])
         let pupil = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Маша", isPupil: true)
-        #expect(
-            try addresses(visit(viewer: pupil)) == [
+        try expectEqual(
+            addresses(visit(viewer: pupil)), [
                 "home", "diary", "timetable", "results", "attendance", "meals", "library", "security", "portfolio", "classmates", "tests",
                 "courses", "announcements", "messages", "appeals", "profile",
             ], "TS-01, TS-06: what is his alone stands in no parent's menu")
         let teacher = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Анна")
-        #expect(
-            try addresses(visit(sections: ["gradebook", "people"], viewer: teacher)) == [
+        try expectEqual(
+            addresses(visit(sections: ["gradebook", "people"], viewer: teacher)), [
                 "gradebook", "reports", "people", "announcements", "messages", "appeals", "letters", "profile",
             ])
         // One who works here and has a child here finds the same page once.
-        #expect(try addresses(visit(sections: ["meals"], viewer: mother)).count { $0 == "meals" } == 1)
-        #expect(try addresses(visit()) == [])
+        try expectEqual(addresses(visit(sections: ["meals"], viewer: mother)).count { $0 == "meals" }, 1)
+        try expectEqual(addresses(visit()), [])
     }
 
     @Test("SC-03: what a school has not connected is no section") func modules() throws {
         let school = SchoolRecord(id: .v7(), name: "Школа", zone: .moscow, modules: ["wallet"], contacts: [])
-        #expect(
-            try Navigation.entries(for: visit(schools: [school], viewer: mother)).map(\.section) == [
+        try expectEqual(
+            Navigation.entries(for: visit(schools: [school], viewer: mother)).map(\.section), [
                 "home", "diary", "timetable", "results", "absence", "money", "services", "portfolio",
                 "classmates", "family-study",
                 "navigator", "contracts", "certificate", "announcements", "messages",
@@ -157,9 +158,9 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
         let school = SchoolRecord(id: .v7(), name: "Школа", zone: .moscow, modules: ["wallet"], contacts: [])
         let keeper = Viewer(personID: .v7(), sessionID: .v7(), rightsNumber: 1, name: "Анна")
         let work = ["certificate-desk", "certificate-money"]
-        #expect(try Navigation.entries(for: visit(sections: work, schools: [town], viewer: keeper)).map(\.section) == work + ["profile"])
+        try expectEqual(Navigation.entries(for: visit(sections: work, schools: [town], viewer: keeper)).map(\.section), work + ["profile"])
         let both = try visit(sections: work, schools: [town, school], viewer: mother).menuSections
-        #expect(both == (try visit(schools: [school], viewer: mother).menuSections.union(work)))
+        expectEqual(both, try visit(schools: [school], viewer: mother).menuSections.union(work))
     }
 
     @Test("every section has a title in Russian, a sign and an area") func entries() throws {

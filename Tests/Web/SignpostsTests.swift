@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Support
 import Testing
 
 @testable import Web
@@ -48,10 +49,10 @@ import Testing
         #expect(results.areas.map(\.title) == ["Учёба", "Вход и пропуски", "Питание и деньги", "Кружки", "Общение", "Настройки"])
         let library = try menu(opening(Self.mother), at: "library")
         #expect(words(library.within.filter { !$0.isWideOnly }) == "Дневник, Успеваемость, [Библиотека]")
-        #expect(try menu(opening(Self.mother), at: "services").top.filter(\.isCurrent).map(\.key) == ["money"])
+        try expectEqual(menu(opening(Self.mother), at: "services").top.filter(\.isCurrent).map(\.key), ["money"])
         let security = try menu(opening(Self.mother), at: "security")
         #expect(security.within.map(\.note) == [nil, nil, "карты"] && security.restOfArea == nil && security.isBeyondBar)
-        #expect(try menu(opening(Self.mother), at: "letters").isOwnCurrent)
+        try expect(menu(opening(Self.mother), at: "letters").isOwnCurrent)
     }
 
     @Test("Up to five sections of work stand without areas, the first page first") func withoutAreas() throws {
@@ -78,11 +79,11 @@ import Testing
 
     @Test("Subsidies are a tab of free meals, and stand alone only for who lacks those") func tabs() throws {
         let both: Visit = try opening(Self.worker, sections: ["desk", "categories", "subsidies"], starts: ["desk"])
-        #expect(words(try menu(both, at: "subsidies").top) == "Приём денег, [Льготное питание]")
+        expectEqual(words(try menu(both, at: "subsidies").top), "Приём денег, [Льготное питание]")
         #expect(both.tabs(around: "subsidies")?.links.map(\.title) == ["Категории", "Дотации"])
         #expect(both.tabs(around: "categories")?.links.map(\.isCurrent) == [true, false])
         let alone: Visit = try opening(Self.worker, sections: ["desk", "subsidies"], starts: ["desk"])
-        #expect(words(try menu(alone, at: "subsidies").top) == "Приём денег, [Дотации]")
+        expectEqual(words(try menu(alone, at: "subsidies").top), "Приём денег, [Дотации]")
         #expect(alone.tabs(around: "subsidies") == nil)
     }
 
@@ -90,20 +91,20 @@ import Testing
         let visit = try opening(Self.worker, sections: ["timetable", "gate", "cards"], starts: nil)
         #expect(visit.menuSections.isSuperset(of: ["gate", "desk-visitors", "by-hand", "wardrobe"]))
         #expect(Navigation.start(for: visit) == "/access/inside")
-        #expect(try !opening(Self.worker, sections: ["gate"]).menuSections.contains("by-hand"))
+        try expect(!opening(Self.worker, sections: ["gate"]).menuSections.contains("by-hand"))
     }
 
     @Test("A parent who works here sees the menu of the page, and on a page of both the one that she was on") func twoSides() throws {
         func side(_ section: String, about subject: Subject = .oneself, cookie: String = "") throws -> Signposts.Side {
             try menu(opening(Self.mother, sections: ["gradebook", "timetable"], about: subject, cookie: cookie), at: section).side
         }
-        #expect(try side("gradebook", cookie: "__Host-menu=family") == .work && side("diary", cookie: "__Host-menu=work") == .family)
-        #expect(try side("messages") == .work && side("messages", cookie: "__Host-menu=family") == .family)
-        #expect(try side("diary", about: .child(.v7())) == .work && side("meals", about: .child(Self.egor)) == .family)
+        try expect(side("gradebook", cookie: "__Host-menu=family") == .work && side("diary", cookie: "__Host-menu=work") == .family)
+        try expect(side("messages") == .work && side("messages", cookie: "__Host-menu=family") == .family)
+        try expect(side("diary", about: .child(.v7())) == .work && side("meals", about: .child(Self.egor)) == .family)
         let visit = try opening(Self.mother, sections: ["gradebook"])
-        #expect(try !visit.isAtWork && opening(Self.mother, sections: ["gradebook"], cookie: "__Host-menu=work").isAtWork)
-        #expect(
-            try menu(visit, at: "gradebook").otherSide?.address == "/" && menu(visit, at: "home").otherSide?.address == "/journal/gradebook"
+        try expect(!visit.isAtWork && opening(Self.mother, sections: ["gradebook"], cookie: "__Host-menu=work").isAtWork)
+        try expect(
+            menu(visit, at: "gradebook").otherSide?.address == "/" && menu(visit, at: "home").otherSide?.address == "/journal/gradebook"
         )
         #expect(Frame(for: visit, title: "", section: "home").shortName == "Вера Николаевна")
         #expect(Frame(for: visit, title: "", section: "gradebook").shortName == "В.\u{a0}Н.\u{a0}Сомова")
@@ -112,18 +113,18 @@ import Testing
     @Test("The header calls a pupil by given name and surname") func pupilsName() throws {
         for (name, short) in [("Сомов Егор Ильич", "Егор Сомов"), ("Ли Мин", "Ли Мин")] {
             let pupil = Viewer(personID: Self.egor, sessionID: .v7(), rightsNumber: 1, name: name, isPupil: true)
-            #expect(try Frame(for: opening(pupil), title: "", section: "diary").shortName == short)
+            try expectEqual(Frame(for: opening(pupil), title: "", section: "diary").shortName, short)
         }
     }
 
     @Test("The chosen child is one's own: the address names it, else the cookie") func chosenChild() throws {
         let cookie = "__Host-child=\(Self.egor.text)"
-        #expect(try opening(Self.mother).chosenChild == nil)
-        #expect(try opening(Self.mother, cookie: cookie).chosenFirst([Self.masha, Self.egor]) { $0 } == [Self.egor, Self.masha])
-        #expect(try opening(Self.mother, query: "child=\(Self.masha.text)", cookie: cookie).chosenChild == Self.masha)
-        #expect(try opening(Self.mother, about: .child(Self.masha), cookie: cookie).chosenChild == Self.masha)
+        try expect(opening(Self.mother).chosenChild == nil)
+        try expectEqual(opening(Self.mother, cookie: cookie).chosenFirst([Self.masha, Self.egor]) { $0 }, [Self.egor, Self.masha])
+        try expectEqual(opening(Self.mother, query: "child=\(Self.masha.text)", cookie: cookie).chosenChild, Self.masha)
+        try expectEqual(opening(Self.mother, about: .child(Self.masha), cookie: cookie).chosenChild, Self.masha)
         for stranger in [UUID.v7().text, "x", ""] {
-            #expect(try opening(Self.mother, cookie: "__Host-child=\(stranger)").chosenChild == nil)
+            try expect(opening(Self.mother, cookie: "__Host-child=\(stranger)").chosenChild == nil)
         }
     }
 
@@ -132,11 +133,11 @@ import Testing
             Answer.page(StatePage.notFound(visit)).keepingChoices(of: visit).fields[values: .setCookie]
         }
         let cookie = "__Host-child=\(Self.egor.text)"
-        #expect(try kept(opening(Self.mother, about: .child(Self.egor))) == ["\(cookie); Path=/; Secure; HttpOnly; SameSite=Lax"])
-        #expect(try kept(opening(Self.mother, about: .child(Self.egor), cookie: cookie)) == [])
-        #expect(try kept(opening(Self.mother, about: .child(Self.egor), accept: "text/html")) == [])
-        #expect(try kept(opening(Self.mother, about: .child(.v7()))) == [])
-        #expect(
-            try kept(opening(Self.mother, sections: ["gradebook"], cookie: "__Host-menu=x")).map { $0.prefix(16) } == ["__Host-menu=work"])
+        try expectEqual(kept(opening(Self.mother, about: .child(Self.egor))), ["\(cookie); Path=/; Secure; HttpOnly; SameSite=Lax"])
+        try expectEqual(kept(opening(Self.mother, about: .child(Self.egor), cookie: cookie)), [])
+        try expectEqual(kept(opening(Self.mother, about: .child(Self.egor), accept: "text/html")), [])
+        try expectEqual(kept(opening(Self.mother, about: .child(.v7()))), [])
+        try expectEqual(
+            kept(opening(Self.mother, sections: ["gradebook"], cookie: "__Host-menu=x")).map { $0.prefix(16) }, ["__Host-menu=work"])
     }
 }

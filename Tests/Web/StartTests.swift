@@ -85,9 +85,9 @@ private struct Home: Page {
 
     @Test("A family and a pupil have a home; so has a teacher who is a mother")
     func home() async throws {
-        #expect(try await open(isPupil: true).0 == .ok)
-        #expect(try await open(isGuardian: true).0 == .ok)
-        #expect(try await open(sections: ["gradebook"], isGuardian: true).2.contains("home of a family"))
+        try await expectEqual(open(isPupil: true).0, .ok)
+        try await expectEqual(open(isGuardian: true).0, .ok)
+        try await expect(open(sections: ["gradebook"], isGuardian: true).2.contains("home of a family"))
     }
 
     @Test("ID-30: a grandmother whom the parents let in to the diary is led to nothing else, and told who decides when she asks for it")
@@ -104,12 +104,12 @@ private struct Home: Page {
         #expect(atWork.contains("href=\"/notifier/messages\""))
         let (status, _, money) = try await open(isGuardian: true, closed: [.money], at: "/test/money")
         #expect(status == .forbidden && money.contains("Доступ к нему дают родители"))
-        #expect(try await open(isGuardian: true, accept: "application/json", at: "/test/money").0 == .ok)
+        try await expectEqual(open(isGuardian: true, accept: "application/json", at: "/test/money").0, .ok)
     }
 
     @Test("A program is refused as before, and nobody is asked to sign in")
     func others() async throws {
-        #expect(try await open(sections: ["till"], accept: "application/json").0 == .notFound)
+        try await expectEqual(open(sections: ["till"], accept: "application/json").0, .notFound)
         let (status, location, _) = try await open(isSignedIn: false)
         #expect(status == .seeOther && location == "/identity/sign-in?to=%2Ftest%2Fhome")
     }

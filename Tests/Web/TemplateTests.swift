@@ -48,7 +48,7 @@ import Testing
             ("{{#x.pair}}{{left}}{{/x.pair}}{{x.pair.right}}", "1r"),
         ]) func values(text: String, expected: String) throws
     {
-        #expect(try Self.drawn(text) == expected)
+        try expectEqual(Self.drawn(text), expected)
     }
 
     @Test(
@@ -61,15 +61,15 @@ import Testing
             ("a\n  {{?x.list}}\n  b\n  {{/x.list}}\nc", "a\n  b\nc"),
         ]) func notEmpty(text: String, expected: String) throws
     {
-        #expect(try Self.drawn(text) == expected)
+        try expectEqual(Self.drawn(text), expected)
     }
 
     @Test("a text without a character is empty, though it opens a plain section") func emptyText() throws {
-        #expect(try Self.drawn("{{?x.text}}full{{/x.text}}{{#x.text}}there{{/x.text}}", Whole(x: Value(text: ""))) == "there")
+        try expectEqual(Self.drawn("{{?x.text}}full{{/x.text}}{{#x.text}}there{{/x.text}}", Whole(x: Value(text: ""))), "there")
     }
 
     @Test("a section for «not empty» does not look into its value") func notEmptyKeepsTheContext() throws {
-        #expect(try Self.drawn("{{#x}}{{?pair}}[{{left}}{{.count}}]{{/pair}}{{?deep}}[{{kind}}]{{/deep}}{{/x}}") == "[7][]")
+        try expectEqual(Self.drawn("{{#x}}{{?pair}}[{{left}}{{.count}}]{{/pair}}{{?deep}}[{{kind}}]{{/deep}}{{/x}}"), "[7][]")
     }
 
     @Test("the check at a service's start passes here, and refuses another drawing or another offset") func reflection() throws {
@@ -89,13 +89,13 @@ import Testing
     }
 
     @Test("the outer names are seen inside a section, and only its own after a point") func climbing() throws {
-        #expect(try Self.drawn("{{#x}}{{#deep}}{{count}}{{.count}} {{/deep}}{{/x}}") == "7 7 ")
+        try expectEqual(Self.drawn("{{#x}}{{#deep}}{{count}}{{.count}} {{/deep}}{{/x}}"), "7 7 ")
         // What an inner value could have and has not is looked for around it.
-        #expect(try Self.drawn("{{#x}}{{#deep}}{{#inner}}{{text}}{{/inner}}{{/deep}}{{/x}}") == "a&amp;b")
+        try expectEqual(Self.drawn("{{#x}}{{#deep}}{{#inner}}{{text}}{{/inner}}{{/deep}}{{/x}}"), "a&amp;b")
     }
 
     @Test("a line with a section's tag alone leaves no line; others stay as they are") func lines() throws {
-        #expect(try Self.drawn("a\n  {{#x.flag}}\n  b\n  {{/x.flag}}\nc {{! remark }}\n{{! remark }}\nd") == "a\n  b\nc \nd")
+        try expectEqual(Self.drawn("a\n  {{#x.flag}}\n  b\n  {{/x.flag}}\nc {{! remark }}\n{{! remark }}\nd"), "a\n  b\nc \nd")
     }
 
     @Test("partials by name and by field, layouts whose blocks the outermost template fills") func partials() throws {
@@ -103,10 +103,10 @@ import Testing
             "inner": "<{{count}}>", "frame": "[{{$title}}none{{/title}}|{{$main}}{{/main}}]",
             "middle": "{{<frame}}{{$title}}middle{{/title}}{{$main}}m:{{$more}}{{/more}}{{/main}}{{/frame}}",
         ]
-        #expect(try Self.drawn("{{#x}}{{> inner}}{{>*partial}}{{> nobody}}{{/x}}", Whole(), others) == "<7><7>")
-        #expect(try Self.drawn("{{<frame}}{{$main}}{{x.count}}{{/main}}{{/frame}}", Whole(), others) == "[none|7]")
-        #expect(try Self.drawn("{{<middle}}{{$more}}x{{/more}}{{/middle}}", Whole(), others) == "[middle|m:x]")
-        #expect(try Self.drawn("{{<middle}}{{$title}}own{{/title}}{{/middle}}", Whole(), others) == "[own|m:]")
+        try expectEqual(Self.drawn("{{#x}}{{> inner}}{{>*partial}}{{> nobody}}{{/x}}", Whole(), others), "<7><7>")
+        try expectEqual(Self.drawn("{{<frame}}{{$main}}{{x.count}}{{/main}}{{/frame}}", Whole(), others), "[none|7]")
+        try expectEqual(Self.drawn("{{<middle}}{{$more}}x{{/more}}{{/middle}}", Whole(), others), "[middle|m:x]")
+        try expectEqual(Self.drawn("{{<middle}}{{$title}}own{{/title}}{{/middle}}", Whole(), others), "[own|m:]")
     }
 
     @Test(

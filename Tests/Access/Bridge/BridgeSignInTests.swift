@@ -29,10 +29,10 @@ import Web
             (client("gate-1"), 200), (client("device.gate-1"), 200), (client("gate-1", "wrong"), 401), (client("gate-1", ""), 401),
             (client("nobody"), 401), (client("hall"), 401), (client("gate-2"), 403), (client("gate-2", from: "203.0.113.9"), 200),
         ] {
-            #expect(try await caller.say().status == status)
+            try await expectEqual(caller.say().status, status)
         }
         #expect(site.link.with { $0.refusals } == [.wrongPassword, .wrongPassword, .unknownCaller, .unknownCaller, .wrongAddress])
-        #expect(try await site.client.get("/ironlogic").status == 404)
+        try await expectEqual(site.client.get("/ironlogic").status, 404)
     }
 
     @Test(
@@ -45,7 +45,7 @@ import Web
         ] as [(String, String, String?, Int)])
     func addresses(serial: String, peer: String, forwarded: String?, status: Int) async throws {
         let caller = BridgeClient(bridge: site.client.bridge, peer: peer, forwardedFor: forwarded)
-        #expect(try await caller.get("/iclock/ping?SN=\(serial)").status == status)
+        try await expectEqual(caller.get("/iclock/ping?SN=\(serial)").status, status)
     }
 
     @Test(
@@ -55,7 +55,7 @@ import Web
             ("%", 401), ("hall.secret", 401), ("gate-2.secret", 403),
         ])
     func keyInAddress(key: String, status: Int) async throws {
-        #expect(try await client(nil).post("/ironlogic?key=\(key)", #"{"sn":1,"messages":[]}"#).status == status)
+        try await expectEqual(client(nil).post("/ironlogic?key=\(key)", #"{"sn":1,"messages":[]}"#).status, status)
     }
 
     @Test("the first step of Basic is no refusal; a caller that never gives a password is told once a minute, and a flood is bounded")
@@ -73,15 +73,15 @@ import Web
 
     @Test("guessing is bounded by name and by address, for a minute, and shuts out no neighbour")
     func guessing() async throws {
-        #expect(try await client("gate-1").say().status == 200)
-        for _ in 0..<FailedSignIns.mostOfOneName { #expect(try await client("hall", "guess").post("/sigur/passages", "").status == 401) }
-        #expect(try await client("hall").post("/sigur/passages", #"{"logs":[]}"#).status == 429)
-        #expect(try await client("hall", from: "192.168.1.41").post("/sigur/passages", #"{"logs":[]}"#).status == 200)
+        try await expectEqual(client("gate-1").say().status, 200)
+        for _ in 0..<FailedSignIns.mostOfOneName { try await expectEqual(client("hall", "guess").post("/sigur/passages", "").status, 401) }
+        try await expectEqual(client("hall").post("/sigur/passages", #"{"logs":[]}"#).status, 429)
+        try await expectEqual(client("hall", from: "192.168.1.41").post("/sigur/passages", #"{"logs":[]}"#).status, 200)
         for number in 0..<FailedSignIns.mostOfOneAddress { _ = try await client(nil).get("/iclock/ping?SN=S\(number)") }
-        #expect(try await client(nil).get("/iclock/ping?SN=NEAR").status == 429)
-        #expect(try await client("gate-1").say().status == 200)
+        try await expectEqual(client(nil).get("/iclock/ping?SN=NEAR").status, 429)
+        try await expectEqual(client("gate-1").say().status, 200)
         site.pass(seconds: 60)
-        #expect(try await client(nil).get("/iclock/ping?SN=NEAR").status == 200)
+        try await expectEqual(client(nil).get("/iclock/ping?SN=NEAR").status, 200)
     }
 
     @Test("every problem has its Russian") func russian() {
@@ -137,7 +137,7 @@ import Web
             #expect([200, 400].contains(reply.status) && reply.text.utf8.count <= IronLogicAnswer.mostBytes)
             if reply.status == 200, !sample.user.isEmpty { #expect(!reply.object.isEmpty) }
             let query = String(decoding: Self.pieces[random.below(Self.pieces.count)].filter { $0 > 32 && $0 < 127 }, as: UTF8.self)
-            #expect(try await client(nil).get("/iclock/getrequest?SN=NEAR&INFO=,\(query)").status == 200)
+            try await expectEqual(client(nil).get("/iclock/getrequest?SN=NEAR&INFO=,\(query)").status, 200)
         }
         var readings = 0
         for (device, message) in site.link.with({ $0.published }) {

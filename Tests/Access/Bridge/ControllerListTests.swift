@@ -58,7 +58,7 @@ import Testing
         #expect(reply.text.replacing(/"id":\d+,/, with: "").hasSuffix("[\(commands)]}"))
         // The maker's document prints the field with a space.
         controller.confirmations = controller.confirmations.map { $0.replacing("success", with: "success ") }
-        #expect(try await controller.call(site.client).messages.isEmpty && site.memory.state.confirmedVersion == 2)
+        try await expect(controller.call(site.client).messages.isEmpty && site.memory.state.confirmedVersion == 2)
     }
 
     @Test("a whole list changes only what differs, and a card goes after its last day without a word from Access")

@@ -56,7 +56,7 @@ import Testing
         let time = WallClock(Date(), in: .moscow).text
         let passage = #"{"id":7,"operation":"events","events":[{"event":4,"time":"\#(time)","card":"000000AA0002"}]}"#
         for client in clients { try await client.say(passage) }
-        #expect(try await site.count("passage where person_id = '\(egor)'") == 1)
+        try await expectEqual(site.count("passage where person_id = '\(egor)'"), 1)
 
         try await site.set(card, .blocked)
         _ = try await site.sent()
@@ -70,12 +70,12 @@ import Testing
         try await controller.call(clients[1])
         #expect(controller.mode == 2)
 
-        #expect(try await BridgeClient(bridge: clients[0].bridge, user: "gate-1", password: "wrong").say().status == 401)
+        try await expectEqual(BridgeClient(bridge: clients[0].bridge, user: "gate-1", password: "wrong").say().status, 401)
         try await eventually("the installer is shown it") { try await site.count("device_message where fault = 'wrongPassword'") == 1 }
         let outbox = site.outbox
         _ = try await site.database.transaction { try RetireDevice(device: made.deviceID).run(in: $0, outbox: outbox) }
         try await eventually("a retired device is not let in") { try await clients[0].say().status == 401 }
-        #expect(try await TendBridge(database: site.database, link: nil, logger: NotedLog().logger).round() == 1)
+        try await expectEqual(TendBridge(database: site.database, link: nil, logger: NotedLog().logger).round(), 1)
     }
 
     @Test("a printed number is a short code, the Wiegand mode makes all of them short, and an older version's list is made anew")
@@ -161,11 +161,11 @@ import Testing
         _ = try await site.sent()
         _ = try await site.database.transaction { try TerminalUser.put(["1": teacher], of: made.deviceID, in: $0) }
         let client = BridgeClient(bridge: copy(of: site).bridge)
-        #expect(
-            try await client.get("/iclock/getrequest?SN=ABC123&INFO=v,0").text.hasSuffix("PIN=900000001\tName=\tPri=0\tCard=12345678\n"))
+        try await expect(
+            client.get("/iclock/getrequest?SN=ABC123&INFO=v,0").text.hasSuffix("PIN=900000001\tName=\tPri=0\tCard=12345678\n"))
         let time = WallClock(Date(), in: .moscow).text
         try await client.post("/iclock/cdata?SN=ABC123&table=ATTLOG", "1\t\(time)\t0\t1\n900000001\t\(time)\t0\t4\n")
-        for person in [masha, teacher] { #expect(try await site.count("passage where person_id = '\(person)'") == 1) }
+        for person in [masha, teacher] { try await expectEqual(site.count("passage where person_id = '\(person)'"), 1) }
     }
 
     @Test("a terminal's file names the list's users and follows its settings, so it repeats what the terminal has sent")
@@ -198,12 +198,12 @@ import Testing
         try await link.readAllDevices()
         await database.close()
         let client = BridgeClient(bridge: bridge, user: "hall", password: made.password)
-        #expect(
-            try await client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":1}"#).object["allow"] as? Bool == true
+        try await expectEqual(
+            client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":1}"#).object["allow"] as? Bool, true
         )
-        #expect(try await client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":2}"#).status == 503)
+        try await expectEqual(client.post("/sigur/decision", #"{"keyHex":"BC614E","accessPoint":2,"direction":2}"#).status, 503)
         let log = #"{"logId":5,"time":\#(Int(Date().timeIntervalSince1970)),"accessPoint":2,"direction":2,"keyHex":"BC614E"}"#
-        #expect(try await client.post("/sigur/passages", #"{"logs":[\#(log)]}"#).text == #"{"confirmedLogId":5}"#)
-        #expect(try await site.count("reading join device on device.id = device_id and name = 'gym'") == 1)
+        try await expectEqual(client.post("/sigur/passages", #"{"logs":[\#(log)]}"#).text, #"{"confirmedLogId":5}"#)
+        try await expectEqual(site.count("reading join device on device.id = device_id and name = 'gym'"), 1)
     }
 }

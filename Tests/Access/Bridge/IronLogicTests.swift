@@ -37,15 +37,15 @@ import Testing
             #expect(reply.text == #"{"date":"2026-12-01 17:05:12","interval":10,"messages":[\#(command)]}"#)
             #expect(reply.headers[.connection] == "close")
         }
-        #expect(try await site.client.say(#"{"id":2,"operation":"ping","active":1,"mode":0}"#).text.hasSuffix(#""messages":[]}"#))
-        #expect(try await site.client.say(#"{"id":880268351,"operation":"ping","active":0,"mode":0}"#).text.contains(command))
+        try await expect(site.client.say(#"{"id":2,"operation":"ping","active":1,"mode":0}"#).text.hasSuffix(#""messages":[]}"#))
+        try await expect(site.client.say(#"{"id":880268351,"operation":"ping","active":0,"mode":0}"#).text.contains(command))
     }
 
     @Test("AX-01: one passage counts once, by the sensor where there is one, and a refusal is no passage", arguments: [false, true])
     func codes(hasSensor: Bool) async throws {
         let site = site(DeviceSettings(make: .ironLogic, hasPassageSensor: hasSensor))
         let all = [4, 16, 5, 17, 41, 2, 7, 10, 55, 8, 0, 20, 32, 85, 86].map { event($0) } + [event(16, card: "000000000000")]
-        #expect(taken(try await site.client.say(events(all))) == all.count)
+        expectEqual(taken(try await site.client.say(events(all))), all.count)
         let told = site.readings().map { "\($0.key.split(separator: "/")[1]) \($0.result) \($0.direction?.rawValue ?? "")" }
         let refused = ["2 refused entered", "7 refused left", "10 refused entered", "55 refused left"]
         let withSensor = ["16 passed entered", "17 passed left", "41 abandoned left"] + refused
@@ -62,7 +62,7 @@ import Testing
         #expect(message.routingKey == "device.gate-1.reading" && message.isPersistent)
         let read = try ReadingMessage(message.body, from: "gate-1")
         #expect(read.isStored && read.readings.map(\.direction) == [.left] && read.readings.map(\.slips) == [[]])
-        #expect(read.readings.first?.deviceTime == (try Date("2026-11-28T04:59:03Z", strategy: .iso8601)))
+        expectEqual(read.readings.first?.deviceTime, try Date("2026-11-28T04:59:03Z", strategy: .iso8601))
         #expect(read.readings.first?.card?.value == 0xB5_009E_C1A8)
         try await site.client.say(events([event(5), old]), events([old]))
         #expect(site.readings().dropFirst() == (alone + alone)[...])
@@ -75,7 +75,7 @@ import Testing
         let reply = try await site.client.say(events([event(4)]))
         #expect(taken(reply) == 0 && reply.object["date"] as? String == "2026-12-01 08:05:12")
         site.link.with { ($0.isBrokerAway, $0.isMemoryAway) = (false, true) }
-        #expect(taken(try await site.client.say(events([event(4)]))) == 1 && site.readings().count == 1)
+        expect(taken(try await site.client.say(events([event(4)]))) == 1 && site.readings().count == 1)
     }
 
     @Test("unreadable and outdated records are acknowledged and reported; a clock that has started anew loses no passage")
@@ -83,7 +83,7 @@ import Testing
         let site = site()
         let bad = ["17", #"{"event":[]}"#, event(4, "yesterday"), event(4, card: "BC614G")]
         let reset = [event(4, "2000-01-01 00:00:09"), event(4, "2000-00-00 00:00:09")]
-        #expect(taken(try await site.client.say(events(bad + [event(4, "2026-05-20 08:00:00"), event(4)] + reset))) == 8)
+        expectEqual(taken(try await site.client.say(events(bad + [event(4, "2026-05-20 08:00:00"), event(4)] + reset))), 8)
         #expect(site.readings().map(\.at) == ["2026-12-01T08:05:11", "2000-01-01T00:00:09", nil])
         try await site.reports(.unreadableRecords(4))
         try await site.reports(.outdatedRecords(1))
@@ -98,32 +98,32 @@ import Testing
             #expect(taken(reply) == times.count)
             return site.readings().count
         }
-        #expect(try await kept("08:05") == 0)
+        try await expectEqual(kept("08:05"), 0)
         for _ in 0..<8 {
             site.pass(seconds: 1800)
             try await site.client.say(#"{"id":2,"operation":"ping","active":1,"mode":0}"#)
         }
-        #expect(try await kept("00:01", "00:03") == 2)
-        #expect(try await kept("08:00", "11:00", "14:00") == 0)
-        #expect(try await kept("14:05") == 0)
+        try await expectEqual(kept("00:01", "00:03"), 2)
+        try await expectEqual(kept("08:00", "11:00", "14:00"), 0)
+        try await expectEqual(kept("14:05"), 0)
         site.pass(seconds: 5 * 3600)
         try await site.client.say(#"{"id":1,"operation":"power_on","active":0,"mode":0}"#)
-        #expect(try await kept("00:02") == 0)
+        try await expectEqual(kept("00:02"), 0)
         try await site.client.say(events([event(4)]))
         #expect(site.readings().count == 1)
-        #expect(try await kept("00:04") == 1)
+        try await expectEqual(kept("00:04"), 1)
     }
 
     @Test("a call is bounded in bytes, events and replies")
     func bounds() async throws {
         let site = site(DeviceSettings(make: .ironLogic, keepsList: true))
         try site.send(version: 1, add: 1...100)
-        #expect(taken(try await site.client.say(events(Array(repeating: event(4), count: 600)))) == IronLogicCall.mostEvents)
+        expectEqual(taken(try await site.client.say(events(Array(repeating: event(4), count: 600)))), IronLogicCall.mostEvents)
         let many = Array(repeating: #"{"id":-9223372036854775808,"operation":"events","events":[]}"#, count: 100)
         let reply = try await site.client.say((many + [#"{"id":-9223372036854775808,"operation":"power_on"}"#]).joined(separator: ","))
         #expect(reply.text.utf8.count <= IronLogicAnswer.mostBytes && reply.text.contains("add_cards"))
-        #expect(try await site.client.post("/ironlogic", String(repeating: " ", count: 300_000)).status == 413)
-        #expect(try await site.client.post("/ironlogic", "{").status == 400)
+        try await expectEqual(site.client.post("/ironlogic", String(repeating: " ", count: 300_000)).status, 413)
+        try await expectEqual(site.client.post("/ironlogic", "{").status, 400)
         try await site.reports(.callTooLarge)
         try await site.reports(.unreadableCall)
     }
@@ -131,9 +131,9 @@ import Testing
     @Test("check_access is Access's to answer, with reader 1 as the way in")
     func online() async throws {
         let site = site(DeviceSettings(make: .ironLogic, asksOnline: true))
-        #expect(try await granted(site, "000000BC614E", reader: 1) == 1)
+        try await expectEqual(granted(site, "000000BC614E", reader: 1), 1)
         site.link.with { $0.allows = false }
-        #expect(try await granted(site, "000000BC614E", reader: 2) == 0)
+        try await expectEqual(granted(site, "000000BC614E", reader: 2), 0)
         let asked = site.link.with { $0.questions }
         #expect(asked.map { $0.direction.flatMap(Direction.init(sent:)) } == [.entered, .left] && asked[0].id != asked[1].id)
         #expect(asked.allSatisfy { $0.card == "000000BC614E" && $0.form == "hex12" })
@@ -143,15 +143,15 @@ import Testing
     func noAnswer() async throws {
         let site = site(DeviceSettings(make: .ironLogic, keepsList: true, asksOnline: true), answerTime: .milliseconds(10))
         site.link.with { $0.allows = nil }
-        #expect(try await granted(site, "000000000099", reader: 2) == 1)
-        #expect(try await granted(site, "unreadable", reader: 0) == 1)
+        try await expectEqual(granted(site, "000000000099", reader: 2), 1)
+        try await expectEqual(granted(site, "unreadable", reader: 0), 1)
         // Before the bridge has the list, an error makes the controller use its own.
-        #expect(try await site.client.say(#"{"id":5,"operation":"check_access","card":"000000000099","reader":1}"#).status == 503)
+        try await expectEqual(site.client.say(#"{"id":5,"operation":"check_access","card":"000000000099","reader":1}"#).status, 503)
         try site.send(version: 1, add: [0xBC614E])
-        #expect(try await granted(site, "001A00BC614E", reader: 1) == 1)
-        #expect(try await granted(site, "000000000099", reader: 1) == 0)
+        try await expectEqual(granted(site, "001A00BC614E", reader: 1), 1)
+        try await expectEqual(granted(site, "000000000099", reader: 1), 0)
         try site.change { $0.state.isFire = true }
-        #expect(try await granted(site, "000000000099", reader: 1) == 1)
+        try await expectEqual(granted(site, "000000000099", reader: 1), 1)
     }
 
     @Test("fire mode frees the controller until it ends, and a mode that was set at the controller is left alone")
@@ -188,7 +188,7 @@ import Testing
         try await site.client.say(ping)
         #expect(fires == 3)
         site.link.with { $0.isMemoryAway = true }
-        #expect(taken(try await site.client.say(events([old]))) == 0)
+        expectEqual(taken(try await site.client.say(events([old]))), 0)
         site.link.with { $0.isMemoryAway = false }
         for message in [events([old]), ping, ping] { try await site.client.say(message) }
         #expect(fires == 4)

@@ -27,7 +27,7 @@ import Testing
     func passages() async throws {
         let site = site()
         let logs = [log(503, point: 2), log(501), log(502, direction: 1, card: ""), log(504, direction: 3)]
-        #expect(try await deliver(logs, by: site.client).text == #"{"confirmedLogId":504}"#)
+        try await expectEqual(deliver(logs, by: site.client).text, #"{"confirmedLogId":504}"#)
         let hall = site.readings()
         #expect(hall.first == BridgedReading(key: "501/1796101511", at: "2026-12-01T05:05:11Z", card: "BC614E", direction: .entered))
         #expect(hall.map(\.direction) == [.entered, .left, nil] && hall.map(\.user) == [nil, 17, nil])
@@ -46,14 +46,14 @@ import Testing
         _ = try await deliver([log(1, point: 2), log(2, point: 9)], by: client)
         #expect(site.readings(of: "other").count == 2 && site.readings(of: "gym").isEmpty)
         client.user = "gym"
-        #expect(try await deliver([log(3, point: 2)], by: client).status == 401)
+        try await expectEqual(deliver([log(3, point: 2)], by: client).status, 401)
     }
 
     @Test("bad records and unknown access points are confirmed and reported, or the batch would come for ever")
     func badRecords() async throws {
         let site = site()
         let logs = [log(1), "null", #"{"logId":2,"time":1e30,"accessPoint":1,"keyHex":"BC614E"}"#, log(3, point: 9)]
-        #expect(try await deliver(logs, by: site.client).text == #"{"confirmedLogId":3}"# && site.readings().count == 1)
+        try await expect(deliver(logs, by: site.client).text == #"{"confirmedLogId":3}"# && site.readings().count == 1)
         try await site.reports(.unreadableRecords(2))
         try await site.reports(.unknownAccessPoint(9))
     }
@@ -62,10 +62,10 @@ import Testing
     func confirming() async throws {
         let site = site()
         let many = (1...SigurServer.mostLogs + 1).reversed().map { log($0) }
-        #expect(try await deliver(many, by: site.client).text == #"{"confirmedLogId":\#(SigurServer.mostLogs)}"#)
+        try await expectEqual(deliver(many, by: site.client).text, #"{"confirmedLogId":\#(SigurServer.mostLogs)}"#)
         #expect(site.readings().count == SigurServer.mostLogs)
         site.link.with { $0.isBrokerAway = true }
-        #expect(try await deliver([log(1)], by: site.client).status == 503)
+        try await expectEqual(deliver([log(1)], by: site.client).status, 503)
     }
 
     @Test("a decision is Access's, but at an unknown access point the way out is open")
@@ -77,10 +77,10 @@ import Testing
         let answer = try await ask(#""accessPoint":1"#)
         #expect(answer["allow"] as? Bool == true && answer["message"] as? String == "Проходите" && answer.count == 2)
         site.link.with { $0.allows = false }
-        #expect(try await ask(#""accessPoint":2,"direction":2"#)["allow"] as? Bool == false)
+        try await expectEqual(ask(#""accessPoint":2,"direction":2"#)["allow"] as? Bool, false)
         #expect(site.link.with { $0.questions.map(\.direction) } == [nil, "left"])
-        #expect(try await ask(#""accessPoint":9,"direction":2"#)["allow"] as? Bool == false)
-        #expect(try await ask(#""accessPoint":9,"direction":1"#)["allow"] as? Bool == true)
+        try await expectEqual(ask(#""accessPoint":9,"direction":2"#)["allow"] as? Bool, false)
+        try await expectEqual(ask(#""accessPoint":9,"direction":1"#)["allow"] as? Bool, true)
     }
 
     @Test(

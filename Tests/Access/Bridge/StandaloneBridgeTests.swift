@@ -140,7 +140,7 @@ import Testing
         let link = try StandaloneLink(restarted, logger: logger)
         let client = BridgeClient(
             bridge: Bridge(link: link, options: restarted.options, logger: logger), user: "gate-1", password: made.password)
-        #expect(try await client.say(Self.passage).messages.map { $0["events_success"] as? Int } == [0])
+        try await expectEqual(client.say(Self.passage).messages.map { $0["events_success"] as? Int }, [0])
         for (card, granted) in [("000000AA0002", 1), ("000000AA0001", 0)] {
             let reply = try await client.say(#"{"id":5,"operation":"check_access","card":"\#(card)","reader":1}"#)
             #expect(reply.messages.first?["granted"] as? Int == granted)
@@ -168,9 +168,9 @@ import Testing
             return body
         }
         try await eventually("the bridge subscribes") { link.troubles.isEmpty }
-        #expect(try await client.say(Self.passage).messages.first?["events_success"] as? Int == 0, "no queue has taken the reading")
+        try await expectEqual(client.say(Self.passage).messages.first?["events_success"] as? Int, 0, "no queue has taken the reading")
         try await channel.declare(Topology(bindings: [.init(exchange: "school.edge", queue: "access", key: "device.#")]))
-        #expect(try await client.say(Self.passage).messages.first?["events_success"] as? Int == 1)
+        try await expectEqual(client.say(Self.passage).messages.first?["events_success"] as? Int, 1)
         _ = try await heard("reading", "000000AA0002")
 
         var controller = ModelController()
@@ -194,6 +194,6 @@ import Testing
         async let asked = client.say(#"{"id":5,"operation":"check_access","card":"000000AA0002","reader":2}"#)
         let question = try JSONDecoder().decode(GateQuestion.self, from: Data(try await heard("question", "AA0002")))
         try await post.send(GateAnswer(id: question.id, allow: false, reason: "earlyLeave", text: ""), to: "gate-1", kind: .answer)
-        #expect(try await asked.messages.first?["granted"] as? Int == 0)
+        try await expectEqual(asked.messages.first?["granted"] as? Int, 0)
     }
 }

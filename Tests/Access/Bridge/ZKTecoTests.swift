@@ -21,7 +21,7 @@ import Testing
 
     private func confirm(_ commands: [(id: Substring, text: Substring)], code: Int = 0) async throws {
         let body = commands.map { "ID=\($0.id)&Return=\(code)&CMD=DATA\n" }.joined()
-        #expect(try await site.client.post("/iclock/devicecmd?SN=ABC123", body).text == "OK")
+        try await expectEqual(site.client.post("/iclock/devicecmd?SN=ABC123", body).text, "OK")
     }
 
     @Test(
@@ -43,14 +43,14 @@ import Testing
             "  19\t2026-11-28 12:00:00\t255\t15\t0\t0\t0", "20\t2026-12-01 08:00:00\t3\t1", "21\t2025-09-01 08:00:00\t0\t1",
         ]
         let path = "/iclock/cdata?SN=ABC123&table=ATTLOG&Stamp=9999"
-        #expect(try await site.client.post(path, lines.joined(separator: "\r\n") + "\r\n").text == "OK: 6")
+        try await expectEqual(site.client.post(path, lines.joined(separator: "\r\n") + "\r\n").text, "OK: 6")
         let readings = site.readings()
         #expect(readings.map(\.user) == [17, 900_000_018, 19, 20] && readings.map(\.direction) == [.entered, .left, nil, .entered])
         #expect(readings[0] == BridgedReading(key: "2026-12-01 08:05:11/0/17", at: "2026-12-01T08:05:11", user: 17, direction: .entered))
         #expect(site.statuses.map(\.problem) == [BridgeProblem.unreadableRecords(1).text, BridgeProblem.outdatedRecords(1).text])
         site.link.with { $0.isBrokerAway = true }
-        #expect(try await site.client.post(path, lines[0]).status == 503)
-        #expect(try await site.client.post(path, String(repeating: "x", count: 5 << 20)).status == 413)
+        try await expectEqual(site.client.post(path, lines[0]).status, 503)
+        try await expectEqual(site.client.post(path, String(repeating: "x", count: 5 << 20)).status, 413)
     }
 
     @Test(
@@ -58,7 +58,7 @@ import Testing
     func biometrics(table: String) async throws {
         let body = "USER PIN=17\tName=Белова\nFP PIN=17\tFID=1\tTMP=c2VjcmV0\n17\t2026-12-01 08:05:11\t0\t1\t0\n"
         for path in ["cdata", "fdata"] {
-            #expect(try await site.client.post("/iclock/\(path)?SN=ABC123&table=\(table)", body).text == "OK")
+            try await expectEqual(site.client.post("/iclock/\(path)?SN=ABC123&table=\(table)", body).text, "OK")
         }
         #expect(site.link.with { $0.published.isEmpty && $0.memories.isEmpty && $0.refusals.isEmpty })
     }
@@ -68,18 +68,18 @@ import Testing
         arguments: ["cdata?options=all&DeviceType=acc", "registry?", "push?", "cdata?table=rtlog", "cdata.aspx?table=rtstate"])
     func accessControl(path: String) async throws {
         try site.send(version: 1, add: [1])
-        #expect(try await site.client.send(path.contains("options") ? .get : .post, "/iclock/\(path)&SN=ABC123", []).status == 501)
+        try await expectEqual(site.client.send(path.contains("options") ? .get : .post, "/iclock/\(path)&SN=ABC123", []).status, 501)
         site.pass(seconds: 60)
-        #expect(try await poll(users: 0).isEmpty)
+        try await expect(poll(users: 0).isEmpty)
         try await eventually("both calls are reported") { site.statuses.count == 2 }
-        #expect(try site.statuses.allSatisfy { ReadStatus(try $0.edgeJSON()).fault == .accessControlMode })
-        #expect(try await site.client.get("/iclock/cdata?SN=ABC123&options=all&DeviceType=att").status == 200)
-        #expect(try await poll(users: 0).count == 1 && site.memory.state.problem == nil)
+        try expect(site.statuses.allSatisfy { ReadStatus(try $0.edgeJSON()).fault == .accessControlMode })
+        try await expectEqual(site.client.get("/iclock/cdata?SN=ABC123&options=all&DeviceType=att").status, 200)
+        try await expect(poll(users: 0).count == 1 && site.memory.state.problem == nil)
     }
 
     @Test("a table that may hold passages is not acknowledged", arguments: ["&table=tabledata&tablename=transaction", ""])
     func unknownTable(query: String) async throws {
-        #expect(try await site.client.post("/iclock/cdata?SN=ABC123" + query, "pin=1").status == 501)
+        try await expectEqual(site.client.post("/iclock/cdata?SN=ABC123" + query, "pin=1").status, 501)
         try await site.reports(.unknownTable)
     }
 
@@ -111,7 +111,7 @@ import Testing
 
     @Test("AX-02: users get a card and no name, apart from the terminal's own; a removal goes first; the version is confirmed last")
     func list() async throws {
-        #expect(try await site.client.get("/iclock/getrequest?SN=ABC123").text == "OK")
+        try await expectEqual(site.client.get("/iclock/getrequest?SN=ABC123").text, "OK")
         try site.send(version: 1, add: 1...70)
         let first = try await poll(users: 0)
         #expect(first.count == ZKTecoPush.commandsInAnswer && first[0].text == "DATA UPDATE USERINFO PIN=900000001\tName=\tPri=0\tCard=1")
@@ -124,7 +124,7 @@ import Testing
         // The terminal has deleted the user, and its confirmation was lost.
         try await confirm(try await poll(users: 69), code: -10)
         try await eventually("version 2 is confirmed") { site.statuses.contains { $0.list == 2 } }
-        #expect(try await poll(users: 69).isEmpty)
+        try await expect(poll(users: 69).isEmpty)
     }
 
     @Test("a full or busy terminal is reported and tried again", arguments: [(-1001, BridgeProblem.full), (-1005, .additionsRefused)])
@@ -132,7 +132,7 @@ import Testing
         try site.send(version: 1, add: [1])
         for _ in 0..<2 { try await confirm(try await poll(users: 0), code: code) }
         try await site.reports(problem)
-        #expect(try await poll().isEmpty)
+        try await expect(poll().isEmpty)
         site.pass(seconds: 10)
         try await confirm(try await poll())
         #expect(site.memory.state.confirmedVersion == 1 && site.memory.state.problem == nil)
@@ -153,14 +153,14 @@ import Testing
         let again = try await poll(users: 0)
         #expect(again.count == 2)
         try await confirm(again)
-        #expect(try await poll(users: 0).isEmpty, "a terminal that miscounts is not loaded without end")
+        try await expect(poll(users: 0).isEmpty, "a terminal that miscounts is not loaded without end")
     }
 
     @Test("AX-02: a block and a new card go before deletions of unknown users, also when those were sent and not confirmed")
     func unconfirmedStrays() async throws {
         try site.send(version: 1, add: [200])
         try await confirm(try await poll(users: 5))
-        #expect(try await poll().count == ZKTecoPush.commandsInAnswer)
+        try await expectEqual(poll().count, ZKTecoPush.commandsInAnswer)
         try site.send(version: 2, since: 1, add: [400], remove: [200])
         let first = try await poll().prefix(2).map { String($0.text.prefix { $0 != "\t" }) }
         #expect(first == ["DATA DELETE USERINFO PIN=900000200", "DATA UPDATE USERINFO PIN=900000400"])

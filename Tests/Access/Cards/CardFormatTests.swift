@@ -60,7 +60,7 @@ import Testing
     @Test("the zeros before IronLogic's digits are known only where the reader's width says so") func padding() throws {
         let short = try CardNumber("188,24910")
         let long = try CardNumber("7F00BC614E")
-        #expect(try CardNumber("000000BC614E") == short && CardNumber("007F00BC614E") == long)
+        try expect(CardNumber("000000BC614E") == short && CardNumber("007F00BC614E") == long)
         #expect(DeviceMake.ironLogic.usualCards.read("000000BC614E")?.matches(long) == true)
         #expect(CardFormat(notation: .hex12, bits: 40).read("000000BC614E")?.matches(long) == false)
         #expect(CardFormat(notation: .hex12, bits: 24).write(long) == "000000BC614E")
@@ -76,7 +76,7 @@ import Testing
         #expect(CardFormat(notation: .hex, isReversed: true).read("4E??BC00") == nil)
         #expect(CardFormat(notation: .hex).read("12345678", as: .dez8)?.matches(card) == true)
         for text in ["12345678", "123456", "0012345678", "188,24910", "64A429396A"] {
-            #expect(try CardFormat().read(text) == CardNumber(text))
+            try expectEqual(CardFormat().read(text), CardNumber(text))
         }
     }
 
@@ -91,7 +91,7 @@ import Testing
                 let settings = DeviceSettings(make: make)
                 // IronLogic keeps short codes for four bytes, which open at either width.
                 let expected = make == .ironLogic && bits == 32 && !isReversed ? settings.cards : real
-                #expect(try LearnReader.format(reading: text, asOneOf: cards, at: settings) == expected)
+                try expectEqual(LearnReader.format(reading: text, asOneOf: cards, at: settings), expected)
             }
         }
     }
@@ -108,7 +108,7 @@ import Testing
     @Test("leading zeros leave a wider setting alone, and a card that fits both orders sets nothing") func learningInDoubt() throws {
         let settings = DeviceSettings(make: .ironLogic, cards: CardFormat(notation: .hex12, bits: 40))
         let cards = [try CardNumber("11BC614E"), try CardNumber("AB1212AB")]
-        #expect(try LearnReader.format(reading: "000011BC614E", asOneOf: cards, at: settings) == settings.cards)
+        try expectEqual(LearnReader.format(reading: "000011BC614E", asOneOf: cards, at: settings), settings.cards)
         #expect(throws: LearnReader.Refused.ambiguous) { try LearnReader.format(reading: "0000AB1212AB", asOneOf: cards, at: settings) }
     }
 
@@ -135,15 +135,15 @@ import Testing
             let anna = school.pupils[2]
             let cards = "/access/children/\(egor.text)/cards"
             for path in [cards, "\(place)/temporary-cards"] {
-                #expect(try await keeper.get(path).body.contains(#"name="digits" value="ask""#))
+                try await expect(keeper.get(path).body.contains(#"name="digits" value="ask""#))
                 let asked = try await keeper.post(path, ["number": "654321", "digits": "ask"])
                 #expect(asked.status == .unprocessableContent && asked.body.contains(#"<option value="hexadecimal">"#))
             }
-            #expect(try await keeper.post(cards, ["number": "654321", "digits": "decimal"]).status == .seeOther)
-            #expect(try await keeper.get("\(place)/by-hand?who=654321").body.contains("Волков Егор"))
+            try await expectEqual(keeper.post(cards, ["number": "654321", "digits": "decimal"]).status, .seeOther)
+            try await expect(keeper.get("\(place)/by-hand?who=654321").body.contains("Волков Егор"))
             // A program that is not asked keeps the hexadecimal reading.
-            #expect(try await keeper.post("/access/children/\(anna.text)/cards", ["number": "654321"]).status == .seeOther)
-            #expect(try await numbers(of: egor) + numbers(of: anna) == ["09FBF1", "654321"])
+            try await expectEqual(keeper.post("/access/children/\(anna.text)/cards", ["number": "654321"]).status, .seeOther)
+            try await expectEqual(numbers(of: egor) + numbers(of: anna), ["09FBF1", "654321"])
             let answers = [
                 try await librarian.get("\(place)/library?reader=654321"), try await keeper.get("\(place)/by-hand?who=654321"),
                 try await keeper.get("\(place)/cards?q=654321"), try await keeper.post("\(place)/wardrobe", ["who": "654321"]),
@@ -153,7 +153,7 @@ import Testing
             for (index, answer) in answers.enumerated() {
                 #expect(answer.location == nil && answer.body.contains("Волков Егор") && answer.body.contains("Гусева Анна"), "\(index)")
             }
-            #expect(try await keeper.post("\(place)/wardrobe", ["who": "00654321"]).location?.contains(egor.text) == true)
+            try await expectEqual(keeper.post("\(place)/wardrobe", ["who": "00654321"]).location?.contains(egor.text), true)
         }
     }
 
@@ -170,7 +170,7 @@ import Testing
             var given: [String] = []
             for pupil in school.pupils[1...3] { given += try await numbers(of: pupil) }
             #expect(given == ["02DFDC1C35", "00BC614E", "7F????07A1"])
-            #expect(try await keeper.get("\(place)/cards?q=188,24910").body.contains("Гусева Анна"))
+            try await expect(keeper.get("\(place)/cards?q=188,24910").body.contains("Гусева Анна"))
         }
     }
 }

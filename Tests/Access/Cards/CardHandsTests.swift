@@ -154,18 +154,18 @@ import Testing
             let cards = try await school.database.read { try Card.all(of: masha, in: $0) }
             return Dictionary(cards.map { ($0.kind, $0.status) }, uniquingKeysWith: { first, _ in first })
         }
-        #expect(try await statuses() == [.serviceCard: .suspended, .temporary: .active])
+        try await expectEqual(statuses(), [.serviceCard: .suspended, .temporary: .active])
         let work = EndTemporaryCards(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        #expect(try await work.end(at: school.now) == 0)
-        #expect(try await work.end(at: school.now + 86_400) == 1)
-        #expect(try await statuses() == [.serviceCard: .active, .temporary: .ended])
-        #expect(try await school.database.read { try SpareCard.held(by: masha, in: $0) }.map(\.isOpen) == [false])
+        try await expectEqual(work.end(at: school.now), 0)
+        try await expectEqual(work.end(at: school.now + 86_400), 1)
+        try await expectEqual(statuses(), [.serviceCard: .active, .temporary: .ended])
+        try await expectEqual(school.database.read { try SpareCard.held(by: masha, in: $0) }.map(\.isOpen), [false])
         // It is with Masha: nobody else gets it before she has brought it.
         try await take(.lend(school.pupils[1], spare: spare, days: 1))
-        #expect(try await school.database.read { try SpareCard.held(by: masha, in: $0) }.count == 1)
+        try await expectEqual(school.database.read { try SpareCard.held(by: masha, in: $0) }.count, 1)
         try await take(.takeBack(spare, isLost: false))
         try await take(.lend(school.pupils[1], spare: spare, days: 1))
-        #expect(try await school.database.read { try SpareCard.held(by: masha, in: $0) }.isEmpty)
+        try await expect(school.database.read { try SpareCard.held(by: masha, in: $0) }.isEmpty)
     }
 
     @Test("a leaver's card goes to a newcomer; without one he finds it open when he comes back; a list opens no lost card")
@@ -182,22 +182,22 @@ import Testing
             }
         }
         try await take(.place(0, version: 2, ended: true))
-        #expect(try await holder() == nil)
+        try await expect(holder() == nil)
         try await take(.place(0, version: 3, ended: false))
-        #expect(try await holder() == masha)
+        try await expectEqual(holder(), masha)
         try await take(.place(0, version: 4, ended: true))
         try await take(.give(other, SchoolWithLibrary.card))
         try await take(.place(0, version: 5, ended: false))
-        #expect(try await holder() == other)
+        try await expectEqual(holder(), other)
         let card = try #require(try await school.database.read { try Card.open(of: [other], in: $0) }[other]?.first)
         try await take(.say(card.id, .blocked))
         try await school.database.transaction { tx in
             let number = try CardNumber(SchoolWithLibrary.card)
             try AssignCard(person: other, number: number, kind: .serviceCard, opensAgain: false).run(in: tx, outbox: outbox)
         }
-        #expect(try await holder() == nil)
+        try await expect(holder() == nil)
         try await take(.give(other, SchoolWithLibrary.card))
-        #expect(try await holder() == other)
+        try await expectEqual(holder(), other)
     }
 
     @Test("AX-03: a social card alone opens the gate") func socialCard() async throws {

@@ -25,7 +25,7 @@ import Web
     @Test("AX-02: the secretary sees who has no card yet, and finds a pupil by name, class or card") func list() async throws {
         try await school.story { [school, place] client in
             let secretary = try await school.browser(client, school.secretary)
-            #expect(try await secretary.get("/access/cards").location == "\(place)/cards")
+            try await expectEqual(secretary.get("/access/cards").location, "\(place)/cards")
             let without = try await secretary.get("\(place)/cards")
             Self.isWhole(without)
             #expect(without.body.contains("Волков Егор") && !without.body.contains("Белова Маша"))
@@ -40,11 +40,11 @@ import Web
                 Self.isWhole(found)
                 #expect(found.body.contains("Белова Маша") && !found.body.contains("Волков Егор"), "\(typed)")
             }
-            #expect(try await secretary.get("\(place)/cards?q=\(Self.encoded("Никтоев"))").body.contains("Никто не найден"))
+            try await expect(secretary.get("\(place)/cards?q=\(Self.encoded("Никтоев"))").body.contains("Никто не найден"))
             for stranger in [school.mother, school.masha, school.teacher, school.librarian] {
                 let other = try await school.browser(client, stranger)
                 for path in ["\(place)/cards", "\(place)/temporary-cards", "/access/cards"] {
-                    #expect(try await other.get(path).status == .notFound, "\(path)")
+                    try await expectEqual(other.get(path).status, .notFound, "\(path)")
                 }
             }
         }
@@ -60,7 +60,7 @@ import Web
             let pool = "\(place)/temporary-cards"
             Self.isWhole(try await keeper.get(pool))
             for (number, label) in [("0007000001", 1), ("0007000002", 2)] {
-                #expect(try await keeper.post(pool, ["number": number]).location == "\(pool)?label=\(label)")
+                try await expectEqual(keeper.post(pool, ["number": number]).location, "\(pool)?label=\(label)")
             }
             let refusals = [
                 ("0007000001", "уже есть среди временных"), (SchoolWithLibrary.card, "кому-то выдана"), ("номер", "Это не номер"),
@@ -83,19 +83,19 @@ import Web
             #expect(!shown.body.contains("Выдать временную карту"), "he has one")
             // The next child: whatever card comes out of the drawer is held to the reader.
             let other = "/access/children/\(school.pupils[1].text)/cards"
-            #expect(try await keeper.post(other, ["number": "0007000001", "kind": "serviceCard"]).body.contains("у другого человека"))
-            #expect(try await keeper.post(other, ["number": "0007000002", "kind": "serviceCard"]).location == "\(other)?done=temporary")
+            try await expect(keeper.post(other, ["number": "0007000001", "kind": "serviceCard"]).body.contains("у другого человека"))
+            try await expectEqual(keeper.post(other, ["number": "0007000002", "kind": "serviceCard"]).location, "\(other)?done=temporary")
             let all = try await keeper.get(pool)
             Self.isWhole(all)
             #expect(all.body.contains("Белова Маша") && all.body.contains("Свободно 0 из 2"))
             let back = String(try #require(all.body.firstMatch(of: /action="(\/access\/temporary-cards\/[^"]*\/return)"/)).output.1)
             let mother = try await school.browser(client, school.mother)
-            #expect(try await mother.post(back).status == .notFound)
-            #expect(try await keeper.post(back).location == pool)
+            try await expectEqual(mother.post(back).status, .notFound)
+            try await expectEqual(keeper.post(back).location, pool)
             let after = try await keeper.get("\(ofMasha)/cards")
             Self.isWhole(after)
             #expect(!after.body.contains("приостановлена, пока есть временная") && after.body.contains("Выдать временную карту"))
-            #expect(try await mother.post("\(ofMasha)/temporary-card", ["spare": spare, "until": "\(school.today)"]).status == .notFound)
+            try await expectEqual(mother.post("\(ofMasha)/temporary-card", ["spare": spare, "until": "\(school.today)"]).status, .notFound)
         }
     }
 
@@ -104,17 +104,17 @@ import Web
             let secretary = try await school.browser(client, school.secretary)
             let other = "/access/children/\(school.pupils[1].text)/cards"
             let card = ["number": SchoolWithLibrary.card, "kind": "universalCard"]
-            #expect(try await secretary.post(other, card).status == .unprocessableContent)
+            try await expectEqual(secretary.post(other, card).status, .unprocessableContent)
             let page = try await secretary.get("\(ofMasha)/cards")
             #expect(page.body.contains("value=\"ended\"") && page.body.contains("Карту сдали"))
             let status = String(try #require(page.body.firstMatch(of: /action="(\/access\/cards\/[^"]*\/status)"/)).output.1)
-            #expect(try await secretary.post(status, ["status": "ended"]).location == "\(ofMasha)/cards")
-            #expect(try await secretary.post(other, card).location == other)
-            #expect(try await secretary.get(other).body.contains("УЭК"))
+            try await expectEqual(secretary.post(status, ["status": "ended"]).location, "\(ofMasha)/cards")
+            try await expectEqual(secretary.post(other, card).location, other)
+            try await expect(secretary.get(other).body.contains("УЭК"))
             let pays = try await secretary.post(other, ["number": "2200 1234 5678 9019", "kind": "bankCard"])
             #expect(pays.status == .unprocessableContent && pays.body.contains("номер для оплаты") && !pays.body.contains("1234 5678"))
-            #expect(try await secretary.post(other, ["number": "04A2B3C4D5E680", "kind": "bankCard"]).location == other)
-            #expect(try await secretary.get(other).body.contains("банковская карта"))
+            try await expectEqual(secretary.post(other, ["number": "04A2B3C4D5E680", "kind": "bankCard"]).location, other)
+            try await expect(secretary.get(other).body.contains("банковская карта"))
         }
     }
 
@@ -129,34 +129,34 @@ import Web
             }
             let lost = String(try #require(page.body.firstMatch(of: /action="(\/access\/cards\/[^"]*\/lost)"/)).output.1)
             for stranger in [school.otherMother, school.pupils[1], school.teacher] {
-                #expect(try await school.browser(client, stranger).post(lost).status == .notFound)
+                try await expectEqual(school.browser(client, stranger).post(lost).status, .notFound)
             }
-            #expect(try await !school.browser(client, school.otherMother).get("/access/security").body.contains(SchoolWithLibrary.card))
+            try await expect(!school.browser(client, school.otherMother).get("/access/security").body.contains(SchoolWithLibrary.card))
             let line = "/access/children/\(school.masha.text)/blocked-cards"
-            #expect(try await mother.get(line).body.isEmpty)
+            try await expect(mother.get(line).body.isEmpty)
             let blocked = try await mother.visit(try #require(try await mother.post(lost).location))
-            #expect(try await mother.get(line).body.contains("Карта заблокирована</b></a>: другой карты нет"))
-            #expect(try await school.browser(client, school.otherMother).get(line).status == .notFound)
+            try await expect(mother.get(line).body.contains("Карта заблокирована</b></a>: другой карты нет"))
+            try await expectEqual(school.browser(client, school.otherMother).get(line).status, .notFound)
             Self.isWhole(blocked)
             #expect(blocked.body.contains("Карта заблокирована") && blocked.body.contains("Разблокировать"))
-            #expect(try await school.database.rows("select status from card", as: String.self) == ["blocked"])
+            try await expectEqual(school.database.rows("select status from card", as: String.self), ["blocked"])
             let masha = try await school.browser(client, school.masha)
             let own = try await masha.get("/access/security").body
             #expect(!own.contains("/found") && own.contains("могут только родители или школа"))
             let found: String = lost.replacing("/lost", with: "/found")
             // Blocking it once more does not make the block her own.
-            #expect(try await masha.post(lost).status == .seeOther)
-            #expect(try await masha.post(found).location == "/access/security?done=parent")
-            #expect(try await school.database.rows("select status from card", as: String.self) == ["blocked"])
-            #expect(try await mother.post(found).location == "/access/security?done=opened")
+            try await expectEqual(masha.post(lost).status, .seeOther)
+            try await expectEqual(masha.post(found).location, "/access/security?done=parent")
+            try await expectEqual(school.database.rows("select status from card", as: String.self), ["blocked"])
+            try await expectEqual(mother.post(found).location, "/access/security?done=opened")
 
-            for _ in 1...2 { #expect(try await masha.post(lost).location == "/access/security?done=blocked") }
-            #expect(try await masha.get("/access/security").body.contains(found))
-            #expect(try await masha.post(found).location == "/access/security?done=opened")
-            #expect(try await school.database.rows("select status from card", as: String.self) == ["active"])
+            for _ in 1...2 { try await expectEqual(masha.post(lost).location, "/access/security?done=blocked") }
+            try await expect(masha.get("/access/security").body.contains(found))
+            try await expectEqual(masha.post(found).location, "/access/security?done=opened")
+            try await expectEqual(school.database.rows("select status from card", as: String.self), ["active"])
 
-            for reader in [masha, mother] { #expect(try await reader.post(lost).status == .seeOther) }
-            #expect(try await masha.post(found).location == "/access/security?done=parent")
+            for reader in [masha, mother] { try await expectEqual(reader.post(lost).status, .seeOther) }
+            try await expectEqual(masha.post(found).location, "/access/security?done=parent")
         }
     }
 
@@ -166,14 +166,14 @@ import Web
             let mother = try await school.browser(client, school.mother)
             let secretary = try await school.browser(client, school.secretary)
             let card = try #require(try await school.database.rows("select id from card", as: UUID.self).first)
-            #expect(try await secretary.post("/access/cards/\(card.text)/status", ["status": "blocked"]).status == .seeOther)
-            #expect(try await mother.get("\(ofMasha)/blocked-cards").body.contains("Карта заблокирована школой"))
-            #expect(try await secretary.post("\(ofMasha)/cards", ["number": "04A2B3C4D5E680", "kind": "bankCard"]).status == .seeOther)
-            #expect(try await mother.get("\(ofMasha)/blocked-cards").body.isEmpty)
+            try await expectEqual(secretary.post("/access/cards/\(card.text)/status", ["status": "blocked"]).status, .seeOther)
+            try await expect(mother.get("\(ofMasha)/blocked-cards").body.contains("Карта заблокирована школой"))
+            try await expectEqual(secretary.post("\(ofMasha)/cards", ["number": "04A2B3C4D5E680", "kind": "bankCard"]).status, .seeOther)
+            try await expect(mother.get("\(ofMasha)/blocked-cards").body.isEmpty)
             try await school.database.transaction {
                 _ = try $0.execute("update card set valid_until = \(school.today) where id <> \(card)")
             }
-            #expect(try await mother.get("\(ofMasha)/blocked-cards").body.contains("действует другая"))
+            try await expect(mother.get("\(ofMasha)/blocked-cards").body.contains("действует другая"))
         }
     }
 
@@ -186,20 +186,20 @@ import Web
             let family = [try await school.browser(client, school.masha), try await school.browser(client, school.mother)]
             func status() async throws -> [String] { try await school.database.rows("select status from card", as: String.self) }
             for wasLost in [false, true] {
-                if wasLost { #expect(try await family[0].post("\(address)/lost").location == "/access/security?done=blocked") }
-                #expect(try await keeper.post("\(address)/status", ["status": "blocked"]).status == .seeOther)
+                if wasLost { try await expectEqual(family[0].post("\(address)/lost").location, "/access/security?done=blocked") }
+                try await expectEqual(keeper.post("\(address)/status", ["status": "blocked"]).status, .seeOther)
                 for reader in family {
                     for word in ["found", "lost", "found"] {
-                        #expect(try await reader.post("\(address)/\(word)").location == "/access/security?done=school")
-                        #expect(try await status() == ["blocked"])
+                        try await expectEqual(reader.post("\(address)/\(word)").location, "/access/security?done=school")
+                        try await expectEqual(status(), ["blocked"])
                     }
                     let page = try await reader.get("/access/security?done=school")
                     Self.isWhole(page)
                     #expect(page.body.contains("заблокирована школой") && page.body.contains("только школа"))
                     #expect(!page.body.contains(address))
                 }
-                #expect(try await keeper.post("\(address)/status", ["status": "active"]).status == .seeOther)
-                #expect(try await status() == ["active"])
+                try await expectEqual(keeper.post("\(address)/status", ["status": "active"]).status, .seeOther)
+                try await expectEqual(status(), ["active"])
             }
         }
     }

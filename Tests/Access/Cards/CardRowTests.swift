@@ -35,10 +35,10 @@ import Testing
         try await school.story { [school, place] client in
             let secretary: Browser = try await school.browser(client, school.secretary)
             let row: String = "\(place)/card-row?class=\(school.schoolClass.text)"
-            #expect(try await Self.next(on: secretary.get("\(place)/card-row").body) == "Волков Егор")
+            try await expectEqual(Self.next(on: secretary.get("\(place)/card-row").body), "Волков Егор")
             let form: [String: String] = ["person": school.pupils[1].text, "number": "0007000001"]
             let location: String? = try await secretary.post(row, form).location
-            #expect(try await secretary.post(row, form).location == location)
+            try await expectEqual(secretary.post(row, form).location, location)
             let given: String = try await secretary.get(try #require(location)).body
             #expect(Self.next(on: given) == "Гусева Анна" && given.contains("Карта выдана"))
 
@@ -51,11 +51,11 @@ import Testing
                 #expect(Self.next(on: refused.body) == "Гусева Анна")
             }
             let stranger: [String: String] = ["person": school.mother.text, "number": "0007000003"]
-            #expect(try await secretary.post(row, stranger).status == .notFound)
+            try await expectEqual(secretary.post(row, stranger).status, .notFound)
 
             let card: String = String(try #require(given.firstMatch(of: /name="card" value="([^"]+)"/)).output.1)
             let back: String? = try await secretary.post("\(place)/card-row/return", ["card": card]).location
-            #expect(try await Self.next(on: secretary.get(try #require(back)).body) == "Волков Егор")
+            try await expectEqual(Self.next(on: secretary.get(try #require(back)).body), "Волков Егор")
         }
     }
 
@@ -64,10 +64,10 @@ import Testing
             let cleaner: UUID = try await appoint(.employee)
             let secretary: Browser = try await school.browser(client, school.secretary)
             let form: [String: String] = ["person": cleaner.text, "number": "0007000001"]
-            #expect(try await secretary.post("\(place)/card-row?staff=yes", form).status == .seeOther)
+            try await expectEqual(secretary.post("\(place)/card-row?staff=yes", form).status, .seeOther)
             let own: Browser = try await school.browser(client, cleaner)
             for path in ["\(place)/cards", "\(place)/books", "/access/visitors"] {
-                #expect(try await own.get(path).status == .notFound, "\(path)")
+                try await expectEqual(own.get(path).status, .notFound, "\(path)")
             }
         }
     }
@@ -87,7 +87,7 @@ import Testing
                 schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow",
                 modules: ["library"], contacts: [], ended: false)
             try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
-            #expect(try await !curator.get("\(place)/needs").body.contains("data-need"))
+            try await expect(!curator.get("\(place)/needs").body.contains("data-need"))
         }
     }
 }

@@ -33,9 +33,9 @@ import Testing
         }
         #expect(file.parts.flatMap(\.rows).map { $0["number"] } == ["A1"])
         try await database.transaction { try WhatIsKept.book.forget(leaver, in: $0) }
-        #expect(try await database.rows("select number from waiting_card order by 1", as: String.self) == ["A2", "A3"])
+        try await expectEqual(database.rows("select number from waiting_card order by 1", as: String.self), ["A2", "A3"])
         let sweeper = SweepWaitingCards(database: database, logger: Logger(label: "test"))
-        #expect(try await sweeper.sweep(at: now + 179 * 86_400) == 0)
-        #expect(try await sweeper.sweep(at: now + 181 * 86_400) == 2)
+        try await expectEqual(sweeper.sweep(at: now + 179 * 86_400), 0)
+        try await expectEqual(sweeper.sweep(at: now + 181 * 86_400), 2)
     }
 }

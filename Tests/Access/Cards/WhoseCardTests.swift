@@ -48,8 +48,8 @@ import Testing
             try AssignCard(person: school.pupils[1], number: CardNumber(SchoolWithLibrary.card), kind: .fob).run(in: $0, outbox: outbox)
         }
         try await school.deliver([7, 4, 3, 2, 1].map { school.held($0, "08:00:00", ["direction": "in"]) })
-        #expect(try await passed() == [school.masha, school.masha, school.pupils[1]])
-        #expect(try await refusals() == ["blocked 0 through", "unknownCard nobody through"])
+        try await expectEqual(passed(), [school.masha, school.masha, school.pupils[1]])
+        try await expectEqual(refusals(), ["blocked 0 through", "unknownCard nobody through"])
     }
 
     @Test("a card that is refused in the second of its block is refused as blocked") func sameSecond() async throws {
@@ -61,7 +61,7 @@ import Testing
         try await change(daysAgo: 4) { try ChangeCard(card: card, status: .blocked).run(in: $0, outbox: outbox) }
         try await school.database.execute("update former_card_status set until_at = until_at + interval '0.1 seconds'")
         try await school.deliver(["11:59:59", "12:00:00"].map { school.held(4, $0, ["result": "refused"]) })
-        #expect(try await refusals() == ["byGate 0", "blocked 0"])
+        try await expectEqual(refusals(), ["byGate 0", "blocked 0"])
     }
 
     @Test("AX-04: a temporary card is its holder's from the moment he gets it to its last day") func temporary() async throws {
@@ -83,8 +83,8 @@ import Testing
             school.held(4, "08:00:00", spare), school.held(4, "11:59:30", spare), school.held(3, "08:00:00"),
             school.held(2, "08:00:00", spare),
         ])
-        #expect(try await passed() == [school.masha])
-        #expect(try await refusals() == ["unknownCard nobody through", "suspended 0 through", "expired 0 through"])
+        try await expectEqual(passed(), [school.masha])
+        try await expectEqual(refusals(), ["unknownCard nobody through", "suspended 0 through", "expired 0 through"])
     }
 
     @Test("BY-10: another school's gate names nobody, but for the days on which the pupil learned there") func otherSchool() async throws {
@@ -100,8 +100,8 @@ import Testing
         try await school.deliver([
             school.held(3, "08:00:00"), school.held(2, "08:00:00"), school.held(1, "08:00:00", ["result": "refused"]),
         ])
-        #expect(try await passed() == [school.masha])
-        #expect(try await refusals() == ["notOfThisSchool nobody through", "notOfThisSchool nobody"])
+        try await expectEqual(passed(), [school.masha])
+        try await expectEqual(refusals(), ["notOfThisSchool nobody through", "notOfThisSchool nobody"])
         try await school.database.transaction { try WhatIsKept.book.forget(school.masha, in: $0) }
         let left = try await school.database.rows(
             "select card from refusal where card <> '' union all select key from reading where card is not null or key like '0001234567%'",
@@ -131,12 +131,12 @@ import Testing
             school.held(1, "11:00:00", ["result": "refused", "card": "?"]),
         ]
         for _ in 1...2 { try await school.deliver(readings) }
-        #expect(try await passed() == [])
-        #expect(try await refusals() == ["byGate 0", "earlyLeave 0", "earlyLeave 0", "unreadable nobody"])
-        #expect(try await school.database.rows("select distinct fault from device_message", as: String.self) == ["unreadableCard"])
+        try await expectEqual(passed(), [])
+        try await expectEqual(refusals(), ["byGate 0", "earlyLeave 0", "earlyLeave 0", "unreadable nobody"])
+        try await expectEqual(school.database.rows("select distinct fault from device_message", as: String.self), ["unreadableCard"])
         let parts = try await AccessService.parts(database: school.database)
         _ = try await SweepGateRecords(parts).sweep(at: school.now + 91 * 86_400)
-        #expect(try await refusals() == [])
+        try await expectEqual(refusals(), [])
     }
 
     @Test("AX-02: a device's own byte order, the numbers of its list and those of a terminal name the same pupil") func numbers()
@@ -157,9 +157,9 @@ import Testing
         try await school.deliver([school.held(1, "08:00:00", ["card": "87D61200"])], from: "turned")
         try await school.deliver([user("17", "09:00:00"), user("0901", "10:00:00"), user("99999999999", "10:30:00")], from: "listed")
         try await school.deliver([user("17", "11:00:00")], from: "wall")
-        #expect(try await passed() == [school.masha, school.masha, school.pupils[2], school.pupils[1]])
-        #expect(
-            try await school.database.rows("select fault from device_message where fault is not null", as: String.self) == ["unknownUser"])
+        try await expectEqual(passed(), [school.masha, school.masha, school.pupils[2], school.pupils[1]])
+        try await expectEqual(
+            school.database.rows("select fault from device_message where fault is not null", as: String.self), ["unknownUser"])
     }
 
     @Test("a batch costs the same statements for one reading as for two hundred") func statements() async throws {
@@ -175,7 +175,7 @@ import Testing
             try await log.noting { try await school.deliver(readings) }
             counts.append(log.statements.count)
         }
-        #expect(try await passed().count == 402)
+        try await expectEqual(passed().count, 402)
         #expect(counts[0] == counts[1] && (1...18).contains(counts[0]), "\(counts)")
         #expect(counts[2] == counts[3] && counts[2] < counts[0], "\(counts)")
     }

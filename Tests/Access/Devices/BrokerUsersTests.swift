@@ -86,13 +86,13 @@ import Testing
                 let device = try await register(name)
                 #expect(device.user == "\(place.virtualHost).device.\(name)" && device.mqttTopic == "device/\(name)/reading")
                 try await users().reconcile()
-                #expect(try await speaks(device.user, device.password, as: name))
+                try await expect(speaks(device.user, device.password, as: name))
             }
-            #expect(try await speaks(service, "service", as: "any"))
+            try await expect(speaks(service, "service", as: "any"))
             // Nor when it leaves.
             try await database.execute("update device set ended = true")
-            #expect(try await users().reconcile() == 3)
-            #expect(try await speaks(service, "service", as: "any"))
+            try await expectEqual(users().reconcile(), 3)
+            try await expect(speaks(service, "service", as: "any"))
         }
     }
 
@@ -110,16 +110,16 @@ import Testing
     func managementIsAway() async throws {
         try await with([place]) {
             let service = try users()
-            #expect(try await service.round() == 0)
+            try await expectEqual(service.round(), 0)
             let device = try await registerByCommand("gate-1", management: "http://admin:x@127.0.0.1:\(try freePorts(1)[0])")
-            #expect(try await !speaks(device.user, device.password, as: "gate-1"))
-            #expect(try await service.round() == 1)
-            #expect(try await speaks(device.user, device.password, as: "gate-1"))
+            try await expect(!speaks(device.user, device.password, as: "gate-1"))
+            try await expectEqual(service.round(), 1)
+            try await expect(speaks(device.user, device.password, as: "gate-1"))
             // So goes the user of a device that was retired meanwhile.
             let outbox = outbox
             _ = try await database.transaction { try RetireDevice(device: device.deviceID).run(in: $0, outbox: outbox) }
-            #expect(try await service.round() == 1)
-            #expect(try await !speaks(device.user, device.password, as: "gate-1"))
+            try await expectEqual(service.round(), 1)
+            try await expect(!speaks(device.user, device.password, as: "gate-1"))
         }
     }
 
@@ -127,7 +127,7 @@ import Testing
         try await with([place]) {
             let both = try TestServers.management.replacing("@", with: "@127.0.0.1:\(try freePorts(1)[0]),")
             let device = try await registerByCommand("gate-1", management: both)
-            #expect(try await speaks(device.user, device.password, as: "gate-1"))
+            try await expect(speaks(device.user, device.password, as: "gate-1"))
         }
     }
 
@@ -141,9 +141,9 @@ import Testing
             try await management.put("users", names[1], body: ["password": "service", "tags": ""])
             try await management.put("permissions", place.virtualHost, names[1], body: ["configure": "", "write": ".*", "read": ".*"])
             try await users().reconcile()
-            #expect(try await speaks(names[0], device.password, as: names[0]))
-            #expect(try await speaks(names[1], "service", as: "any"))
-            #expect(try await users().reconcile() == 0)
+            try await expect(speaks(names[0], device.password, as: names[0]))
+            try await expect(speaks(names[1], "service", as: "any"))
+            try await expectEqual(users().reconcile(), 0)
         }
     }
 
@@ -157,8 +157,8 @@ import Testing
                     try await users().reconcile()
                     try await users(other, on: second.database).reconcile()
                 }
-                #expect(try await speaks(ours.user, ours.password, as: "gate-1"))
-                #expect(try await speaks(theirs.user, theirs.password, as: "gate-1", at: other))
+                try await expect(speaks(ours.user, ours.password, as: "gate-1"))
+                try await expect(speaks(theirs.user, theirs.password, as: "gate-1", at: other))
                 #expect(theirs.mqttUser == "\(other.virtualHost):\(theirs.user)")
             }
         }

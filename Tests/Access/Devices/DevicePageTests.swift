@@ -48,21 +48,21 @@ import Testing
                 #expect(page.contains(text), "\(text)")
             }
             for text in ["[[", "{{", #"name="serial""#, #"name="poll""#] { #expect(!page.contains(text), "\(text)") }
-            #expect(try await installer.get(devices).body.contains("ошибка в последнем сообщении"))
+            try await expect(installer.get(devices).body.contains("ошибка в последнем сообщении"))
 
             let form = ["name": "gate-2", "place": "Крыльцо", "notation": "hex", "reversed": "yes", "direction": "entered"]
-            #expect(try await installer.post(path, form.merging(["name": "Ворота"]) { $1 }).status == .unprocessableContent)
-            #expect(try await installer.post(path, form).status == .seeOther)
+            try await expectEqual(installer.post(path, form.merging(["name": "Ворота"]) { $1 }).status, .unprocessableContent)
+            try await expectEqual(installer.post(path, form).status, .seeOther)
             let renamed = try await device("gate-2")
             #expect(renamed.id == first.id && renamed.brokerUser == "device.gate-2" && renamed.passwordHash == first.passwordHash)
             #expect(renamed.settings == DeviceSettings(cards: CardFormat(notation: .hex, isReversed: true)))
             // What the broker still held under the former name is not lost.
             try await send(#"{"at":"\#(Date().iso8601)","card":"87D61200"}"#, as: "gate-1")
-            #expect(try await school.database.rows("select person_id from passage", as: UUID.self) == [school.masha])
+            try await expectEqual(school.database.rows("select person_id from passage", as: UUID.self), [school.masha])
 
             let renewed = try await installer.post(path + "/password")
             #expect(renewed.body.contains(/-P\s[a-z2-9]{32}\s/) && renewed.body.contains("Брокер не ответил"))
-            #expect(try await device("gate-2").passwordHash != first.passwordHash)
+            try await expect(device("gate-2").passwordHash != first.passwordHash)
             _ = try await installer.post(path + "/end")
             for answer in [
                 try await installer.get(path), try await installer.post(path, form), try await installer.post(path + "/password"),
@@ -86,9 +86,9 @@ import Testing
                 (#"{\#(card),"at":"\#((Date() - 9000 * 86_400).iso8601)"}"#, "часы отстают на 9000\u{a0}дн."),
             ]
             for (body, said) in cases {
-                #expect(try await !installer.get(path).body.contains(said), "\(said)")
+                try await expect(!installer.get(path).body.contains(said), "\(said)")
                 try await send(body, as: "gate-1")
-                #expect(try await installer.get(path).body.contains(said), "\(said)")
+                try await expect(installer.get(path).body.contains(said), "\(said)")
             }
         }
     }
@@ -102,7 +102,7 @@ import Testing
                 let message = DeviceMessage(
                     device: "gate-1", kind: fault == nil ? .status : .call, receivedAt: Date() - age, body: [], fault: fault)
                 try await school.database.transaction { try DeviceMessage.note([message], in: $0) }
-                #expect(try await installer.get(devices).body.contains("не может войти") == (fault != nil))
+                try await expectEqual(installer.get(devices).body.contains("не может войти"), fault != nil)
             }
         }
     }
@@ -119,9 +119,9 @@ import Testing
             let gate = try await device("gate-1")
             let path = "/access/devices/\(gate.id.text)"
             #expect(gate.settings == DeviceSettings(make: .ironLogic))
-            #expect(try await installer.get(path).body.contains("карты его не открывают"))
+            try await expect(installer.get(path).body.contains("карты его не открывают"))
             _ = try await installer.post(path, form.merging(["online": "yes"]) { $1 })
-            #expect(try await !installer.get(path).body.contains("не получает карты"))
+            try await expect(!installer.get(path).body.contains("не получает карты"))
         }
     }
 
@@ -131,14 +131,14 @@ import Testing
             let form = ["make": "ironlogic", "name": "gate-1", "place": "Двор", "list": "yes"]
             _ = try await installer.post(devices, form)
             let path = "/access/devices/\(try await device("gate-1").id.text)"
-            #expect(try await !installer.get(devices).body.contains("не все карты в списке"))
+            try await expect(!installer.get(devices).body.contains("не все карты в списке"))
             try await school.database.transaction { [school] tx in
                 let number = try CardNumber("0085120647")
                 _ = try AssignCard(person: school.pupils[1], number: number, written: "0085120647", kind: .serviceCard)
                     .run(in: tx, outbox: school.outbox)
             }
             _ = try await SchoolWithLists.sent(at: Date(), in: school.database)
-            #expect(try await installer.get(devices).body.contains("не все карты в списке"))
+            try await expect(installer.get(devices).body.contains("не все карты в списке"))
             let unnamed = try await installer.get(path).body
             #expect(unnamed.contains(SchoolWithLibrary.card) && !unnamed.contains("Белова"))
 
@@ -177,18 +177,18 @@ import Testing
             #expect(early.status == .unprocessableContent && early.body.contains("Номера карты пока нет"))
             #expect(early.body.contains(#"name="list" value="yes" checked"#))
             try await send(#"{"key":"a","card":"B16B00B5"}"#, as: "gate-1")
-            #expect(try await installer.post(path).body.contains("ни при каком порядке"))
+            try await expect(installer.post(path).body.contains("ни при каком порядке"))
             try await send(#"{"key":"b","card":"87D612007F"}"#, as: "gate-1")
-            #expect(try await installer.post(path).status == .seeOther)
-            #expect(try await device("gate-1").settings == DeviceSettings(cards: CardFormat(bits: 40, isReversed: true), keepsList: true))
+            try await expectEqual(installer.post(path).status, .seeOther)
+            try await expectEqual(device("gate-1").settings, DeviceSettings(cards: CardFormat(bits: 40, isReversed: true), keepsList: true))
 
             _ = try await installer.post(devices, ["make": "zkteco", "name": "door", "place": "Двор", "serial": "A1"])
             let door = "/access/devices/\(try await device("door").id.text)/reader"
             for wrong in ["", "0", "карта", String(repeating: "9", count: 40)] {
-                #expect(try await installer.post(door, ["shown": wrong]).body.contains("shown-wrong"))
+                try await expect(installer.post(door, ["shown": wrong]).body.contains("shown-wrong"))
             }
-            #expect(try await installer.post(door, ["shown": String(0x87D6_1200)]).status == .seeOther)
-            #expect(try await device("door").settings.cards == CardFormat(notation: .decimal, bits: 32, isReversed: true))
+            try await expectEqual(installer.post(door, ["shown": String(0x87D6_1200)]).status, .seeOther)
+            try await expectEqual(device("door").settings.cards, CardFormat(notation: .decimal, bits: 32, isReversed: true))
         }
     }
 
@@ -201,7 +201,7 @@ import Testing
             try await send(#"{"sentAt":"2000-01-01T00:10:00Z","readings":[\#(old[1])]}"#, as: "gate-1")
             let times = try await school.database.rows("select occurred_at from reading", as: Date.self)
             #expect(times.count == 2 && times.allSatisfy { $0 < Date() - 86_400 })
-            #expect(try await installer.get("/access/devices/\(device("gate-1").id.text)").body.contains("со сброшенными часами"))
+            try await expect(installer.get("/access/devices/\(device("gate-1").id.text)").body.contains("со сброшенными часами"))
         }
     }
 
@@ -228,11 +228,11 @@ import Testing
             let door = try await device("door").settings
             #expect(door == DeviceSettings(make: .zkTeco, serial: "ABC123", addresses: ["192.168.1.40", "10.0.0.0/8"]))
             let hall = "/access/devices/\(try await device("hall").id.text)"
-            #expect(try await installer.get(hall).body.contains("passages"))
-            #expect(try await installer.post(hall, ["name": "lobby", "place": "Вход", "serial": "1"]).status == .seeOther)
-            #expect(try await device("gym").settings.server == "lobby")
+            try await expect(installer.get(hall).body.contains("passages"))
+            try await expectEqual(installer.post(hall, ["name": "lobby", "place": "Вход", "serial": "1"]).status, .seeOther)
+            try await expectEqual(device("gym").settings.server, "lobby")
             _ = try await installer.post(hall + "/end")
-            #expect(try await installer.get(devices).body.contains("его сервер выведен из работы"))
+            try await expect(installer.get(devices).body.contains("его сервер выведен из работы"))
         }
     }
 
@@ -256,7 +256,7 @@ import Testing
                 #expect(kept.map(\.body.count) == [401, 401, 401, 401, 401, 0] && kept.last?.fault == .notJSON)
                 try DeviceMessage.forget(masha, in: tx)
             }
-            #expect(try await school.database.rows("select body from device_message", as: String.self) == Array(repeating: "", count: 6))
+            try await expectEqual(school.database.rows("select body from device_message", as: String.self), Array(repeating: "", count: 6))
         }
     }
 

@@ -52,7 +52,7 @@ import Testing
             publicAddress: "https://localhost", mqtt: try TestServers.mqtt, amqp: "\(amqp.host ?? ""):\(amqp.port ?? 5672)")
         let lines = Connection.commands(for: device, password: nil, addresses, place)
         for line in Connection.commands(for: device, password: made.password, addresses, place) {
-            #expect(try await succeeds(line, password: ""), "\(line)")
+            try await expect(succeeds(line, password: ""), "\(line)")
         }
         var bodies: [[UInt8]] = []
         try await eventually(within: .seconds(20), "both readings have arrived") {
@@ -84,8 +84,8 @@ import Testing
         try await eventually(within: .seconds(20), "both are cut off") { try await connections() == 0 }
         await #expect(throws: PublishFailure.self) { try await publisher.publish(reading) }
         for line in lines {
-            #expect(try await !succeeds(line, password: made.password), "\(line)")
-            #expect(try await succeeds(line, password: password), "\(line)")
+            try await expect(!succeeds(line, password: made.password), "\(line)")
+            try await expect(succeeds(line, password: password), "\(line)")
         }
     }
 }

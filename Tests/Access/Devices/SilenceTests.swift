@@ -68,7 +68,7 @@ import Testing
             seen.append(try silent(at: night + 9100, in: tx))
             #expect(seen == [[], ["controller"], ["controller"], [], ["controller"], []])
         }
-        #expect(try await database.rows("select count(*) from outbox where type = \(SilenceChanged.name)", as: Int.self) == [4])
+        try await expectEqual(database.rows("select count(*) from outbox where type = \(SilenceChanged.name)", as: Int.self), [4])
     }
 
     @Test("any other is silent only in an hour that is usually busy, on a day when the school works", arguments: [false, true])

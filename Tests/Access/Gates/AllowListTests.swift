@@ -45,10 +45,10 @@ import Testing
         }
         release.signal()
         try await holder.value
-        #expect(try await site.count("fire_mode where ended_at is null") == 1)
+        try await expectEqual(site.count("fire_mode where ended_at is null"), 1)
         site.now = Date()
         try await site.say("{}", from: "here")
-        #expect(try await site.count("device where clock_ahead_seconds = 500 and last_seen_at > now() - interval '30 minutes'") == 1)
+        try await expectEqual(site.count("device where clock_ahead_seconds = 500 and last_seen_at > now() - interval '30 minutes'"), 1)
     }
 
     @Test("AX-02: a new gate gets its list in the round that makes it, whatever the clock shows", arguments: [0, 3e-7, 7e-7])
@@ -58,7 +58,7 @@ import Testing
         try await site.register("here")
         try await site.place([masha], at: site.school)
         try await site.issue("AA0001", to: masha)
-        #expect(try await site.sent().flatMap(\.part.add).map(\.card) == ["AA0001"])
+        try await expectEqual(site.sent().flatMap(\.part.add).map(\.card), ["AA0001"])
     }
 
     @Test("AX-02, AX-04: lists follow issue, block, a temporary card and its end, moving, leaving, staff and erasure")
@@ -73,7 +73,7 @@ import Testing
         let own = try await site.issue("AA0001", to: masha)
         try await site.issue("AA0002", to: egor)
         try await site.issue("AA0003", to: teacher)
-        #expect(try await site.opening(at: "here") == ["AA0001", "AA0002"])
+        try await expectEqual(site.opening(at: "here"), ["AA0001", "AA0002"])
         let user = try #require(site.gates["here"]?.entries["AA0001"]?.user)
 
         let before = site.gates["here"]?.version
@@ -81,9 +81,9 @@ import Testing
         let block = try await site.deliver()
         #expect(block.count == 1 && block.first?.since == before && block.first?.add == [])
         #expect(block.first?.remove == [GateList.Entry(card: "AA0001", user: user)])
-        #expect(try await database.read { try AllowList.cards(ofUsers: [user], school: school, in: $0) }[user]?.id == own)
+        try await expectEqual(database.read { try AllowList.cards(ofUsers: [user], school: school, in: $0) }[user]?.id, own)
         try await site.set(own, .active)
-        #expect(try await site.deliver().flatMap(\.add) == [GateList.Entry(card: "AA0001", user: user)])
+        try await expectEqual(site.deliver().flatMap(\.add), [GateList.Entry(card: "AA0001", user: user)])
 
         let temporary = GiveTemporaryCard(person: masha, school: school, spare: .v7(), until: site.today, today: site.today)
         try await database.transaction { tx in
@@ -94,35 +94,35 @@ import Testing
                 """)
             try temporary.run(in: tx, outbox: outbox)
         }
-        #expect(try await site.opening(at: "here") == ["BB0009", "AA0002"])
+        try await expectEqual(site.opening(at: "here"), ["BB0009", "AA0002"])
         #expect(site.gates["here"]?.entries["BB0009"]?.until == site.today)
         site.now += 12 * 3600 - 1
-        #expect(try await site.deliver().isEmpty)
+        try await expect(site.deliver().isEmpty)
         site.now += 1
-        #expect(try await site.opening(at: "here") == ["AA0002"])
+        try await expectEqual(site.opening(at: "here"), ["AA0002"])
         _ = try await EndTemporaryCards(database: database, outbox: outbox, logger: Logger(label: "test")).end(at: site.now)
-        #expect(try await site.opening(at: "here") == ["AA0001", "AA0002"])
+        try await expectEqual(site.opening(at: "here"), ["AA0001", "AA0002"])
 
         try await site.place([egor], at: site.other)
-        #expect(try await site.opening(at: "here") == ["AA0001"])
-        #expect(try await site.opening(at: "there") == ["AA0002"])
+        try await expectEqual(site.opening(at: "here"), ["AA0001"])
+        try await expectEqual(site.opening(at: "there"), ["AA0002"])
         let moved = try CardNumber("AA0002", as: .hex)
         let today = site.today
-        #expect(try await database.read { try Admission.of(moved, at: school, on: today, in: $0) } == .refused(.notOfThisSchool, nil))
+        try await expectEqual(database.read { try Admission.of(moved, at: school, on: today, in: $0) }, .refused(.notOfThisSchool, nil))
         try await site.place([egor], at: site.other, ended: true)
         try await site.employ(teacher, at: [school, site.other])
-        #expect(try await site.opening(at: "here") == ["AA0001", "AA0003"])
-        #expect(try await site.opening(at: "there") == ["AA0003"])
+        try await expectEqual(site.opening(at: "here"), ["AA0001", "AA0003"])
+        try await expectEqual(site.opening(at: "there"), ["AA0003"])
         try await site.employ(teacher, at: [site.other])
         try await database.transaction { [masha] in try WhatIsKept.book.forget(masha, in: $0) }
-        #expect(try await site.opening(at: "here").isEmpty)
-        #expect(try await site.count("list_user where card_id = '\(own)'") == 0)
+        try await expect(site.opening(at: "here").isEmpty)
+        try await expectEqual(site.count("list_user where card_id = '\(own)'"), 0)
 
         // Nothing of a removed card stays once no gate can need it.
         site.now += 9 * 86_400
-        #expect(try await site.deliver().isEmpty)
-        #expect(try await site.count("allow_list_entry") == 1)
-        #expect(try await site.count("list_school where review_at is not null") == 0)
+        try await expect(site.deliver().isEmpty)
+        try await expectEqual(site.count("allow_list_entry"), 1)
+        try await expectEqual(site.count("list_school where review_at is not null"), 0)
     }
 
     @Test("an unknown, future or forgotten version, another format and a restore bring the whole list") func whole() async throws {
@@ -134,8 +134,8 @@ import Testing
         let first = try #require(site.gates["gate"]?.version)
         for named in [0, 7, -1, first + 1, .max] {
             try await site.say(#"{"list":\#(named)}"#, from: "gate")
-            #expect(try await site.state(of: "gate")?.isConfirmed == false)
-            #expect(try await site.deliver().map { [$0.since, $0.version] } == [[nil, first]])
+            try await expectEqual(site.state(of: "gate")?.isConfirmed, false)
+            try await expectEqual(site.deliver().map { [$0.since, $0.version] }, [[nil, first]])
         }
         // However old a version is, it is remembered for a week after it was replaced.
         site.now += 30 * 86_400
@@ -144,26 +144,26 @@ import Testing
         for (days, since) in [(6.0, first), (3, nil)] {
             site.now += days * 86_400
             try await site.say(#"{"list":\#(first)}"#, from: "gate")
-            #expect(try await site.deliver().map(\.since) == [since])
+            try await expectEqual(site.deliver().map(\.since), [since])
         }
 
         let narrow = JSON(DeviceSettings(cards: CardFormat(notation: .threeFiveC), keepsList: true))
         try await site.database.execute("update device set settings = \(narrow)")
-        #expect(try await site.deliver().map(\.since) == [nil] && site.gates["gate"]?.entries.isEmpty == true)
+        try await expect(site.deliver().map(\.since) == [nil] && site.gates["gate"]?.entries.isEmpty == true)
         let state = try #require(try await site.state(of: "gate"))
         #expect(state.isConfirmed && state.cards == 0 && Set(state.alike.map(\.personID)) == [masha, egor])
 
         try await site.database.transaction { [outbox = site.outbox] in
             try AccessService.afterLosing(DateInterval(), in: $0, outbox: outbox)
         }
-        #expect(try await site.deliver().map(\.since) == [nil])
+        try await expectEqual(site.deliver().map(\.since), [nil])
         try await site.issue("11000001", to: masha)
-        #expect(try await site.deliver().flatMap(\.add).map(\.user) == [5003])
+        try await expectEqual(site.deliver().flatMap(\.add).map(\.user), [5003])
 
         try await site.database.execute("update device set ended = true")
         try await site.issue("11000002", to: masha)
-        #expect(try await site.deliver().isEmpty)
-        #expect(try await site.count("allow_list") == 0)
+        try await expect(site.deliver().isEmpty)
+        try await expectEqual(site.count("allow_list"), 0)
     }
 
     @Test("3,000 cards reach ten gates once although two copies send; then a block is ten messages, and quiet is one statement")
@@ -191,10 +191,10 @@ import Testing
         #expect(Set(site.gates["gate-0"]?.entries.values.map(\.user) ?? []) == Set(1...3001).subtracting([2]))
 
         try await site.set(pupils[0], .blocked)
-        #expect(try await DueLists.schools(at: now, in: database) == [site.school])
-        #expect(try await site.deliver().map { $0.remove.map(\.card) + $0.add.map(\.card) } == Array(repeating: ["A00001"], count: 10))
+        try await expectEqual(DueLists.schools(at: now, in: database), [site.school])
+        try await expectEqual(site.deliver().map { $0.remove.map(\.card) + $0.add.map(\.card) }, Array(repeating: ["A00001"], count: 10))
         let log = StatementLog()
-        #expect(try await log.noting { try await SchoolWithLists.sent(at: now + 86_400, in: database) }.isEmpty)
+        try await expect(log.noting { try await SchoolWithLists.sent(at: now + 86_400, in: database) }.isEmpty)
         #expect(log.statements.count == 1)
     }
 
@@ -223,7 +223,7 @@ import Testing
         let sender = SendLists(database: site.database, post: post, logger: logger)
         let failed = await #expect(throws: ItemsFailed.self) { try await sender.round() }
         #expect(failed?.errors.values.first is PublishFailure)
-        #expect(try await site.count("list_delivery where attempts = 1 and due_at < now() + interval '11 seconds'") == 1)
+        try await expectEqual(site.count("list_delivery where attempts = 1 and due_at < now() + interval '11 seconds'"), 1)
         await post.close()
     }
 
@@ -290,7 +290,7 @@ import Testing
             let cards = try await site.database.read { try AllowList.cards(ofUsers: held.values.map(\.user), school: gate.school, in: $0) }
             #expect(held.mapValues { cards[$0.user]?.id } == expected, "\(gate.name), seed \(seed)")
             #expect(gate.school == site.other || expected.count > 50)
-            #expect(try await site.state(of: gate.name)?.isConfirmed == true)
+            try await expectEqual(site.state(of: gate.name)?.isConfirmed, true)
         }
     }
 }

@@ -37,7 +37,7 @@ import Testing
         try await school.open()
         try await site.equip()
         try await site.setRule(lastGrade: 7)
-        #expect(try await !isHeld(at: "10:00"), "nothing is known of the day")
+        try await expect(!isHeld(at: "10:00"), "nothing is known of the day")
         let own = UUID.v7()
         let other = UUID.v7()
         let lessons = [
@@ -46,29 +46,29 @@ import Testing
         ]
         try await site.publish([1: [], 3: lessons, 2: []])
         try await site.publish([2: []])
-        #expect(
-            try await [isHeld(at: "7:59"), isHeld(at: "8:00"), isHeld(at: "10:44"), isHeld(at: "10:45")] == [false, true, true, false])
+        try await expectEqual(
+            [isHeld(at: "7:59"), isHeld(at: "8:00"), isHeld(at: "10:44"), isHeld(at: "10:45")], [false, true, true, false])
         let groups = [(own, school.masha), (other, school.pupils[1])].map { id, member in
             GroupChanged(
                 groupID: id, schoolID: school.school, version: 1, kind: .subgroup, title: "Группа", subject: "Чтение",
                 classIDs: [school.schoolClass], members: [GroupMember(personID: member)])
         }
         try await site.database.transaction { try Directory.apply(groups.map { Told($0) }, in: $0) }
-        #expect(try await [isHeld(at: "11:44"), isHeld(at: "11:45")] == [true, false])
+        try await expectEqual([isHeld(at: "11:44"), isHeld(at: "11:45")], [true, false])
 
-        #expect(try await site.verdict("in", at: "10:00") == .admitted)
-        #expect(try await site.verdict(nil, at: "10:00") == .admitted, "she comes late")
+        try await expectEqual(site.verdict("in", at: "10:00"), .admitted)
+        try await expectEqual(site.verdict(nil, at: "10:00"), .admitted, "she comes late")
         try await site.setInside(true, school.masha)
-        #expect(try await site.verdict(nil, at: "10:00") == .refused(.earlyLeave))
+        try await expectEqual(site.verdict(nil, at: "10:00"), .refused(.earlyLeave))
         try await site.blockMashasCard()
-        #expect(try await isHeld(at: "10:00"), "a blocked card is no way around the rule")
+        try await expect(isHeld(at: "10:00"), "a blocked card is no way around the rule")
         for lastGrade in [6, nil] {
             try await site.setRule(lastGrade: lastGrade)
-            #expect(try await !isHeld(at: "10:00"))
+            try await expect(!isHeld(at: "10:00"))
         }
         try await site.setRule(lastGrade: 11)
         try await site.publish([4: []])
-        #expect(try await !isHeld(at: "10:00"), "the day has become a holiday")
+        try await expect(!isHeld(at: "10:00"), "the day has become a holiday")
     }
 
     @Test("JR-17: a parent's note lets the child out for its lessons, until it is withdrawn") func notes() async throws {
@@ -76,17 +76,18 @@ import Testing
             try await useRule()
             let note = UUID.v7()
             try await site.publishNote(note, version: 1, first: 3, last: 3)
-            #expect(
-                try await [isHeld(at: "10:44"), isHeld(at: "10:45"), isHeld(at: "11:44"), isHeld(at: "11:45")] == [
+            try await expectEqual(
+                [isHeld(at: "10:44"), isHeld(at: "10:45"), isHeld(at: "11:44"), isHeld(at: "11:45")],
+                [
                     true, false, false, true,
                 ])
             let seen = try await school.browser(client, school.gateGuard).get(schoolPath).body
             #expect(seen.contains("Белова Маша") && seen.contains("на время 3-го урока"))
             try await site.publishNote(note, version: 3, first: 3, last: 3, isWithdrawn: true)
             try await site.publishNote(note, version: 2, first: 2, last: nil)
-            #expect(try await isHeld(at: "11:00"))
+            try await expect(isHeld(at: "11:00"))
             try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
-            #expect(try await site.verdict("out", at: "9:10") == .permitted)
+            try await expectEqual(site.verdict("out", at: "9:10"), .permitted)
         }
     }
 
@@ -109,9 +110,9 @@ import Testing
             #expect(held == [true, false, false, true])
             try await hear(3, from: school.today, ended: true)
             try await hear(2, from: school.today)
-            #expect(try await isHeld(at: "10:00"))
+            try await expect(isHeld(at: "10:00"))
             try await hear(4, from: school.today - 1)
-            #expect(try await site.verdict("out", at: "9:10") == .permitted)
+            try await expectEqual(site.verdict("out", at: "9:10"), .permitted)
             try await site.setRule(lastGrade: nil)
             let seen: String = try await school.browser(client, school.gateGuard).get(schoolPath).body
             #expect(seen.contains("Белова Маша") && seen.contains("«Планетарий», с согласия родителей"))
@@ -128,23 +129,23 @@ import Testing
             let mother = try await school.browser(client, school.mother)
             let keeper = try await school.browser(client, school.gateGuard)
             let form = ["day": school.today.iso, "from": "11:00"]
-            #expect(try await !mother.get("/access/attendance").body.contains(childPath))
-            #expect(try await mother.get(childPath).body.contains("Разрешение не требуется"))
-            #expect(try await mother.post(childPath, form).status == .unprocessableContent)
-            #expect(try await keeper.post(schoolPath, ["grade": "7"]).status == .notFound)
-            #expect(try await head.post(schoolPath, ["grade": "12"]).status == .unprocessableContent)
+            try await expect(!mother.get("/access/attendance").body.contains(childPath))
+            try await expect(mother.get(childPath).body.contains("Разрешение не требуется"))
+            try await expectEqual(mother.post(childPath, form).status, .unprocessableContent)
+            try await expectEqual(keeper.post(schoolPath, ["grade": "7"]).status, .notFound)
+            try await expectEqual(head.post(schoolPath, ["grade": "12"]).status, .unprocessableContent)
 
             let saved = try await head.visit(try #require(try await head.post(schoolPath, ["grade": "7"]).location)).body
             #expect(saved.contains("По 7-й класс включительно") && saved.contains(#"value="7" selected"#))
-            #expect(try await !keeper.visit("/access/early-leave").body.contains(#"name="grade""#))
-            #expect(try await mother.get("/access/attendance").body.contains(childPath))
+            try await expect(!keeper.visit("/access/early-leave").body.contains(#"name="grade""#))
+            try await expect(mother.get("/access/attendance").body.contains(childPath))
             for body in [saved, try await mother.get(childPath).body] {
                 #expect(body.contains("выпустят и без разрешения: «Двор».") && !body.contains("Только вход"))
             }
             try await site.database.execute("update device set ended = true where name = 'gate-1'")
-            #expect(try await mother.get(childPath).body.contains("Ни один турникет школы не проверяет разрешения"))
+            try await expect(mother.get(childPath).body.contains("Ни один турникет школы не проверяет разрешения"))
             _ = try await head.post(schoolPath, ["grade": ""])
-            #expect(try await site.count("early_leave_rule") == 0)
+            try await expectEqual(site.count("early_leave_rule"), 0)
         }
     }
 
@@ -154,35 +155,35 @@ import Testing
             let mother = try await school.browser(client, school.mother)
             func form(_ from: String, in days: Int = 0) -> [String: String] { ["day": (school.today + days).iso, "from": from] }
             for wrong in [form("11:00", in: -1), form("11:00", in: 32), form("25:00"), form("")] {
-                #expect(try await mother.post(childPath, wrong).status == .unprocessableContent)
+                try await expectEqual(mother.post(childPath, wrong).status, .unprocessableContent)
             }
             _ = try await mother.post(childPath, form("9:00", in: 1))
-            #expect(try await isHeld(at: "11:00"), "it is for tomorrow")
+            try await expect(isHeld(at: "11:00"), "it is for tomorrow")
             _ = try await mother.post(childPath, form("10:00"))
             let replaced = try permission(in: try await mother.get(childPath).body)
             _ = try await mother.post(childPath, form("11:00"))
-            #expect(try await isHeld(at: "10:59"))
-            #expect(try await site.verdict("out", at: "11:00") == .permitted)
-            #expect(try await mother.get("/access/attendance").body.contains("разрешён сегодня с 11:00"))
+            try await expect(isHeld(at: "10:59"))
+            try await expectEqual(site.verdict("out", at: "11:00"), .permitted)
+            try await expect(mother.get("/access/attendance").body.contains("разрешён сегодня с 11:00"))
             let guardsPage = try await school.browser(client, school.gateGuard).get(schoolPath).body
             #expect(guardsPage.contains("Белова Маша, 7\u{a0}«Б»</b>: сегодня с 11:00") && !guardsPage.contains("с 9:00"))
 
             let given = try permission(in: try await mother.get(childPath).body)
             for person in [school.masha, site.aunt, school.otherMother, school.gateGuard] {
                 let other = try await school.browser(client, person)
-                #expect(try await other.post(childPath, form("9:00")).status == .notFound)
-                #expect(try await other.post("\(childPath)/withdrawal", ["permission": given]).status == .notFound)
+                try await expectEqual(other.post(childPath, form("9:00")).status, .notFound)
+                try await expectEqual(other.post("\(childPath)/withdrawal", ["permission": given]).status, .notFound)
                 let seen = try await other.get(childPath).body
                 #expect(seen.contains("сегодня с 11:00") == [school.masha, site.aunt].contains(person) && !seen.contains(#"name="from""#))
             }
             let ofHerSon = "/access/children/\(school.pupils[1].text)/early-leave/withdrawal"
-            #expect(
-                try await school.browser(client, school.otherMother).post(ofHerSon, ["permission": given]).status == .unprocessableContent)
-            #expect(try await mother.post("\(childPath)/withdrawal", ["permission": replaced]).body.contains("уже отозвали или заменили"))
-            #expect(try await !isHeld(at: "11:00"))
-            #expect(try await mother.post("\(childPath)/withdrawal", ["permission": given]).status == .seeOther)
-            #expect(try await isHeld(at: "11:00"))
-            #expect(try await site.count("leave_permission where withdrawn_by is not null") == 2)
+            try await expectEqual(
+                school.browser(client, school.otherMother).post(ofHerSon, ["permission": given]).status, .unprocessableContent)
+            try await expect(mother.post("\(childPath)/withdrawal", ["permission": replaced]).body.contains("уже отозвали или заменили"))
+            try await expect(!isHeld(at: "11:00"))
+            try await expectEqual(mother.post("\(childPath)/withdrawal", ["permission": given]).status, .seeOther)
+            try await expect(isHeld(at: "11:00"))
+            try await expectEqual(site.count("leave_permission where withdrawn_by is not null"), 2)
         }
     }
 
@@ -194,33 +195,33 @@ import Testing
             let teacher = try await school.browser(client, school.teacher)
             let mother = try await school.browser(client, school.mother)
             func form(_ who: UUID, _ from: String) -> [String: String] { ["pupil": who.text, "day": school.today.iso, "from": from] }
-            #expect(try await teacher.visit("/access/early-leave").body.contains("Весь класс"))
-            #expect(try await teacher.post(classPath, form(school.mother, "9:00")).status == .unprocessableContent)
+            try await expect(teacher.visit("/access/early-leave").body.contains("Весь класс"))
+            try await expectEqual(teacher.post(classPath, form(school.mother, "9:00")).status, .unprocessableContent)
             _ = try await teacher.post(classPath, form(school.pupils[1], "9:00"))
-            #expect(try await isHeld(at: "10:00"))
+            try await expect(isHeld(at: "10:00"))
             _ = try await teacher.post(classPath, form(school.schoolClass, "10:00"))
             let page = try await teacher.get(classPath).body
             #expect(page.contains("5 учеников, 7\u{a0}«Б»") && !page.contains("с 9:00"))
-            #expect(try await !isHeld(at: "10:00"))
+            try await expect(!isHeld(at: "10:00"))
             let named = PersonChanged(
                 personID: school.mother, version: 1, name: PersonName(surname: "Белова", given: "Ольга", patronymic: nil), gender: .female,
                 accent: .sea, rosterNumber: nil, schoolID: nil, classID: nil, isPupil: false, ended: false)
             try await site.database.transaction { try Directory.apply([Told(named)], in: $0) }
             let excursion = try permission(in: page)
             _ = try await mother.post("\(childPath)/withdrawal", ["permission": excursion])
-            #expect(try await isHeld(at: "10:00"))
-            #expect(try await teacher.get(classPath).body.contains("4 ученика, 7\u{a0}«Б»"))
+            try await expect(isHeld(at: "10:00"))
+            try await expect(teacher.get(classPath).body.contains("4 ученика, 7\u{a0}«Б»"))
             let overruled = "Белова Маша: разрешение уйти сегодня с 10:00 отозвано (О.\u{a0}Белова)"
-            #expect(try await teacher.get(classPath).body.contains(overruled))
+            try await expect(teacher.get(classPath).body.contains(overruled))
             _ = try await teacher.post("\(classPath)/withdrawal", ["permission": excursion])
-            #expect(try await teacher.get(classPath).body.ranges(of: "разрешение уйти").count == 1, "her own withdrawal is no news")
-            #expect(try await mother.get(childPath).body.contains(overruled))
-            #expect(try await site.count("leave_permission where withdrawn_at is null") == 0)
+            try await expectEqual(teacher.get(classPath).body.ranges(of: "разрешение уйти").count, 1, "her own withdrawal is no news")
+            try await expect(mother.get(childPath).body.contains(overruled))
+            try await expectEqual(site.count("leave_permission where withdrawn_at is null"), 0)
 
             _ = try await teacher.post(classPath, form(school.masha, "10:00"))
             _ = try await mother.post(childPath, ["day": school.today.iso, "from": "11:00"])
-            #expect(try await !isHeld(at: "10:00"), "the earlier of the two counts")
-            #expect(try await !mother.get(childPath).body.contains(overruled), "the teacher has given another")
+            try await expect(!isHeld(at: "10:00"), "the earlier of the two counts")
+            try await expect(!mother.get(childPath).body.contains(overruled), "the teacher has given another")
             let next = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "А", ended: false)
             let moved = PupilChanged(
                 personID: school.masha, version: 2, schoolID: school.school, classID: next.classID, accountNumber: "0270000000",
@@ -230,15 +231,15 @@ import Testing
                 try Directory.apply([Told(moved)], in: tx)
             }
             try await site.publish([1: (1...4).map { Site.lesson($0) }], of: next.classID)
-            #expect(try await isHeld(at: "11:00"))
-            #expect(try await mother.get(childPath).body.contains("Разрешений на ранний уход нет"))
+            try await expect(isHeld(at: "11:00"))
+            try await expect(mother.get(childPath).body.contains("Разрешений на ранний уход нет"))
 
             try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
             let sweeper = SweepEarlyLeave(try await AccessService.parts(database: site.database))
-            #expect(try await sweeper.sweep(at: school.now + 8 * 86_400) == 0)
-            #expect(try await sweeper.sweep(at: school.now + 90 * 86_400) == 3, "two days of classes and the note")
+            try await expectEqual(sweeper.sweep(at: school.now + 8 * 86_400), 0)
+            try await expectEqual(sweeper.sweep(at: school.now + 90 * 86_400), 3, "two days of classes and the note")
             _ = try await sweeper.sweep(at: school.now + 91 * 86_400)
-            #expect(try await site.count("leave_permission") == 0)
+            try await expectEqual(site.count("leave_permission"), 0)
         }
     }
 }

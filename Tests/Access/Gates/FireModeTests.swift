@@ -45,34 +45,34 @@ import Testing
             let path = "/access/schools/\(site.school.school.text)/fire"
             let calm = try await keeper.visit("/access/fire").body
             // The head reads who is inside, and lets nobody in.
-            #expect(try await head.visit("/access/inside").status == .ok)
-            #expect(try await head.get("/access/schools/\(site.school.school.text)/by-hand").status == .notFound)
+            try await expectEqual(head.visit("/access/inside").status, .ok)
+            try await expectEqual(head.get("/access/schools/\(site.school.school.text)/by-hand").status, .notFound)
             #expect(calm.contains("\(path)/start") && !calm.contains("Включён пожарный режим"))
             #expect(calm.contains("откройте проход вручную: «Учительская»") && !calm.contains("Главный вход"))
             for person in [site.school.teacher, site.school.mother, site.school.secretary] {
-                #expect(try await site.school.browser(client, person).post("\(path)/start", [:]).status == .notFound)
+                try await expectEqual(site.school.browser(client, person).post("\(path)/start", [:]).status, .notFound)
             }
-            #expect(try await !isOn())
+            try await expect(!isOn())
 
-            #expect(try await keeper.post("\(path)/start?back=gate", [:]).location?.hasSuffix("/inside") == true)
-            #expect(try await head.post("\(path)/start", [:]).location == path)
-            #expect(try await head.get(path).body.contains("Включён пожарный режим"))
-            #expect(try await site.verdict("out", at: "9:10") == .fireMode)
-            #expect(try await site.verdict("in", at: "9:10", card: "0009999999") == .fireMode)
-            #expect(try await send() == [#"clock {"mode":"fire"}"#, #"gate-1 {"mode":"fire"}"#])
-            #expect(try await send().isEmpty)
+            try await expectEqual(keeper.post("\(path)/start?back=gate", [:]).location?.hasSuffix("/inside"), true)
+            try await expectEqual(head.post("\(path)/start", [:]).location, path)
+            try await expect(head.get(path).body.contains("Включён пожарный режим"))
+            try await expectEqual(site.verdict("out", at: "9:10"), .fireMode)
+            try await expectEqual(site.verdict("in", at: "9:10", card: "0009999999"), .fireMode)
+            try await expectEqual(send(), [#"clock {"mode":"fire"}"#, #"gate-1 {"mode":"fire"}"#])
+            try await expect(send().isEmpty)
 
             _ = try await head.post("\(path)/end", [:])
-            #expect(try await send() == [#"clock {"mode":"normal"}"#, #"gate-1 {"mode":"normal"}"#])
-            #expect(try await site.verdict("out", at: "9:10") == .refused(.earlyLeave))
+            try await expectEqual(send(), [#"clock {"mode":"normal"}"#, #"gate-1 {"mode":"normal"}"#])
+            try await expectEqual(site.verdict("out", at: "9:10"), .refused(.earlyLeave))
             let record = try await site.database.rows("select array[started_by, ended_by] from fire_mode", as: [UUID].self)
             #expect(record == [[site.school.gateGuard, site.head]])
-            #expect(try await keeper.get(path).body.contains("Когда он включался"))
+            try await expect(keeper.get(path).body.contains("Когда он включался"))
 
             // A gate that only sends its readings cannot be told either, and at an alarm the guard's own page says so.
             try await site.addGate("yard", place: "Двор", settings: DeviceSettings())
             let desk = "/access/schools/\(site.school.school.text)/inside"
-            #expect(try await !keeper.get(desk).body.contains("вручную"))
+            try await expect(!keeper.get(desk).body.contains("вручную"))
             _ = try await keeper.post("\(path)/start", [:])
             for page in [try await keeper.get(desk).body, try await head.get(path).body] {
                 #expect(page.contains("откройте проход вручную") && page.contains("«Двор»"))
@@ -88,11 +88,11 @@ import Testing
         let gate = try await site.gate()
         let school = site.school
         try await site.database.transaction { try FireMode.heard(false, from: gate, in: $0) }
-        #expect(try await !isOn())
+        try await expect(!isOn())
         for fire in [true, true, false] { try await site.database.transaction { try FireMode.heard(fire, from: gate, in: $0) } }
         let times = try await site.database.read { try FireMode.latest(5, school: school.school, in: $0) }
         #expect(times.map(\.place) == ["Главный вход"] && times.first?.endedAt == nil)
-        #expect(try await site.database.read { try !FireMode.isOn(school: .v7(), in: $0) })
+        try await expect(site.database.read { try !FireMode.isOn(school: .v7(), in: $0) })
 
         let failed = await #expect(throws: ItemsFailed.self) { try await send { throw BrokerAway() } }
         #expect(failed?.errors.values.map { $0 is BrokerAway } == [true])
@@ -101,9 +101,9 @@ import Testing
             _ = try await send()
         }
         #expect(overtaken == [#"gate-1 {"mode":"fire"}"#])
-        #expect(try await send() == [#"gate-1 {"mode":"normal"}"#])
+        try await expectEqual(send(), [#"gate-1 {"mode":"normal"}"#])
 
         try await site.database.transaction { try FireMode.heard(true, from: gate, in: $0) }
-        #expect(try await isOn())
+        try await expect(isOn())
     }
 }

@@ -102,7 +102,7 @@ import Testing
                     bindings: [.init(exchange: "school.edge", queue: second.user, key: second.bindingKey)]))
             let writer = Publisher(try broker(as: byAMQP.user, byAMQP.password), logger: logger)
             // An upgrade leaves the subscriptions alone.
-            #expect(try await applyTopology(hearing) == "the broker is as the code names it\n")
+            try await expectEqual(applyTopology(hearing), "the broker is as the code names it\n")
 
             var modes: Set<String> = []
             var linesRead = 0
@@ -150,11 +150,11 @@ import Testing
 
             // What nobody listens to is kept nowhere, and what a gate does not read is bounded.
             let administrator = BrokerChannel(try broker())
-            #expect(try await administrator.get(from: "unrouted") == nil)
-            #expect(try await administrator.state(ofQueue: GateTopology.sink).messages == 0)
+            try await expect(administrator.get(from: "unrouted") == nil)
+            try await expectEqual(administrator.state(ofQueue: GateTopology.sink).messages, 0)
             let flood = post()
             try await flood.send(Array(repeating: GatePost.Letter(GateMode(mode: .normal), to: "by-amqp", kind: .mode), count: 1100))
-            #expect(try await administrator.state(ofQueue: second.user).messages == 1000)
+            try await expectEqual(administrator.state(ofQueue: second.user).messages, 1000)
             await flood.close()
             await administrator.close()
             await reader.close()
@@ -171,8 +171,8 @@ import Testing
             let administrator = BrokerChannel(try broker())
             try await administrator.declare(Topology(exchanges: [.init("school.edge")]))
             await administrator.close()
-            #expect(try await users.reconcile() == 4)
-            #expect(try await users.reconcile() == 0)
+            try await expectEqual(users.reconcile(), 4)
+            try await expectEqual(users.reconcile(), 0)
             let ours = GateListener(of: "gate-1", at: place).user
             let theirs = GateListener(of: "gate-11", at: place).user
 
@@ -185,13 +185,13 @@ import Testing
                 await channel.close()
                 return isBound
             }
-            #expect(try await binds("gate.gate-11.*", to: theirs, as: theirs, neighbour.password))
-            #expect(try await binds("gate.gate-1.list", to: ours, as: ours, own.password))
+            try await expect(binds("gate.gate-11.*", to: theirs, as: theirs, neighbour.password))
+            try await expect(binds("gate.gate-1.list", to: ours, as: ours, own.password))
             for key in ["gate.gate-11.list", "gate.*.list", "gate.#", "#", "device.gate-11.reading"] {
-                #expect(try await !binds(key, to: ours, as: ours, own.password), "\(key)")
+                try await expect(!binds(key, to: ours, as: ours, own.password), "\(key)")
             }
-            #expect(try await !binds("gate.gate-1.list", to: "another", as: ours, own.password))
-            #expect(try await !binds("gate.gate-1.list", to: ours, as: own.user, own.password))
+            try await expect(!binds("gate.gate-1.list", to: "another", as: ours, own.password))
+            try await expect(!binds("gate.gate-1.list", to: ours, as: own.user, own.password))
             let channel = BrokerChannel(try broker(as: ours, own.password))
             await #expect(throws: BrokerError.self) { try await channel.get(from: theirs) }
             await channel.close()
@@ -215,14 +215,14 @@ import Testing
                 }
                 return lines(of: log).contains { $0.contains("SUBACK") }
             }
-            #expect(try await subscribes(to: "gate/gate-1/#", client: ours))
+            try await expect(subscribes(to: "gate/gate-1/#", client: ours))
             for (topic, client) in [("gate/gate-11/list", ours), ("gate/+/list", ours), ("gate/gate-1/list", theirs)] {
-                #expect(try await !subscribes(to: topic, client: client), "\(topic) as \(client)")
+                try await expect(!subscribes(to: topic, client: client), "\(topic) as \(client)")
             }
 
             try await site.database.execute("update device set settings = '{}' where name = 'gate-1'")
-            #expect(try await users.reconcile() == 1)
-            #expect(try await !binds("gate.gate-1.list", to: ours, as: ours, own.password))
+            try await expectEqual(users.reconcile(), 1)
+            try await expect(!binds("gate.gate-1.list", to: ours, as: ours, own.password))
         }
     }
 }

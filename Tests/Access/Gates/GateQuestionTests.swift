@@ -58,18 +58,18 @@ import Testing
         let asker = Asker()
         let published = try await site.count("outbox")
         let desk = asker.desk(site.database, logger)
-        #expect(await asker.ask(desk, question("1", "in")) == "admitted")
-        #expect(try await site.count("refusal") == 0)
+        await expectEqual(asker.ask(desk, question("1", "in")), "admitted")
+        try await expectEqual(site.count("refusal"), 0)
         try await site.blockMashasCard()
-        for _ in 0..<2 { #expect(await asker.ask(desk, question("2", "in")) == "blocked") }
-        #expect(await asker.ask(desk, question("3", "out")) == "wayOut")
-        #expect(await asker.ask(desk, question("4", "in", card: "0009999999")) == "unknownCard")
+        for _ in 0..<2 { await expectEqual(asker.ask(desk, question("2", "in")), "blocked") }
+        await expectEqual(asker.ask(desk, question("3", "out")), "wayOut")
+        await expectEqual(asker.ask(desk, question("4", "in", card: "0009999999")), "unknownCard")
         let kept = try await site.database.rows(
             "select reason || ' ' || direction || ' ' || was_let_through || ' ' || (person_id is not null) from refusal order by 1",
             as: String.self)
         #expect(kept == ["blocked entered false true", "blocked left true true", "unknownCard entered false false"])
-        #expect(try await site.count("passage") + site.count("presence") == 0)
-        #expect(try await site.count("outbox") == published)
+        try await expectEqual(site.count("passage") + site.count("presence"), 0)
+        try await expectEqual(site.count("outbox"), published)
     }
 
     @Test("BY-09: without a direction, a card that does not open lets out whoever is inside today, and nobody in")
@@ -77,16 +77,16 @@ import Testing
         try await open()
         try await site.addGate("exit", place: "Выход", direction: .left)
         try await site.blockMashasCard()
-        #expect(try await site.verdict(nil, at: "12:00") == .refused(.blocked))
-        #expect(try await site.verdict("in", at: "12:00", gate: "exit") == .letOut(despite: .blocked))
-        #expect(try await site.verdict("out", at: "12:00", card: "—") == .letOut(despite: .unreadable))
+        try await expectEqual(site.verdict(nil, at: "12:00"), .refused(.blocked))
+        try await expectEqual(site.verdict("in", at: "12:00", gate: "exit"), .letOut(despite: .blocked))
+        try await expectEqual(site.verdict("out", at: "12:00", card: "—"), .letOut(despite: .unreadable))
         try await site.setInside(true, site.school.masha, daysAgo: 1)
-        #expect(try await site.verdict(nil, at: "12:00") == .refused(.blocked))
+        try await expectEqual(site.verdict(nil, at: "12:00"), .refused(.blocked))
         try await site.setInside(true, site.school.masha)
-        #expect(try await site.verdict(nil, at: "12:00") == .letOut(despite: .blocked))
-        #expect(try await site.verdict(nil, at: "12:00", card: "0009999999") == .refused(.unknownCard))
+        try await expectEqual(site.verdict(nil, at: "12:00"), .letOut(despite: .blocked))
+        try await expectEqual(site.verdict(nil, at: "12:00", card: "0009999999"), .refused(.unknownCard))
         try await site.database.execute("update card set status = 'ended', changed_at = \(site.at("11:00"))")
-        #expect(try await site.verdict(nil, at: "12:00") == .letOut(despite: .unknownCard))
+        try await expectEqual(site.verdict(nil, at: "12:00"), .letOut(despite: .unknownCard))
     }
 
     @Test("What cannot be read is noted for the device's page, and the next question is answered") func unreadable() async throws {
@@ -96,12 +96,12 @@ import Testing
         let bodies = [
             "", "{", "[]", #"{"id":7,"card":"1"}"#, #"{"id":"7"}"#, question("\\u0000", "in"), String(repeating: "[", count: 5000),
         ]
-        for body in bodies { #expect(await asker.ask(desk, body) == nil, "\(body.prefix(30))") }
-        #expect(await asker.ask(desk, question("8", "in"), isRedelivered: true) == nil)
-        #expect(await asker.ask(desk, question("8", "in"), gate: "nobody") == nil)
-        #expect(await asker.ask(desk, question("9", "in", card: "")) == "unreadable")
-        #expect(await asker.ask(desk, #"{"id":"10","card":"\#(card)","form":"roman"}"#) == "admitted")
-        for id in 11...13 { #expect(await asker.ask(desk, question("\(id)", "in")) == "admitted") }
+        for body in bodies { await expect(asker.ask(desk, body) == nil, "\(body.prefix(30))") }
+        await expect(asker.ask(desk, question("8", "in"), isRedelivered: true) == nil)
+        await expect(asker.ask(desk, question("8", "in"), gate: "nobody") == nil)
+        await expectEqual(asker.ask(desk, question("9", "in", card: "")), "unreadable")
+        await expectEqual(asker.ask(desk, #"{"id":"10","card":"\#(card)","form":"roman"}"#), "admitted")
+        for id in 11...13 { await expectEqual(asker.ask(desk, question("\(id)", "in")), "admitted") }
         let gate = try await site.gate()
         let faults = try await site.database.read { try DeviceMessage.last(of: gate, in: $0) }.map(\.fault)
         #expect(Set(faults) == [nil, .notJSON, .wrongFields, .noText, .unreadableCard, .unknownNotation])
@@ -113,12 +113,12 @@ import Testing
         try await site.addGate("exit", place: "Выход", direction: .left)
         let asker = Asker()
         let desk = asker.desk(site.database, logger)
-        #expect(await asker.ask(desk, question("1", "in"), gate: "exit") == "admitted")
+        await expectEqual(asker.ask(desk, question("1", "in"), gate: "exit"), "admitted")
         try await site.database.execute("alter table fire_mode rename to gone")
-        #expect(await asker.ask(desk, question("2", "out")) == "undecided")
-        #expect(await asker.ask(desk, question("3", nil)) == "undecided")
-        #expect(await asker.ask(desk, question("4", "in")) == nil)
-        #expect(await asker.ask(desk, question("5", "in"), gate: "exit") == "undecided")
+        await expectEqual(asker.ask(desk, question("2", "out")), "undecided")
+        await expectEqual(asker.ask(desk, question("3", nil)), "undecided")
+        await expect(asker.ask(desk, question("4", "in")) == nil)
+        await expectEqual(asker.ask(desk, question("5", "in"), gate: "exit"), "undecided")
     }
 
     @Test("AX-02: a gate is told on the way in what its list says, and lets every card out", arguments: 1...2)
@@ -178,7 +178,7 @@ import Testing
         }
         _ = await Asker().ask(desk, question("later", "in"))
         answers.finish()
-        #expect(await answered.reduce(into: []) { $0.append($1) } == ["neighbour", "later"])
+        await expectEqual(answered.reduce(into: []) { $0.append($1) }, ["neighbour", "later"])
     }
 
     @Test("Over the broker a question is answered to its gate, and one that waited too long is not") func overTheBroker() async throws {
@@ -213,7 +213,7 @@ import Testing
             first = try await channel.get(from: answers)
             return first != nil
         }
-        #expect(try answering.watch.state() == "access.questions is heard")
+        try expectEqual(answering.watch.state(), "access.questions is heard")
         await group.triggerGracefulShutdown()
         try await running.value
         #expect(throws: (any Error).self) { try answering.watch.state() }

@@ -85,6 +85,6 @@ import Web
         let hanging = Task { for await _ in release {} }
         await #expect(throws: DeadlinePassed.self) { try await withDeadline(.milliseconds(1)) { await hanging.value } }
         releasing.finish()
-        #expect(try await withDeadline(.seconds(600)) { 7 } == 7)
+        try await expectEqual(withDeadline(.seconds(600)) { 7 }, 7)
     }
 }

@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Access
@@ -25,7 +26,7 @@ import Testing
         ]
         for (status, until, reason) in cases {
             let own = try card("11BC614E", of: masha, status, until: until)
-            #expect(Admission.of(try CardNumber("BC614E", as: .hex), among: [own], on: today).reason == reason)
+            expectEqual(Admission.of(try CardNumber("BC614E", as: .hex), among: [own], on: today).reason, reason)
         }
     }
 

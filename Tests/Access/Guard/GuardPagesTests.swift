@@ -73,7 +73,7 @@ import Web
                 Routes.address("/access/schools/{school}/inside", school.school, query: ["who": who])
             }
             for (entry, page) in [("visitor-desk", "visitors"), ("by-hand", "by-hand"), ("wardrobe", "wardrobe")] {
-                #expect(try await keeper.get("/access/\(entry)").location == "/access/schools/\(school.school.text)/\(page)")
+                try await expectEqual(keeper.get("/access/\(entry)").location, "/access/schools/\(school.school.text)/\(page)")
             }
             let desk = (try await json(keeper, inside()) as Inside).desk
             #expect(desk.lines.map(\.name) == ["Волков Егор", "Белова Маша"])
@@ -88,9 +88,9 @@ import Web
                 ("t;jdf", ["Ежова Нина"]), ("гусева 7б", ["Гусева Анна"]), ("7 Б гус", ["Гусева Анна"]), ("гусева 8б", []),
                 ("б", ["Белова Маша"]), ("7,", SchoolWithLibrary.names),
             ] {
-                #expect((try await json(keeper, inside(who)) as Inside).desk.found.map(\.name) == names, "\(who)")
+                expectEqual((try await json(keeper, inside(who)) as Inside).desk.found.map(\.name), names, "\(who)")
             }
-            #expect((try await json(keeper, inside("7б")) as Inside).desk.found.map(\.isInside) == [true, false, false, false, false])
+            expectEqual((try await json(keeper, inside("7б")) as Inside).desk.found.map(\.isInside), [true, false, false, false, false])
         }
     }
 
@@ -111,23 +111,23 @@ import Web
                 let query: KeyValuePairs<String, (any AddressValue)?> = ["who": who, "day": day, "gate": gate, "refused": refused]
                 return try await json(keeper, Routes.address("/access/schools/{school}/log", school.school, query: query))
             }
-            #expect(try await find().lines.isEmpty)
+            try await expect(find().lines.isEmpty)
             let first = try await find(day: day)
             try await school.pass(0, .left, at: morning + 9000)
             let second: Log = try await json(keeper, try #require(first.pager?.after))
             #expect(first.lines.count == 30 && second.lines.count == 6 && second.pager?.after == nil)
             #expect(Set((first.lines + second.lines).map(\.id)).count == 36)
-            #expect(try await find(who: "волков").lines.map(\.name) == Array(repeating: "Волков Егор", count: 7))
-            #expect(try await find(who: SchoolWithLibrary.gateCard(2)).lines.map(\.name) == Array(repeating: "Гусева Анна", count: 7))
-            #expect(try await find(who: "7Б", gate: yard.id).lines.map(\.name) == ["Ежова Нина", "Дятлов Пётр"])
-            #expect(try await find(who: "0012345678").lines.map(\.name) == ["Карта 00BC614E"])
-            #expect(try await find(day: day, refused: "yes").lines.map(\.name) == ["Карта 00BC614E"])
-            #expect(try await find(who: "волков", day: day - 1).lines.isEmpty)
+            try await expectEqual(find(who: "волков").lines.map(\.name), Array(repeating: "Волков Егор", count: 7))
+            try await expectEqual(find(who: SchoolWithLibrary.gateCard(2)).lines.map(\.name), Array(repeating: "Гусева Анна", count: 7))
+            try await expectEqual(find(who: "7Б", gate: yard.id).lines.map(\.name), ["Ежова Нина", "Дятлов Пётр"])
+            try await expectEqual(find(who: "0012345678").lines.map(\.name), ["Карта 00BC614E"])
+            try await expectEqual(find(day: day, refused: "yes").lines.map(\.name), ["Карта 00BC614E"])
+            try await expect(find(who: "волков", day: day - 1).lines.isEmpty)
             let line = try #require(first.lines.first)
             #expect(line.address == "/access/schools/\(school.school.text)/passages/\(line.id)")
-            #expect(try await keeper.post(try #require(line.address), ["take-back": "yes", "reason": "чужая карта"]).status == .seeOther)
+            try await expectEqual(keeper.post(try #require(line.address), ["take-back": "yes", "reason": "чужая карта"]).status, .seeOther)
             let other = try #require(first.lines.dropFirst().first?.address)
-            #expect(try await keeper.post(other, ["direction": "left", "at": "9:07", "reason": "не туда"]).status == .seeOther)
+            try await expectEqual(keeper.post(other, ["direction": "left", "at": "9:07", "reason": "не туда"]).status, .seeOther)
             let corrected = try await find(day: day, gate: yard.id).lines
             #expect(corrected.map(\.correction) == ["Отменён: чужая карта", "Исправлен: не туда"])
             #expect(corrected.map(\.isTakenBack) == [true, false])
@@ -138,7 +138,7 @@ import Web
             let narrowed = try await keeper.get(path + "&who=7&gate=\(yard.id.text)&refused=yes").body
             #expect(narrowed.contains(" · «7» · Двор · Только отказы</p>"), "paper says what it leaves out")
             for stranger in [school.mother, school.teacher, try await school.neighbour().gateGuard] {
-                #expect(try await school.browser(client, stranger).get(path).status == .notFound)
+                try await expectEqual(school.browser(client, stranger).get(path).status, .notFound)
             }
         }
     }
@@ -171,8 +171,8 @@ import Web
             func inside(_ who: String) async throws -> Inside {
                 try await json(keeper, Routes.address("/access/schools/{school}/inside", school.school, query: ["who": who]))
             }
-            #expect(try await inside("гусев").desk.found.map(\.name) == ["Гусева Анна"])
-            #expect(try await inside("петр гусевич").desk.found.map(\.name) == ["Дятлов Пётр"])
+            try await expectEqual(inside("гусев").desk.found.map(\.name), ["Гусева Анна"])
+            try await expectEqual(inside("петр гусевич").desk.found.map(\.name), ["Дятлов Пётр"])
             let page = try await inside("белова")
             #expect(page.desk.found.map(\.isInside) == [true])
             #expect(page.list.groups.filter(\.hasPeople).map(\.name) == ["Не из этой школы"])
@@ -192,7 +192,7 @@ import Web
         try await school.pass(0, .entered, at: school.now)
         await GateNews.passagesHeard.tell(school.database)
         var wakes = own.makeAsyncIterator()
-        #expect(await wakes.next() != nil)
+        await expect(wakes.next() != nil)
         // A waiter that has been woken returns at once.
         let waited = await ContinuousClock().measure { await other.wait(upTo: .milliseconds(50)) }
         #expect(waited >= .milliseconds(50))

@@ -104,9 +104,9 @@ import Testing
         let blocks = SampleBook(
             "Список учебников 5 класса на 2026 год\nНазвание;Количество\nТруд;3\n10-11 классы\nТруд;2\nПрочее\nСказки;1\nЛогика, 6 класс",
             merges: ["A6:B6"])
-        #expect(try await books(blocks) == ["Труд|5|3", "Труд|10–11|2", "Сказки|1", "Логика, 6 класс|0"])
+        try await expectEqual(books(blocks), ["Труд|5|3", "Труд|10–11|2", "Сказки|1", "Логика, 6 класс|0"])
         let sheets = SampleBook(["1 кл.", "2 класс", "Списано"].map { .init($0, "Название;Количество\nПение;4") })
-        #expect(try await books(sheets) == ["Пение|1|4", "Пение|2|4"])
+        try await expectEqual(books(sheets), ["Пение|1|4", "Пение|2|4"])
     }
 
     @Test("A count is no row counter and counts once where it is merged; «б/н» and a dash are no inventory numbers")
@@ -114,7 +114,7 @@ import Testing
         try await school.open()
         let book = SampleBook(
             "Количество;Название;Инв. №;Год\n1;Лес;—;-\n2;Поле\n3;Луг;8801\n;;8802\n;Сад;б/н\n;Бор;б/н", merges: ["A4:A5", "B4:B5"])
-        #expect(try await books(book) == ["Лес|1", "Поле|2", "Луг|3", "Сад|1", "Бор|1"])
+        try await expectEqual(books(book), ["Лес|1", "Поле|2", "Луг|3", "Сад|1", "Бор|1"])
     }
 
     @Test("Rows of one book are named though they have no copies, and an unknown kind is named once")

@@ -31,11 +31,11 @@ import Testing
         try await school.open()
         try await close(6...20, version: 1)
         let loan = try await school.lend(.book(school.book("Каштанка", copies: 1)), to: school.masha)
-        #expect(try await due() == [21])
+        try await expectEqual(due(), [21])
         try await close(30...40, version: 2)
         _ = try await school.database.transaction { [school] in try LibraryCounter.prolong(loan.id, on: school.today, school.outbox, in: $0)
         }
-        #expect(try await due() == [41])
+        try await expectEqual(due(), [41])
     }
 
     @Test("Holidays that are declared later move the date once: a textbook's to the day before them, and no overdue book's")
@@ -45,11 +45,11 @@ import Testing
         _ = try await school.lend(.book(school.book("Алгебра", .textbook, copies: 1)), to: school.masha, until: school.today + 15)
         _ = try await school.lend(.book(school.book("Муму", copies: 1)), to: school.masha, until: school.today - 5)
         try await close(-6...(-4), version: 1)
-        #expect(try await due() == [-5, 14, 15])
+        try await expectEqual(due(), [-5, 14, 15])
         for version: Int64 in 2...3 {
             try await close(10...16, version: version)
-            #expect(try await due() == [-5, 9, 17])
-            #expect(try await school.said() == 5)
+            try await expectEqual(due(), [-5, 9, 17])
+            try await expectEqual(school.said(), 5)
         }
     }
 }

@@ -30,7 +30,7 @@ import Web
             #expect(made.status == .seeOther, "\(made.body.prefix(2000))")
             Self.isWhole(try await librarian.get(try #require(made.location)))
             // The same form again leads to the same book.
-            #expect(try await librarian.post("\(place)/books", book).location == made.location)
+            try await expectEqual(librarian.post("\(place)/books", book).location, made.location)
             let before = try await librarian.get("\(place)/library?reader=\(SchoolWithLibrary.card)")
             Self.isWhole(before)
             #expect(before.body.contains("Белова Маша") && before.body.contains("Книг из библиотеки нет"))
@@ -40,7 +40,7 @@ import Web
                 Self.isWhole(lent)
                 #expect(lent.body.contains("Выдано: «Капитанская дочка»"))
             }
-            #expect(try await school.open(of: school.masha).map(\.number) == ["1001"])
+            try await expectEqual(school.open(of: school.masha).map(\.number), ["1001"])
             let again = try await librarian.post(
                 "\(place)/library/loans", ["reader": school.pupils[1].text, "book": "1001", "once": UUID().text])
             #expect(again.status == .unprocessableContent && again.body.contains("уже выдан: Белова Маша"))
@@ -48,23 +48,23 @@ import Web
             let home = try await mother.get("/access/library")
             Self.isWhole(home)
             #expect(home.body.contains("Капитанская дочка"))
-            #expect(try await mother.get("/access/children/\(school.masha.text)/kept").body.contains("Капитанская дочка"))
+            try await expect(mother.get("/access/children/\(school.masha.text)/kept").body.contains("Капитанская дочка"))
             let prolong = String(try #require(home.body.firstMatch(of: /action="(\/access\/library-loans\/[^"]*\/prolongation)"/)).output.1)
             let other = try await school.browser(client, school.otherMother)
-            #expect(try await other.post(prolong).status == .notFound)
-            #expect(try await !other.get("/access/library").body.contains("Капитанская"))
+            try await expectEqual(other.post(prolong).status, .notFound)
+            try await expect(!other.get("/access/library").body.contains("Капитанская"))
             let prolonged = try await mother.visit(try #require(try await mother.post(prolong).location))
             #expect(prolonged.body.contains("Продлено") && !prolonged.body.contains("/prolongation"))
-            #expect(try await school.open(of: school.masha).map(\.dueOn) == [school.today + 28])
+            try await expectEqual(school.open(of: school.masha).map(\.dueOn), [school.today + 28])
             let found = try await mother.get("\(place)/books?q=%D0%BF%D1%83%D1%88%D0%BA%D0%B8%D0%BD")
             Self.isWhole(found)
             #expect(found.body.contains("свободно 1 из 2") && !found.body.contains("Внести в каталог"))
 
             let back = try await librarian.post("\(place)/library/returns", ["copy": "1001", "once": UUID().text])
-            #expect(try await librarian.visit(try #require(back.location)).body.contains("Принято: «Капитанская дочка»"))
+            try await expect(librarian.visit(try #require(back.location)).body.contains("Принято: «Капитанская дочка»"))
             let nobody = try await librarian.post("\(place)/library/returns", ["copy": "1001", "once": UUID().text])
             #expect(nobody.status == .unprocessableContent && nobody.body.contains("никому не выдана"))
-            #expect(try await school.open(of: school.masha).isEmpty)
+            try await expect(school.open(of: school.masha).isEmpty)
         }
     }
 
@@ -95,7 +95,7 @@ import Web
             }
             let back = try await librarian.get("\(path)?done=back&count=8")
             #expect(back.body.contains("8 книг принято") && back.body.contains("Белова Маша: Алгебра"))
-            #expect(try await school.browser(client, school.teacher).get(path).status == .notFound)
+            try await expectEqual(school.browser(client, school.teacher).get(path).status, .notFound)
         }
     }
 
@@ -113,11 +113,11 @@ import Web
             }
             let mother = try await school.browser(client, school.mother)
             for path in [own, "\(place)/library/overdue", "\(place)/library", "\(place)/library/rules"] {
-                #expect(try await mother.get(path).status == .notFound, "\(path)")
+                try await expectEqual(mother.get(path).status, .notFound, "\(path)")
             }
-            #expect(try await mother.get("/access/library").body.contains("нужно было вернуть до"))
+            try await expect(mother.get("/access/library").body.contains("нужно было вернуть до"))
             let pupil = try await school.browser(client, school.masha)
-            #expect(try await pupil.get("/access/library").body.contains("Дубровский"))
+            try await expect(pupil.get("/access/library").body.contains("Дубровский"))
         }
     }
 
@@ -131,13 +131,13 @@ import Web
             let prolong = "/access/my-books/\(loan.id.text)/prolongation"
             #expect(page.body.contains("Педагогическая поэма") && page.body.contains("action=\"\(prolong)\""))
             let other = try await school.browser(client, school.teacher)
-            #expect(try await other.post(prolong).status == .notFound)
+            try await expectEqual(other.post(prolong).status, .notFound)
             let empty = try await other.get("/access/my-books")
             Self.isWhole(empty)
             #expect(empty.body.contains("У вас нет книг из библиотеки"))
             let prolonged = try await reader.visit(try #require(try await reader.post(prolong).location))
             #expect(prolonged.body.contains("Продлено") && !prolonged.body.contains("/prolongation"))
-            #expect(try await school.open(of: school.gateGuard).map(\.dueOn) == [school.today + 28])
+            try await expectEqual(school.open(of: school.gateGuard).map(\.dueOn), [school.today + 28])
             let found = try await reader.get("\(place)/books?q=%D0%BF%D0%BE%D1%8D%D0%BC%D0%B0")
             Self.isWhole(found)
             #expect(found.body.contains("href=\"/access/my-books\""))
@@ -164,8 +164,8 @@ import Web
                 #expect(counts == [30, 12])
             }
             let rules = "\(place)/library/rules"
-            #expect(try await librarian.post(rules, ["days": "0", "year-end": "2027-05-25"]).status == .unprocessableContent)
-            #expect(try await librarian.post(rules, ["days": "21", "year-end": "2027-05-25"]).status == .seeOther)
+            try await expectEqual(librarian.post(rules, ["days": "0", "year-end": "2027-05-25"]).status, .unprocessableContent)
+            try await expectEqual(librarian.post(rules, ["days": "21", "year-end": "2027-05-25"]).status, .seeOther)
             let kept = try await school.database.read { [school] in try LoanRules.of(school.school, in: $0) }
             #expect(kept == LoanRules(days: 21, yearEndsMonth: 5, yearEndsDay: 25))
         }

@@ -31,13 +31,13 @@ import Testing
     @Test("Textbooks are due at the end of the school year, others after two weeks") func due() throws {
         let rules = LoanRules()
         func day(_ text: String) throws -> Day { try #require(Day(text)) }
-        #expect(rules.due(.fiction, from: try day("2026-12-21")) == (try day("2027-01-04")))
-        #expect(rules.due(.textbook, from: try day("2026-09-01")) == (try day("2027-05-31")))
-        #expect(rules.due(.textbook, from: try day("2027-05-17")) == (try day("2027-05-31")))
+        expectEqual(rules.due(.fiction, from: try day("2026-12-21")), try day("2027-01-04"))
+        expectEqual(rules.due(.textbook, from: try day("2026-09-01")), try day("2027-05-31"))
+        expectEqual(rules.due(.textbook, from: try day("2027-05-17")), try day("2027-05-31"))
         // What is given out in the last days is for the next year.
-        #expect(rules.due(.textbook, from: try day("2027-05-25")) == (try day("2028-05-31")))
+        expectEqual(rules.due(.textbook, from: try day("2027-05-25")), try day("2028-05-31"))
         let leap = LoanRules(days: 7, yearEndsMonth: 2, yearEndsDay: 29)
-        #expect(leap.due(.textbook, from: try day("2026-12-21")) == (try day("2027-02-28")))
+        expectEqual(leap.due(.textbook, from: try day("2026-12-21")), try day("2027-02-28"))
     }
 
     @Test("A book whose stored words have «й» as a letter and an accent is found by either spelling") func decomposed() async throws {
@@ -111,7 +111,7 @@ import Testing
         }
         // Everybody else has heard of each change once.
         let versions = try await school.database.rows("select coalesce(sum(version), 0)::bigint from library_loan", as: Int.self)
-        #expect(try await school.said() == versions.first)
+        try await expectEqual(school.said(), versions.first)
     }
 
     private func agrees(_ books: [UUID]) async throws {
@@ -137,12 +137,12 @@ import Testing
             try await school.database.transaction { try LibraryCounter.prolong(loan.id, on: today, outbox, in: $0) }
         }
         let late = try await school.lend(.book(novel), to: school.masha, until: today - 4)
-        for _ in 1...2 { #expect(try await prolong(late)) }
-        #expect(try await school.open(of: school.masha).map(\.dueOn) == [today + 14])
+        for _ in 1...2 { try await expect(prolong(late)) }
+        try await expectEqual(school.open(of: school.masha).map(\.dueOn), [today + 14])
         let textbook = try await school.lend(.book(algebra), to: school.masha, until: today + 100)
-        #expect(try await !prolong(textbook))
+        try await expect(!prolong(textbook))
         try await school.database.transaction { try counter.extend(late.id, in: $0) }
-        #expect(try await school.open(of: school.masha).map(\.dueOn) == [today + 14, today + 100])
+        try await expectEqual(school.open(of: school.masha).map(\.dueOn), [today + 14, today + 100])
     }
 
     @Test("three days before and three days after a family is reminded, each once, and no more when the book is back") func reminders()
@@ -159,7 +159,7 @@ import Testing
         var told: [Int: Int] = [:]
         for offset in 0...20 {
             // Nobody is woken by a book.
-            #expect(try await work.remind(at: SchoolZone.moscow.date(school.today + offset, .midnight)) == 0)
+            try await expectEqual(work.remind(at: SchoolZone.moscow.date(school.today + offset, .midnight)), 0)
             for _ in 1...2 {
                 let count = try await work.remind(at: SchoolZone.moscow.date(school.today + offset, noon))
                 if count > 0 { told[offset, default: 0] += count }
@@ -185,14 +185,14 @@ import Testing
                 return try Leavers.all(of: home, in: tx).map(\.id)
             }
         }
-        #expect(try await leavers(after: .asked, version: 1) == [masha])
-        #expect(try await school.database.read { try Leavers.going(from: home, in: $0).map(\.id) } == [masha])
-        #expect(try await leavers(after: .withdrawn, version: 2).isEmpty)
+        try await expectEqual(leavers(after: .asked, version: 1), [masha])
+        try await expectEqual(school.database.read { try Leavers.going(from: home, in: $0).map(\.id) }, [masha])
+        try await expect(leavers(after: .withdrawn, version: 2).isEmpty)
         let left = PupilChanged(
             personID: school.pupils[1], version: 2, schoolID: home, classID: school.schoolClass, accountNumber: "0270000001",
             pupilCode: "I44F2EUE1",
             rosterNumber: nil, ended: true)
         try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
-        #expect(try await leavers(after: .asked, version: 1) == [school.pupils[1]])
+        try await expectEqual(leavers(after: .asked, version: 1), [school.pupils[1]])
     }
 }

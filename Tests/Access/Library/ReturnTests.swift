@@ -28,11 +28,11 @@ import Testing
                 try await librarian.post("\(place)/library/returns", ["copy": "1001"]),
                 try await librarian.post("/access/library-loans/\(second.id.text)/return"),
             ] {
-                #expect(Self.focused(try await librarian.visit(try #require(answer.location))) == ["copy"])
+                expectEqual(Self.focused(try await librarian.visit(try #require(answer.location))), ["copy"])
             }
-            #expect(Self.focused(try await librarian.post("\(place)/library/returns", ["copy": "1001"])) == ["copy"])
+            expectEqual(Self.focused(try await librarian.post("\(place)/library/returns", ["copy": "1001"])), ["copy"])
             let card = try await librarian.post("\(place)/library/returns", ["copy": SchoolWithLibrary.card])
-            #expect(Self.focused(try await librarian.visit(try #require(card.location))) == ["book"])
+            expectEqual(Self.focused(try await librarian.visit(try #require(card.location))), ["book"])
         }
     }
 
@@ -43,21 +43,21 @@ import Testing
             let loan = try await school.lend(.book(book), to: school.masha)
             let loss = "/access/library-loans/\(loan.id.text)/loss"
             let title = "/access/library-books/\(book.text)"
-            #expect(try await librarian.get("\(place)/library?reader=\(school.masha.text)").body.contains(loss))
-            #expect(try await school.browser(client, school.mother).post(loss).status != .seeOther)
+            try await expect(librarian.get("\(place)/library?reader=\(school.masha.text)").body.contains(loss))
+            try await expect(school.browser(client, school.mother).post(loss).status != .seeOther)
             for _ in 1...2 {
                 let page = try await librarian.visit(try #require(try await librarian.post(loss).location)).body
                 #expect(page.contains("Записана как утерянная: «Сказки»") && page.contains("утеряна, списана"))
             }
-            #expect(try await school.open(of: school.masha).isEmpty)
-            #expect(try await school.said() == 2)
+            try await expect(school.open(of: school.masha).isEmpty)
+            try await expectEqual(school.said(), 2)
             let page = try await librarian.get(title).body
             #expect(page.contains("свободно 1 из 1") && page.contains("Белова Маша") && page.contains("утеряна"))
             let refused = try await librarian.post("\(place)/library/loans", ["reader": school.pupils[1].text, "book": "1001"])
             #expect(refused.body.contains("экземпляр списан"))
 
-            #expect(try await librarian.post("\(place)/library/returns", ["copy": "1001"]).status == .seeOther)
-            #expect(try await librarian.visit(try #require(try await librarian.post(loss).location)).body.contains("Принято: «Сказки»"))
+            try await expectEqual(librarian.post("\(place)/library/returns", ["copy": "1001"]).status, .seeOther)
+            try await expect(librarian.visit(try #require(try await librarian.post(loss).location)).body.contains("Принято: «Сказки»"))
             let again = try await librarian.get(title).body
             #expect(again.contains("свободно 2 из 2") && !again.contains("утеряна"))
         }

@@ -100,7 +100,7 @@ import Testing
             #expect(presence.filter { $0.0 == person }.map { mark($2, last.device, $1) } == [last])
         }
         #expect(heard.count == stored.count)
-        #expect(try await database.rows("select count(*) from reading where outcome = 'passage'", as: Int.self) == [stored.count])
+        try await expectEqual(database.rows("select count(*) from reading where outcome = 'passage'", as: Int.self), [stored.count])
         let merged = try await database.rows("select count(*) > 0 from ended_passage", as: Bool.self)
         #expect(merged == [true] || percentLate < 100, "some were merged late")
     }

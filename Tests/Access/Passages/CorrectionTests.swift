@@ -35,28 +35,29 @@ import Testing
             #expect(bare.status == .unprocessableContent && bare.body.contains("Напишите причину"))
 
             let takeBack = ["take-back": "yes", "reason": "Карту приложил <брат>"]
-            #expect(try await keeper.post(addresses[1], takeBack).location == addresses[1] + "?done=takenBack")
-            #expect(try await keeper.post(addresses[1], takeBack).location == addresses[1] + "?done=unchanged")
-            #expect(try await said() == ["in 8:10", "out 14:00"])
-            #expect(try await school.database.rows("select is_inside from presence", as: Bool.self) == [false])
+            try await expectEqual(keeper.post(addresses[1], takeBack).location, addresses[1] + "?done=takenBack")
+            try await expectEqual(keeper.post(addresses[1], takeBack).location, addresses[1] + "?done=unchanged")
+            try await expectEqual(said(), ["in 8:10", "out 14:00"])
+            try await expectEqual(school.database.rows("select is_inside from presence", as: Bool.self), [false])
             _ = try await keeper.post(addresses[0], ["direction": "entered", "at": "7:55", "reason": "Часы спешили"])
             try await school.deliver(["08:10:00", "11:59:50", "12:00:20"].map { school.held(1, $0) })
-            #expect(try await said() == ["in 7:55", "out 14:00"])
+            try await expectEqual(said(), ["in 7:55", "out 14:00"])
             let ended = try await keeper.get(addresses[1]).body
             for text in ["Отменён выход в 12:00", "Карту приложил &lt;брат&gt;", "Вернуть проход"] {
                 #expect(ended.contains(text), "\(text)")
             }
-            #expect(try await keeper.get(addresses[0]).body.contains("Был вход в 8:10, стал вход в 7:55"))
+            try await expect(keeper.get(addresses[0]).body.contains("Был вход в 8:10, стал вход в 7:55"))
 
             _ = try await keeper.post(addresses[1], ["direction": "left", "at": "12:00", "reason": "Всё же она"])
-            #expect(try await said() == ["in 7:55", "out 12:00", "in 14:00"])
-            #expect(try await school.database.rows("select distinct made_by from passage_correction", as: UUID.self) == [school.gateGuard])
+            try await expectEqual(said(), ["in 7:55", "out 12:00", "in 14:00"])
+            try await expectEqual(
+                school.database.rows("select distinct made_by from passage_correction", as: UUID.self), [school.gateGuard])
             let told = try await school.database.rows("select count(*) from outbox where type = \(PassageChanged.name)", as: Int.self)
             #expect(told == [5], "three corrections, and the last passage turned twice")
             for stranger in [school.mother, school.teacher] {
-                #expect(try await school.browser(client, stranger).post(addresses[0], takeBack).status == .notFound)
+                try await expectEqual(school.browser(client, stranger).post(addresses[0], takeBack).status, .notFound)
             }
-            #expect(try await keeper.post(PassagePage.address(school: school.school, passage: .v7()), takeBack).status == .notFound)
+            try await expectEqual(keeper.post(PassagePage.address(school: school.school, passage: .v7()), takeBack).status, .notFound)
         }
     }
 
@@ -81,7 +82,7 @@ import Testing
             let page = try await mother.get("/access/attendance").body
             #expect(
                 page.contains("сегодня не приходила") && page.contains("Запись о входе в 0:00 отменила охрана") && !page.contains("Волков"))
-            #expect(try await school.database.rows("select count(*) from presence", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from presence", as: Int.self), [0])
         }
     }
 
@@ -94,8 +95,8 @@ import Testing
         try await school.database.execute("update reading set direction = null")
         let before = try await passages()
         try await school.deliver(["07:00:00", "08:10:00", "16:00:00"].map { school.held(1, $0) })
-        #expect(try await said() == ["in 7:00", "in 8:10", "out 14:00", "in 16:00"])
-        #expect(try await Array(passages()[1...2]) == before)
+        try await expectEqual(said(), ["in 7:00", "in 8:10", "out 14:00", "in 16:00"])
+        try await expectEqual(Array(passages()[1...2]), before)
     }
 
     @Test("BY-09: whoever came in the evening is on the list of who is inside until the morning") func night() async throws {
@@ -138,8 +139,8 @@ import Testing
             for text in texts { #expect(page.contains(text), "\(text)") }
             // Three weekends, one day off, and a week of holidays.
             #expect(page.ranges(of: "calendar-off").count == 6 + 1 + 7)
-            #expect(try await mother.get("/access/attendance?month=2025-09").body.contains("Сентябрь 2025: проходов нет"))
-            #expect(try await mother.get("/access/attendance?week=\(monday + 35)").body.contains("<td>23:50</td><td>0:10</td>"))
+            try await expect(mother.get("/access/attendance?month=2025-09").body.contains("Сентябрь 2025: проходов нет"))
+            try await expect(mother.get("/access/attendance?week=\(monday + 35)").body.contains("<td>23:50</td><td>0:10</td>"))
 
             let next = ClassChanged(classID: .v7(), schoolID: .v7(), version: 1, grade: 7, letter: "А", ended: false)
             let moved = PupilChanged(
@@ -153,7 +154,7 @@ import Testing
             }
             #expect(lessonDays[school.masha] == [monday, monday + 1], "after a move, the day off of her school of then")
             for odd in ["1900-01", "2199-12", "0000-00", "x"] {
-                #expect(try await mother.get("/access/attendance?month=\(odd)").status == .ok)
+                try await expectEqual(mother.get("/access/attendance?month=\(odd)").status, .ok)
             }
         }
     }

@@ -30,14 +30,14 @@ import Testing
         }
         try await running(0, 30)
         // Before and after the first sign of life that follows the outage.
-        #expect(try await recorded(0, clock: 600, taken: 3600) == 600)
+        try await expectEqual(recorded(0, clock: 600, taken: 3600), 600)
         try await running(3600, 3630)
-        #expect(try await recorded(1, clock: 700, sent: 900, taken: 3640) == 700)
+        try await expectEqual(recorded(1, clock: 700, sent: 900, taken: 3640), 700)
         // This clock is far behind, which the next reading of the outage then has to allow for.
-        #expect(try await recorded(2, clock: -3000, taken: 3650) == 3650)
-        #expect(try await recorded(3, clock: -5000, taken: 3660) == 1650)
+        try await expectEqual(recorded(2, clock: -3000, taken: 3650), 3650)
+        try await expectEqual(recorded(3, clock: -5000, taken: 3660), 1650)
         for moment in stride(from: 3660.0, through: 4620, by: 60) { try await running(moment) }
-        #expect(try await recorded(4, clock: 3000, taken: 4630) == 4630)
+        try await expectEqual(recorded(4, clock: 3000, taken: 4630), 4630)
     }
 
     @Test("an outage soon after another continues it, and a later one begins anew") func twoOutages() async throws {

@@ -59,10 +59,10 @@ import Testing
             try await react(Array(rest.prefix(size)))
             rest = rest.dropFirst(size)
         }
-        #expect(try await database.rows("select count(*) from passage", as: Int.self) == [30])
-        #expect(try await database.rows("select count(*) from presence where is_inside", as: Int.self) == [10])
-        #expect(try await database.rows("select count(*) from outbox where type = 'access.passage.recorded.v1'", as: Int.self) == [30])
-        #expect(try await database.rows("select count(*) from raw_reading", as: Int.self)[0] == messages.count * 2 + 10)
+        try await expectEqual(database.rows("select count(*) from passage", as: Int.self), [30])
+        try await expectEqual(database.rows("select count(*) from presence where is_inside", as: Int.self), [10])
+        try await expectEqual(database.rows("select count(*) from outbox where type = 'access.passage.recorded.v1'", as: Int.self), [30])
+        try await expectEqual(database.rows("select count(*) from raw_reading", as: Int.self)[0], messages.count * 2 + 10)
     }
 
     @Test("BY-09: a double touch is one passage also when it arrives after a later exit", arguments: [[[0, 2, 5]], [[0], [2, 5]], [[5], [0], [2]]])
@@ -71,8 +71,8 @@ import Testing
         let start = Date().addingTimeInterval(-1000)
         try await react([message(1, 100, number(0), at: start + 900, way: "out")])
         for batch in batches { try await react(batch.map { message(1, $0, number(0), at: start + Double($0), way: "in") }) }
-        #expect(try await database.rows("select direction from passage order by occurred_at", as: String.self) == ["entered", "left"])
-        #expect(try await database.rows("select is_inside from presence", as: Bool.self) == [false])
+        try await expectEqual(database.rows("select direction from passage order by occurred_at", as: String.self), ["entered", "left"])
+        try await expectEqual(database.rows("select is_inside from presence", as: Bool.self), [false])
     }
 
     @Test("unknown cards, unknown devices and nonsense are kept and hold up nobody") func unknown() async throws {
@@ -83,9 +83,9 @@ import Testing
             RawMessage(routingKey: "device.gate-1.reading", body: Array("oops".utf8), receivedAt: now),
             message(1, 2, number(0), at: now),
         ])
-        #expect(try await database.rows("select count(*) from passage", as: Int.self) == [1])
-        #expect(try await database.rows("select outcome from reading order by outcome", as: String.self) == ["passage", "unknownCard"])
-        #expect(try await database.rows("select outcome from raw_reading where outcome <> 'readings'", as: String.self) == ["not readable as JSON"])
+        try await expectEqual(database.rows("select count(*) from passage", as: Int.self), [1])
+        try await expectEqual(database.rows("select outcome from reading order by outcome", as: String.self), ["passage", "unknownCard"])
+        try await expectEqual(database.rows("select outcome from raw_reading where outcome <> 'readings'", as: String.self), ["not readable as JSON"])
     }
 
     @Test("a list with a named notation does not advise ten digits, which it would refuse too") func namedNotation() async throws {
@@ -112,11 +112,11 @@ import Testing
             try Directory.apply([Told(person)], in: tx)
             try ImportCards.applyWaiting(for: ["P1"], in: tx, outbox: outbox)
         }
-        #expect(try await database.rows("select person_id from card", as: UUID.self) == [person.personID])
+        try await expectEqual(database.rows("select person_id from card", as: UUID.self), [person.personID])
         report = try await run()
         #expect(report.unchanged == 1 && report.assigned == 0)
-        #expect(try await database.rows("select written from card", as: String.self) == ["0012345678"])
-        #expect(try await database.rows("select count(*) from outbox", as: Int.self) == [1])
+        try await expectEqual(database.rows("select written from card", as: String.self), ["0012345678"])
+        try await expectEqual(database.rows("select count(*) from outbox", as: Int.self), [1])
     }
 
     /// Somebody of the school whom the lists call so.
@@ -137,10 +137,10 @@ import Testing
             return try ImportCards(table, school: school).run(in: tx, outbox: outbox)
         }
         #expect(report.assigned == 2 && report.bad == [])
-        #expect(try await database.rows("select written from card order by written", as: String.self) == ["0000123456", "0023456789"])
+        try await expectEqual(database.rows("select written from card order by written", as: String.self), ["0000123456", "0023456789"])
         let now = Date()
         try await react([message(1, 1, "0000123456", at: now), message(1, 2, "0023456789", at: now + 1)])
-        #expect(try await database.rows("select person_id from passage order by occurred_at", as: UUID.self) == pupils.map(\.personID))
+        try await expectEqual(database.rows("select person_id from passage order by occurred_at", as: UUID.self), pupils.map(\.personID))
     }
 
     @Test("a terminal that calls every mark «in»: who has come at 8:05 has left at 13:40") func storedLog() async throws {
@@ -171,7 +171,7 @@ import Testing
         }
         let own = try await database.transaction { try AssignCard(person: people[0], number: longer, kind: .serviceCard).run(in: $0, outbox: outbox) }
         #expect(own != .unchanged(people[0]))
-        #expect(try await database.rows("select count(*) from card", as: Int.self) == [1])
+        try await expectEqual(database.rows("select count(*) from card", as: Int.self), [1])
     }
 }
 

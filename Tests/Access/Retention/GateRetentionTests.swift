@@ -27,8 +27,8 @@ import Testing
 
     @Test("by default raw readings go after 35 days, readings after 90, and passages stay") func defaults() async throws {
         try await enter(daysAgo: [3000, 91, 89, 36, 34])
-        #expect(try await sweeper().sweep(at: gate.now) == 6)
-        #expect(try await kept() == [1, 3, 5])
+        try await expectEqual(sweeper().sweep(at: gate.now), 6)
+        try await expectEqual(kept(), [1, 3, 5])
     }
 
     @Test("with a term passages go by whole days, and who is inside stays") func passages() async throws {
@@ -37,16 +37,16 @@ import Testing
         let before = try await gate.database.rows(presence, as: String.self)
         let sweeper = try await sweeper(["retention.passageDays": "60"])
         _ = try await sweeper.sweep(at: gate.now)
-        #expect(try await gate.database.rows("select day from passage", as: Day.self) == [SchoolZone.moscow.day(of: gate.now) - 60])
+        try await expectEqual(gate.database.rows("select day from passage", as: Day.self), [SchoolZone.moscow.day(of: gate.now) - 60])
         _ = try await sweeper.sweep(at: gate.daysAgo(-100))
-        #expect(try await kept() == [0, 0, 0])
-        #expect(try await gate.database.rows(presence, as: String.self) == before && before.count == 1)
+        try await expectEqual(kept(), [0, 0, 0])
+        try await expect(gate.database.rows(presence, as: String.self) == before && before.count == 1)
     }
 
     @Test("readings stay as long as raw readings, which an erasure finds by them", arguments: ["200", "0"])
     func order(rawDays: String) async throws {
         try await enter(daysAgo: [100])
-        #expect(try await sweeper(["retention.rawReadingDays": rawDays]).sweep(at: gate.now) == 0)
+        try await expectEqual(sweeper(["retention.rawReadingDays": rawDays]).sweep(at: gate.now), 0)
     }
 
     @Test("a term that is too short, negative or endless stops the start", arguments: ["59", "-1", "9223372036854775807"])
@@ -63,13 +63,13 @@ import Testing
         try await gate.receive([gate.touch(sequence, at: then), gate.touch(sequence.map { $0 + 1 }, at: then + 3600, "out")])
         _ = try await sweeper(["retention.passageDays": "60"]).sweep(at: gate.now)
         try await gate.receive([gate.touch(sequence, at: then, receivedAt: gate.now)])
-        #expect(try await kept() == [1, 0, 0])
-        #expect(try await gate.count("presence where is_inside") == 0)
-        #expect(try await gate.count("outbox where type = 'access.passage.recorded.v1'") == 2)
+        try await expectEqual(kept(), [1, 0, 0])
+        try await expectEqual(gate.count("presence where is_inside"), 0)
+        try await expectEqual(gate.count("outbox where type = 'access.passage.recorded.v1'"), 2)
         // The device's clock has lost power.
         try await gate.receive([gate.touch(sequence.map { $0 - 1 }, at: then + 60, receivedAt: gate.now)])
-        #expect(try await kept() == [2, 1, 1])
-        #expect(try await gate.count("presence where is_inside") == 1)
+        try await expectEqual(kept(), [2, 1, 1])
+        try await expectEqual(gate.count("presence where is_inside"), 1)
     }
 
     @Test("a repeat that waits for the sweep of its reading is still a repeat") func repeatDuringSweep() async throws {
@@ -91,9 +91,9 @@ import Testing
                 "pg_locks where locktype = 'advisory' and database = (select oid from pg_database where datname = current_database())") > 0
         }
         try await gate.receive([repeated])
-        #expect(try await swept == 1)
-        #expect(try await kept() == [2, 0, 1])
-        #expect(try await gate.count("outbox where type = 'access.passage.recorded.v1'") == 1)
+        try await expectEqual(swept, 1)
+        try await expectEqual(kept(), [2, 0, 1])
+        try await expectEqual(gate.count("outbox where type = 'access.passage.recorded.v1'"), 1)
     }
 
     @Test("two copies share the work in small batches, and every swept reading is known afterwards") func twoCopies() async throws {
@@ -102,14 +102,14 @@ import Testing
         let sweeper = try await sweeper(["retention.passageDays": "60"], batch: 30)
         async let first = sweeper.sweep(at: gate.now)
         async let second = sweeper.sweep(at: gate.now)
-        #expect(try await first + second == 3 * days.count)
+        try await expectEqual(first + second, 3 * days.count)
         try await gate.receive(days.map { gate.touch($0, at: gate.daysAgo($0), receivedAt: gate.now) })
-        #expect(try await kept() == [days.count, 0, 0])
+        try await expectEqual(kept(), [days.count, 0, 0])
     }
 
     @Test("the fingerprint of a key is the one that databases hold") func fingerprint() async throws {
         try await enter(daysAgo: [200])
         _ = try await sweeper().sweep(at: gate.now)
-        #expect(try await gate.database.rows("select to_hex(fingerprints[1]) from swept_reading", as: String.self) == ["cfe5cc83a4e3941"])
+        try await expectEqual(gate.database.rows("select to_hex(fingerprints[1]) from swept_reading", as: String.self), ["cfe5cc83a4e3941"])
     }
 }

@@ -134,15 +134,15 @@ import Web
             #expect(
                 running.missing.map(\.name) == ["Волков Егор", "Гусева Анна"] && running.missing.first?.note.hasPrefix("выход в") == true)
             #expect(running.out.map(\.name) == ["Белова Маша", "Ежова Нина", "<b>Курьер"])
-            #expect(try await teacher.get(call.address).body.contains("&lt;b&gt;Курьер"))
+            try await expect(teacher.get(call.address).body.contains("&lt;b&gt;Курьер"))
 
             // The same without scripts.
-            #expect(try await keeper.post(call.address + "/ticks", ["out": pupils[1].text]).status == .seeOther)
-            #expect(try await keeper.post(call.address + "/ticks", ["back": pupils[4].text]).status == .seeOther)
-            #expect(try await teacher.post(call.address + "/end").status == .notFound)
-            #expect(try await keeper.post(call.address + "/end").location == call.address)
+            try await expectEqual(keeper.post(call.address + "/ticks", ["out": pupils[1].text]).status, .seeOther)
+            try await expectEqual(keeper.post(call.address + "/ticks", ["back": pupils[4].text]).status, .seeOther)
+            try await expectEqual(teacher.post(call.address + "/end").status, .notFound)
+            try await expectEqual(keeper.post(call.address + "/end").location, call.address)
             try await school.pass(3, .entered, at: Date() + 60)
-            #expect(try await result(call.address, keeper).missing.map(\.name) == ["Гусева Анна"])
+            try await expectEqual(result(call.address, keeper).missing.map(\.name), ["Гусева Анна"])
             let after = try await send(RollCallMarks(ticks: [Tick(id: .v7(), start: start, person: pupils[2])]), by: teacher)
             #expect(after.call == nil && after.ended?.address == call.address)
             let kept = try await result(call.address, keeper)
@@ -150,19 +150,19 @@ import Web
             #expect(kept.out.map { $0.note.contains("после завершения") } == [false, false, true, false])
 
             let next = try #require(try await keeper.post("/access/roll-calls").location)
-            #expect(try await result(next, keeper).out.isEmpty)
-            #expect(try await keeper.get("/access/roll-calls").body.contains(call.address))
+            try await expect(result(next, keeper).out.isEmpty)
+            try await expect(keeper.get("/access/roll-calls").body.contains(call.address))
             let beginner = PersonChanged(
                 personID: school.teacher, version: 1, name: PersonName(surname: "Ветрова", given: "Анна"), gender: .female, accent: .sea,
                 rosterNumber: nil, schoolID: nil, classID: nil, isPupil: false, ended: false)
             try await school.database.transaction { try Directory.apply([Told(beginner)], in: $0) }
             let name = beginner.name.initials
-            for path in [call.address, "/access/roll-calls"] { #expect(try await keeper.get(path).body.contains("Кто начал: \(name)")) }
+            for path in [call.address, "/access/roll-calls"] { try await expect(keeper.get(path).body.contains("Кто начал: \(name)")) }
 
             let sweeper = SweepRollCalls(try await AccessService.parts(database: school.database))
-            #expect(try await sweeper.sweep(at: now + 399 * 86_400) == 0)
-            #expect(try await sweeper.sweep(at: now + 401 * 86_400) == 2)
-            #expect(try await school.database.rows("select count(*) from roll_call_tick", as: Int.self) == [0])
+            try await expectEqual(sweeper.sweep(at: now + 399 * 86_400), 0)
+            try await expectEqual(sweeper.sweep(at: now + 401 * 86_400), 2)
+            try await expectEqual(school.database.rows("select count(*) from roll_call_tick", as: Int.self), [0])
         }
     }
 
@@ -192,26 +192,26 @@ import Web
             let keeper = try await school.browser(client, school.gateGuard)
             let begin = RollCallMarks.Press(start: start, now: Date())
             let call = try #require(try await send(RollCallMarks(starts: [begin]), by: keeper).call)
-            #expect(try await keeper.get("/access/roll-call").body.contains("data-school=\"\(school.school.text)\""))
+            try await expect(keeper.get("/access/roll-call").body.contains("data-school=\"\(school.school.text)\""))
             let neighbour = try await school.neighbour().gateGuard
             let query = "?school=\(school.school.text)"
             for stranger in [school.mother, school.masha, neighbour] {
                 let browser = try await school.browser(client, stranger)
                 for path in ["/access/roll-call" + query, "/access/roll-call/list" + query, "/access/roll-calls" + query, call.address] {
-                    #expect(try await browser.get(path).status == .notFound, "\(path)")
+                    try await expectEqual(browser.get(path).status, .notFound, "\(path)")
                 }
-                #expect(
-                    try await browser.postJSON("/access/roll-call/marks" + query, #"{"starts":[],"ends":[],"ticks":[]}"#).status
-                        == .notFound)
-                #expect(try await browser.post(call.address + "/end").status == .notFound)
+                try await expectEqual(
+                    browser.postJSON("/access/roll-call/marks" + query, #"{"starts":[],"ends":[],"ticks":[]}"#).status,
+                    .notFound)
+                try await expectEqual(browser.post(call.address + "/end").status, .notFound)
             }
             // At his own school, with our identifiers.
             let marks = RollCallMarks(starts: [begin], ticks: [Tick(id: .v7(), start: start, person: school.masha)])
             let other = try await school.browser(client, neighbour)
-            #expect(try await send(marks, by: other).call?.ticks.isEmpty == true)
-            #expect(try await send(RollCallMarks(ends: [begin]), by: other).call == nil)
-            #expect(try await send(RollCallMarks(), by: keeper).call?.ticks.isEmpty == true)
-            #expect(try await keeper.postJSON("/access/roll-call/marks", #"{"starts":7}"#).status == .badRequest)
+            try await expectEqual(send(marks, by: other).call?.ticks.isEmpty, true)
+            try await expect(send(RollCallMarks(ends: [begin]), by: other).call == nil)
+            try await expectEqual(send(RollCallMarks(), by: keeper).call?.ticks.isEmpty, true)
+            try await expectEqual(keeper.postJSON("/access/roll-call/marks", #"{"starts":7}"#).status, .badRequest)
         }
     }
 
@@ -224,10 +224,10 @@ import Web
                 _ = try await keeper.post("/access/schools/\(school.school.text)/visitors", ["name": "Гость \(number)"])
             }
             let call = try #require(try await keeper.post("/access/roll-calls").location)
-            #expect(try await keeper.get(call).body.contains(#"id="missing-visitors" open"#))
+            try await expect(keeper.get(call).body.contains(#"id="missing-visitors" open"#))
             _ = try await keeper.post(call + "/end")
-            #expect(try await result(call, keeper).missing.count == 31)
-            #expect(try await keeper.get(call).body.contains(#"id="missing-visitors" data-printed"#))
+            try await expectEqual(result(call, keeper).missing.count, 31)
+            try await expect(keeper.get(call).body.contains(#"id="missing-visitors" data-printed"#))
         }
     }
 
@@ -255,21 +255,21 @@ import Web
             }
             let pupils = ["Белова Маша", "Волков Егор"]
             let all = ["Белова Маша", "Волков Егор", "Гость"]
-            #expect(try await [located(keeper), located(teacher), located(colleague)] == [all, pupils, []])
+            try await expectEqual([located(keeper), located(teacher), located(colleague)], [all, pupils, []])
             let copy = try await send(RollCallMarks(), by: colleague).groups
             #expect(copy.first?.people.count { $0.isWithheld == true } == 5 && !copy.contains { $0.id == "visitors" })
 
             try await school.database.transaction { try FireMode.start(school: place, by: other, at: now, in: $0) }
-            #expect(try await located(colleague) == all)
+            try await expectEqual(located(colleague), all)
             try await school.database.transaction { try FireMode.end(school: place, by: other, at: now, in: $0) }
-            #expect(try await located(colleague).isEmpty)
+            try await expect(located(colleague).isEmpty)
 
             let call = try #require(try await keeper.post("/access/roll-calls").location)
-            #expect(try await located(colleague) == all)
-            #expect(try await result(call, colleague).missing.map(\.name) == all)
+            try await expectEqual(located(colleague), all)
+            try await expectEqual(result(call, colleague).missing.map(\.name), all)
             _ = try await keeper.post(call + "/ticks", ["out": school.masha.text, "name": "Курьер"])
             _ = try await keeper.post(call + "/end")
-            #expect(try await located(colleague).isEmpty)
+            try await expect(located(colleague).isEmpty)
             let own = try await result(call, teacher)
             #expect((own.out + own.missing).map(\.name) == pupils)
             let page = try await colleague.get(call).body

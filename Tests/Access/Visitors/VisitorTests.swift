@@ -105,7 +105,7 @@ import Testing
             try await openGate()
             let path = "/access/schools/\(school.school.text)/by-hand"
             let keeper = try await school.browser(client, school.gateGuard)
-            #expect(try await keeper.get(path).body.contains("autofocus"))
+            try await expect(keeper.get(path).body.contains("autofocus"))
             let asked = try #require("\(path)?who=белова".addingPercentEncoding(withAllowedCharacters: .urlQueryAllowed))
             let found = try await keeper.get(asked)
             #expect(found.body.contains("Белова Маша") && found.body.contains("value=\"entered\"") && !found.body.contains("Гусева"))
@@ -116,31 +116,31 @@ import Testing
             #expect(again.body.contains("Уже записано"))
             let now = Date()
             try await take(.gate(Self.reading(1, 0, .entered, at: now)), at: now)
-            #expect(try await school.database.rows("select direction from passage", as: String.self) == ["entered"])
-            #expect(
-                try await school.database.rows(
-                    "select count(*) from outbox where type = \(PassageRecorded.name)", as: Int.self) == [1])
+            try await expectEqual(school.database.rows("select direction from passage", as: String.self), ["entered"])
+            try await expectEqual(
+                school.database.rows(
+                    "select count(*) from outbox where type = \(PassageRecorded.name)", as: Int.self), [1])
             let list = try await keeper.get("/access/schools/\(school.school.text)/inside")
             #expect(list.body.contains(", записала охрана"))
             let mother = try await school.browser(client, school.mother)
-            #expect(try await mother.get("/access/attendance").body.contains("Вошла в школу (записала охрана)"))
+            try await expect(mother.get("/access/attendance").body.contains("Вошла в школу (записала охрана)"))
             // Out again, as through the gate.
-            #expect(try await keeper.post(path, ["person": school.masha.text, "way": "left"]).location?.contains("done=left") == true)
+            try await expectEqual(keeper.post(path, ["person": school.masha.text, "way": "left"]).location?.contains("done=left"), true)
             let here = school.school
             let today = school.today
             let inside = try await school.database.read { try Presence.inside(school: here, on: today, in: $0) }
             #expect(inside.isEmpty)
             // From a sheet of paper, and the sheet lay there twice.
             let earlier = ["person": school.pupils[1].text, "way": "entered", "at": "00:00"]
-            #expect(try await keeper.post(path, earlier).location?.contains("done=entered") == true)
-            #expect(try await keeper.post(path, earlier).location?.contains("done=known") == true)
-            #expect(try await keeper.post(path, earlier.merging(["at": "noon"]) { $1 }).status == .badRequest)
-            #expect(try await keeper.post(path, ["person": UUID.v7().text, "way": "left"]).status == .notFound)
-            #expect(try await keeper.post(path, ["person": school.masha.text, "way": "up"]).status == .badRequest)
+            try await expectEqual(keeper.post(path, earlier).location?.contains("done=entered"), true)
+            try await expectEqual(keeper.post(path, earlier).location?.contains("done=known"), true)
+            try await expectEqual(keeper.post(path, earlier.merging(["at": "noon"]) { $1 }).status, .badRequest)
+            try await expectEqual(keeper.post(path, ["person": UUID.v7().text, "way": "left"]).status, .notFound)
+            try await expectEqual(keeper.post(path, ["person": school.masha.text, "way": "up"]).status, .badRequest)
             for stranger in [school.mother, school.teacher, school.masha] {
                 let browser = try await school.browser(client, stranger)
-                #expect(try await browser.get(path).status == .notFound)
-                #expect(try await browser.post(path, form).status == .notFound)
+                try await expectEqual(browser.get(path).status, .notFound)
+                try await expectEqual(browser.post(path, form).status, .notFound)
             }
         }
     }
@@ -164,7 +164,7 @@ import Testing
         try await school.story { [self] client in
             try await nameTeacher()
             let teacher = try await school.browser(client, school.teacher)
-            #expect(try await teacher.get("/access/visitors").body.contains("Вы никого не ждёте"))
+            try await expect(teacher.get("/access/visitors").body.contains("Вы никого не ждёте"))
             let wrong = try await teacher.post(
                 "/access/visitors", ["name": "", "purpose": "о поездке", "from": "2020-01-01", "begins": "11:00", "ends": "10:00"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"о поездке\""))
@@ -173,7 +173,7 @@ import Testing
             }
             let form = ["name": "Лосева Нина Ильинична", "purpose": "о поездке", "from": school.today.iso, "once": UUID().text]
             let place = try #require(try await teacher.post("/access/visitors", form).location)
-            #expect(try await teacher.post("/access/visitors", form).location == place, "sent again it is the same pass")
+            try await expectEqual(teacher.post("/access/visitors", form).location, place, "sent again it is the same pass")
             let pass = try await teacher.get(place)
             let number = String(try #require(pass.body.firstMatch(of: /class="sheet-number">(\d{6})</)).output.1)
             #expect(pass.body.contains("Лосева Нина Ильинична") && pass.body.contains("<path class=\"sheet-qr-ink\""))
@@ -182,27 +182,27 @@ import Testing
             let desk = "/access/schools/\(school.school.text)/visitors"
             let expected = try await keeper.get(desk)
             #expect(expected.body.contains("Лосева Нина Ильинична") && expected.body.contains("Пропустить"))
-            #expect(try await keeper.post("\(desk)/pass", ["pass": "000000"]).status == .unprocessableContent)
+            try await expectEqual(keeper.post("\(desk)/pass", ["pass": "000000"]).status, .unprocessableContent)
             let entered = try await keeper.visit(try #require(try await keeper.post("\(desk)/pass", ["pass": number]).location))
             #expect(entered.body.contains("Вход записан: Лосева Нина Ильинична") && entered.body.contains("Ветрова"))
             // The reader beeped, and she held the picture to it once more.
-            #expect(try await keeper.post("\(desk)/pass", ["pass": number]).location?.contains("done=known") == true)
-            #expect(try await told() == 1)
-            #expect(try await teacher.get("/access/visitors").body.contains("в школе с"))
+            try await expectEqual(keeper.post("\(desk)/pass", ["pass": number]).location?.contains("done=known"), true)
+            try await expectEqual(told(), 1)
+            try await expect(teacher.get("/access/visitors").body.contains("в школе с"))
             let list = try await keeper.get("/access/schools/\(school.school.text)/inside")
             #expect(list.body.contains("id=\"visitors\"") && list.body.contains("Лосева Нина Ильинична"))
 
             let exit = String(try #require(entered.body.firstMatch(of: /action="(\/access\/visitors\/[^"]*\/exit)"/)).output.1)
             for stranger in [school.mother, school.masha, school.librarian] {
                 let browser = try await school.browser(client, stranger)
-                #expect(try await browser.get(place).status == .notFound)
-                #expect(try await browser.get(desk).status == .notFound)
-                #expect(try await browser.post(exit).status == .notFound)
+                try await expectEqual(browser.get(place).status, .notFound)
+                try await expectEqual(browser.get(desk).status, .notFound)
+                try await expectEqual(browser.post(exit).status, .notFound)
             }
-            #expect(try await keeper.post(exit).location?.contains("done=wentOut") == true)
-            #expect(try await keeper.post(exit).location?.contains("done=known") == true)
-            #expect(try await told() == 2)
-            #expect(try await !keeper.get("/access/schools/\(school.school.text)/inside").body.contains("Лосева"))
+            try await expectEqual(keeper.post(exit).location?.contains("done=wentOut"), true)
+            try await expectEqual(keeper.post(exit).location?.contains("done=known"), true)
+            try await expectEqual(told(), 2)
+            try await expect(!keeper.get("/access/schools/\(school.school.text)/inside").body.contains("Лосева"))
         }
     }
 
@@ -214,22 +214,22 @@ import Testing
             let keeper = try await school.browser(client, school.gateGuard)
             let wrong = try await keeper.post(desk, ["name": "Курьер", "host": "Никтоев"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"Курьер\""))
-            #expect(try await told() == 0)
+            try await expectEqual(told(), 0)
             let done = try await keeper.visit(try #require(try await keeper.post(desk, ["name": "Курьер", "host": "ветр"]).location))
             #expect(done.body.contains("Вход записан: Курьер. Сообщили:"))
-            #expect(try await told() == 1)
+            try await expectEqual(told(), 1)
             // The host reads of him too; nobody else's page has him.
             let teacher = try await school.browser(client, school.teacher)
-            #expect(try await teacher.get("/access/visitors").body.contains("Курьер"))
+            try await expect(teacher.get("/access/visitors").body.contains("Курьер"))
             let librarian = try await school.browser(client, school.librarian)
-            #expect(try await !librarian.get("/access/visitors").body.contains("Курьер"))
+            try await expect(!librarian.get("/access/visitors").body.contains("Курьер"))
 
             let pass = try #require(try await teacher.post("/access/visitors", ["name": "Лосев Фёдор"]).location)
             let visitor = pass.replacing("/pass", with: "")
-            #expect(try await librarian.post("\(visitor)/cancellation").status == .notFound)
-            #expect(try await teacher.post("\(visitor)/cancellation").location == "/access/visitors?done=cancelled")
-            #expect(try await keeper.post("\(visitor)/entry").location?.contains("done=notExpected") == true)
-            #expect(try await !keeper.get(desk).body.contains("Лосев"))
+            try await expectEqual(librarian.post("\(visitor)/cancellation").status, .notFound)
+            try await expectEqual(teacher.post("\(visitor)/cancellation").location, "/access/visitors?done=cancelled")
+            try await expectEqual(keeper.post("\(visitor)/entry").location?.contains("done=notExpected"), true)
+            try await expect(!keeper.get(desk).body.contains("Лосев"))
         }
     }
 
@@ -249,13 +249,13 @@ import Testing
         }
         #expect(outcome == .cameIn)
         let forget = EraseVisitors(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        #expect(try await forget.forget(at: now) == 1, "nobody has noted that he has gone")
-        #expect(try await told() == 2)
-        #expect(try await forget.forget(at: now) == 0, "a year is the usual term")
+        try await expectEqual(forget.forget(at: now), 1, "nobody has noted that he has gone")
+        try await expectEqual(told(), 2)
+        try await expectEqual(forget.forget(at: now), 0, "a year is the usual term")
         try await school.database.transaction { try VisitorTerm.set(20, for: school.school, in: $0) }
-        #expect(try await forget.forget(at: now) == 0)
+        try await expectEqual(forget.forget(at: now), 0)
         try await school.database.transaction { try VisitorTerm.set(19, for: school.school, in: $0) }
-        #expect(try await forget.forget(at: now) == 1)
-        #expect(try await school.database.rows("select count(*) from visit", as: Int.self) == [0])
+        try await expectEqual(forget.forget(at: now), 1)
+        try await expectEqual(school.database.rows("select count(*) from visit", as: Int.self), [0])
     }
 }

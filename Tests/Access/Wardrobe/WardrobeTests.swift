@@ -49,10 +49,10 @@ import Testing
             let hung = try await keeper.visit(
                 try #require(try await keeper.post(path, ["who": SchoolWithLibrary.card, "once": UUID().text]).location))
             #expect(hung.body.contains("№ 1</p>") && hung.body.contains("Повесьте сюда") && hung.body.contains("Белова Маша"))
-            #expect(try await keeper.post(path, ["who": "Никтоев", "once": UUID().text]).status == .unprocessableContent)
-            #expect(try await keeper.post("\(path)/hooks", ["hooks": "0"]).status == .unprocessableContent)
+            try await expectEqual(keeper.post(path, ["who": "Никтоев", "once": UUID().text]).status, .unprocessableContent)
+            try await expectEqual(keeper.post("\(path)/hooks", ["hooks": "0"]).status, .unprocessableContent)
             for stranger in [school.mother, school.librarian, school.masha] {
-                #expect(try await school.browser(client, stranger).get(path).status == .notFound)
+                try await expectEqual(school.browser(client, stranger).get(path).status, .notFound)
             }
         }
     }

@@ -107,11 +107,11 @@ import Testing
                 waiting.append(message.version)
             }
         }
-        for version in waiting { #expect(try await hear(version)) }
+        for version in waiting { try await expect(hear(version)) }
         let isApplied = last.isMultiple(of: 2)
-        #expect(try await opens(SchoolWithLibrary.card) == (isApplied ? nil : school.masha))
-        #expect(try await opens("0007654321") == school.pupils[2])
-        #expect(try await school.database.read { try Admission.cards(of: school.school, in: $0) }.count == (isApplied ? 1 : 2))
+        try await expectEqual(opens(SchoolWithLibrary.card), isApplied ? nil : school.masha)
+        try await expectEqual(opens("0007654321"), school.pupils[2])
+        try await expectEqual(school.database.read { try Admission.cards(of: school.school, in: $0) }.count, isApplied ? 1 : 2)
         let permitted = try await school.database.read { try LeavePermission.of(school: school.school, on: school.today + 3, in: $0) }
         #expect(Set(permitted.map(\.personID)) == Set(school.pupils.dropFirst(isApplied ? 1 : 0)))
         let answers = try await school.database.rows("select count(*) from outbox where type = \(AccessFollowedYear.name)", as: Int.self)
@@ -125,9 +125,9 @@ import Testing
         for step in steps(2) { try await place(step) }
         try await give(SchoolWithLibrary.card, to: newcomer)
         for step in newcomerFirst ? steps(3).reversed() : steps(3) { try await place(step) }
-        #expect(try await opens(SchoolWithLibrary.card) == nil)
+        try await expect(opens(SchoolWithLibrary.card) == nil)
         for step in steps(4) { try await place(step) }
-        #expect(try await opens(SchoolWithLibrary.card) == newcomer)
+        try await expectEqual(opens(SchoolWithLibrary.card), newcomer)
     }
 
     @Test("MV-13: the guard of her own school, and no other, reads a graduate's card as hers until it is handed on")
@@ -142,9 +142,9 @@ import Testing
             let here = "/access/schools/\(school.school.text)"
             let log = try await keeper.get("\(here)/log").body
             #expect(log.contains("Белова Маша") && log.contains("Карта выбывшего ученика"))
-            #expect(try await school.database.rows("select count(*) from passage", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from passage", as: Int.self), [0])
             let card = SchoolWithLibrary.gateCard(0)
-            #expect(try await keeper.get("\(here)/by-hand?who=\(card)").body.contains("выбыл из школы: Белова Маша"))
+            try await expect(keeper.get("\(here)/by-hand?who=\(card)").body.contains("выбыл из школы: Белова Маша"))
             let desk = try await keeper.get("\(here)/inside?who=\(card)").body
             #expect(desk.contains("больше не учится") && !desk.contains("незнакомая карта"))
             let (other, otherGuard) = try await school.neighbour()
@@ -154,7 +154,7 @@ import Testing
                 #expect(!seen.contains("Белова"))
             }
             try await give(card, to: newcomer)
-            #expect(try await !keeper.get("\(here)/by-hand?who=\(card)").body.contains("Белова"))
+            try await expect(!keeper.get("\(here)/by-hand?who=\(card)").body.contains("Белова"))
         }
     }
 
@@ -178,7 +178,7 @@ import Testing
                 return try school.counter.lend([physics], toClass: nextClass, in: tx)
             }
             #expect(given == 3)
-            #expect(try await school.open(of: school.pupils[1]).map(\.title) == ["Алгебра"])
+            try await expectEqual(school.open(of: school.pupils[1]).map(\.title), ["Алгебра"])
             let librarian = try await school.browser(client, school.librarian)
             let page = try await librarian.get("/access/classes/\(nextClass.text)/textbooks").body
             #expect(page.contains("уже новые составы") && page.contains("Гусева Анна") && !page.contains("Белова"))
@@ -196,8 +196,8 @@ import Testing
             let mother = try await school.browser(client, school.mother)
             let page = try await mother.get("/access/library").body
             #expect(page.contains("Каштанка") && !page.contains("/prolongation"))
-            #expect(try await mother.post("/access/library-loans/\(loan.id.text)/prolongation").location == "/access/library")
-            #expect(try await school.open(of: school.masha).map(\.dueOn) == [loan.dueOn])
+            try await expectEqual(mother.post("/access/library-loans/\(loan.id.text)/prolongation").location, "/access/library")
+            try await expectEqual(school.open(of: school.masha).map(\.dueOn), [loan.dueOn])
         }
     }
 
@@ -250,9 +250,9 @@ import Testing
             #expect(files["catalogue.csv"]?.split(whereSeparator: \.isNewline).count == 16)
             #expect(files["loans.csv"]?.split(whereSeparator: \.isNewline).count == 14)
             #expect(files.first { $0.key.hasPrefix("passages-") }?.value.contains("Гусева Анна;7Б;вход") == true)
-            #expect(try await school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self) == [1])
-            for path in ["export.zip", "year-change/line"] { #expect(try await librarian.get("\(here)/\(path)").status == .notFound) }
-            #expect(try await school.browser(client, school.teacher).get("\(here)/library/last-year").status == .notFound)
+            try await expectEqual(school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self), [1])
+            for path in ["export.zip", "year-change/line"] { try await expectEqual(librarian.get("\(here)/\(path)").status, .notFound) }
+            try await expectEqual(school.browser(client, school.teacher).get("\(here)/library/last-year").status, .notFound)
         }
     }
 

@@ -48,23 +48,23 @@ extension CanteenOfTests {
         try await canteen.order(today, isStanding: true, at: morning)
         let early = canteen.note(at: morning)
         try await canteen.hear(early)
-        #expect(try await canteen.places(today).filter(\.isOrdered).isEmpty)
-        #expect(try await canteen.cancelled().last?.saved == [CancelledMeal(day: today, meal: "lunch", price: Money(kopecks: 8_000))])
+        try await expect(canteen.places(today).filter(\.isOrdered).isEmpty)
+        try await expectEqual(canteen.cancelled().last?.saved, [CancelledMeal(day: today, meal: "lunch", price: Money(kopecks: 8_000))])
         // He comes after all, and nobody has cooked yet.
         try await canteen.hear(canteen.note(early.noteID, version: 2, at: morning, ended: true))
-        #expect(try await canteen.places(today).filter(\.isOrdered).count == 1)
-        #expect(try await canteen.cancelled().last?.ended == true)
+        try await expectEqual(canteen.places(today).filter(\.isOrdered).count, 1)
+        try await expectEqual(canteen.cancelled().last?.ended, true)
         // Told at 12:47, when the kitchen had cooked; for tomorrow it is in time. Heard again it changes nothing.
         let late = canteen.note(until: today + 1, at: canteen.now)
         for _ in 1...3 { try await canteen.hear(late) }
-        #expect(try await canteen.places(today).first { $0.meal == .lunch }.map { $0.isOrdered && !$0.isExpected } == true)
-        #expect(try await canteen.places(today + 1).filter(\.isOrdered).isEmpty)
+        try await expectEqual(canteen.places(today).first { $0.meal == .lunch }.map { $0.isOrdered && !$0.isExpected }, true)
+        try await expect(canteen.places(today + 1).filter(\.isOrdered).isEmpty)
         let told = try await canteen.cancelled()
         #expect(told.count == 3)
         #expect(told.last?.late.map(\.day) == [today] && told.last?.saved.map(\.day) == [today + 1])
         // A teacher who confirms the note says nothing new about meals.
         try await canteen.hear(canteen.note(late.noteID, version: 2, until: today + 1, at: canteen.now))
-        #expect(try await canteen.cancelled().count == 3)
+        try await expectEqual(canteen.cancelled().count, 3)
     }
 
     @Test("BY-06: a trip cancels meals as a note does; they come back unless a note covers the day")
@@ -85,15 +85,15 @@ extension CanteenOfTests {
             }
             return try await [canteen.places(today), canteen.places(today + 1)].map { $0.filter(\.isOrdered).count }
         }
-        #expect(try await hear(1, cancels: false, at: canteen.morning) == [1, 1])
-        #expect(try await hear(2, at: canteen.morning) == [0, 0])
-        #expect(try await canteen.places(today).first?.absence?.isTrip == true)
+        try await expectEqual(hear(1, cancels: false, at: canteen.morning), [1, 1])
+        try await expectEqual(hear(2, at: canteen.morning), [0, 0])
+        try await expectEqual(canteen.places(today).first?.absence?.isTrip, true)
         try await canteen.hear(canteen.note(from: today + 1, at: canteen.morning))
-        #expect(try await hear(4, ended: true, at: canteen.morning) == [1, 0])
-        #expect(try await hear(3, at: canteen.morning) == [1, 0])
+        try await expectEqual(hear(4, ended: true, at: canteen.morning), [1, 0])
+        try await expectEqual(hear(3, at: canteen.morning), [1, 0])
         // He goes again, but today's meal is cooked by now.
-        #expect(try await hear(5, at: canteen.now) == [1, 0])
-        #expect(try await canteen.cancelled().last?.late.map(\.day) == [today])
+        try await expectEqual(hear(5, at: canteen.now), [1, 0])
+        try await expectEqual(canteen.cancelled().last?.late.map(\.day), [today])
         // A restored Notifier names its places without this one: before the consent was given, and after.
         _ = try await hear(6, ended: true, at: canteen.morning)
         _ = try await hear(7, at: canteen.morning)
@@ -101,7 +101,7 @@ extension CanteenOfTests {
             try await canteen.database.transaction {
                 try WhenChildIsAway.endUnnamedTrips(in: .v7(at: begun), $0, at: begun)
             }
-            #expect(try await hear(7, at: canteen.morning) == ordered)
+            try await expectEqual(hear(7, at: canteen.morning), ordered)
         }
     }
 
@@ -111,14 +111,14 @@ extension CanteenOfTests {
         try await canteen.serve()
         try await canteen.order(canteen.today, at: canteen.morning)
         try await canteen.hear(canteen.note(firstLesson: 4, at: canteen.morning))
-        #expect(try await canteen.places(canteen.today).first { $0.meal == .lunch }?.isExpected == true)
+        try await expectEqual(canteen.places(canteen.today).first { $0.meal == .lunch }?.isExpected, true)
         try await canteen.hear(canteen.note(at: canteen.morning), at: canteen.now)
-        #expect(try await canteen.places(canteen.today).filter(\.isOrdered).isEmpty)
+        try await expect(canteen.places(canteen.today).filter(\.isOrdered).isEmpty)
         // Taken back when nobody had cooked for him: he stays off.
         let second = canteen.note(from: canteen.today, at: canteen.now)
         try await canteen.hear(second)
         try await canteen.hear(canteen.note(second.noteID, version: 2, at: canteen.now, ended: true))
-        #expect(try await canteen.places(canteen.today).filter(\.isOrdered).isEmpty)
+        try await expect(canteen.places(canteen.today).filter(\.isOrdered).isEmpty)
     }
 
     @Test("BY-06: withdrawn after the hour, a note gives back the meal that was cooked, and says that the other one was not")
@@ -132,8 +132,8 @@ extension CanteenOfTests {
         let late = canteen.note(at: canteen.now)
         try await canteen.hear(late)
         try await canteen.hear(canteen.note(late.noteID, version: 2, at: canteen.now, ended: true))
-        #expect(try await lunch()?.isExpected == true)
-        #expect(try await canteen.cancelled().last?.ended == true)
+        try await expectEqual(lunch()?.isExpected, true)
+        try await expectEqual(canteen.cancelled().last?.ended, true)
 
         // Both parents wrote in time: the second note takes the day over from the first.
         let first = canteen.note(at: morning)
@@ -141,9 +141,9 @@ extension CanteenOfTests {
         for note in [first, second, canteen.note(first.noteID, version: 2, at: canteen.now, ended: true)] { try await canteen.hear(note) }
         let told = try await canteen.cancelled()
         #expect(told.last { $0.noteID == first.noteID }?.ended == true && told.last { $0.noteID == second.noteID }?.saved.count == 1)
-        #expect(try await lunch()?.absence?.isTakenBack == false)
+        try await expectEqual(lunch()?.absence?.isTakenBack, false)
         try await canteen.hear(canteen.note(second.noteID, version: 2, at: canteen.now, ended: true))
-        #expect(try await lunch().map { !$0.isOrdered && $0.absence?.isTakenBack == true } == true)
+        try await expectEqual(lunch().map { !$0.isOrdered && $0.absence?.isTakenBack == true }, true)
     }
 
     @Test("Where the school says so, what was cooked and not cancelled is paid; what was cancelled in time never is")
@@ -158,8 +158,8 @@ extension CanteenOfTests {
         try await canteen.order(canteen.today, of: canteen.timur, at: canteen.morning)
         try await canteen.hear(canteen.note(at: canteen.now))
         try await canteen.hear(canteen.note(of: canteen.timur, at: canteen.morning))
-        #expect(try await canteen.confirm([]) == 1)
-        #expect(try await canteen.confirm([], of: canteen.otherClass) == 0)
+        try await expectEqual(canteen.confirm([]), 1)
+        try await expectEqual(canteen.confirm([], of: canteen.otherClass), 0)
         let sale = try await canteen.sale(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today))
         #expect(sale?.items.first?.name == "Обед, не отменён вовремя")
     }

@@ -20,15 +20,15 @@ extension PagesTests {
             let mother = try await counter.mother()
             let path = "/canteen/children/\(canteen.masha.text)/bans"
             for page in ["/canteen/meals", "/canteen/children/\(canteen.masha.text)/purchases"] {
-                #expect(try await mother.get(page).body.contains("href=\"\(path)\""), "\(page)")
+                try await expect(mother.get(page).body.contains("href=\"\(path)\""), "\(page)")
             }
             let empty = try await mother.get(path)
             Self.isWhole(empty)
             for text in ["Ничего не запрещено", "Чай", "15\u{a0}₽", "Запретить всю группу", "name=\"group\" value=\"Выпечка\""] {
                 #expect(empty.body.contains(text), "\(text)")
             }
-            #expect(try await mother.post(path, ["product": canteen.tea.text]).location == path)
-            #expect(try await mother.post(path, ["group": "выпечка"]).location == path)
+            try await expectEqual(mother.post(path, ["product": canteen.tea.text]).location, path)
+            try await expectEqual(mother.post(path, ["group": "выпечка"]).location, path)
             let page = try await mother.get(path)
             Self.isWhole(page)
             for text in ["Вся группа «Выпечка»", "с 20\u{a0}ноября", "запрещено вместе с группой", "Снять запрет"] {
@@ -44,16 +44,16 @@ extension PagesTests {
                 #expect(again.status == .unprocessableContent && again.body.contains(words), "\(wrong)")
             }
             let tea = Ban(scope: .product, name: "Чай").id(of: canteen.masha)
-            for _ in 1...2 { #expect(try await mother.post(path + "/\(tea.text)/end", [:]).location == path) }
+            for _ in 1...2 { try await expectEqual(mother.post(path + "/\(tea.text)/end", [:]).location, path) }
             let lifted = try await mother.get(path)
             #expect(!lifted.body.contains(tea.text) && lifted.body.contains("Вся группа «Выпечка»"))
             for stranger in [
                 try await counter.reader(canteen.otherMother), try await counter.reader(canteen.masha, isPupil: true),
                 try await counter.reader(canteen.cashier),
             ] {
-                #expect(try await stranger.get(path).status == .notFound)
-                #expect(try await stranger.post(path, ["product": canteen.tea.text]).status == .notFound)
-                #expect(try await stranger.post(path + "/\(tea.text)/end", [:]).status == .notFound)
+                try await expectEqual(stranger.get(path).status, .notFound)
+                try await expectEqual(stranger.post(path, ["product": canteen.tea.text]).status, .notFound)
+                try await expectEqual(stranger.post(path + "/\(tea.text)/end", [:]).status, .notFound)
             }
         }
     }
@@ -76,7 +76,7 @@ extension PagesTests {
             let page = try await reader.get(path)
             Self.isWhole(page)
             #expect(page.body.contains("Чай") && !page.body.contains("<form method=\"post\" action=\"\(path)") && !page.body.contains("Снять запрет"))
-            #expect(try await reader.post(path, ["product": canteen.bun.text]).status == .notFound)
+            try await expectEqual(reader.post(path, ["product": canteen.bun.text]).status, .notFound)
         }
     }
 
@@ -116,11 +116,11 @@ extension PagesTests {
             let body = #"{"saleID":"\#(UUID.v7().text)","card":"\#(CanteenOfTests.mashasCard)","items":[{"item":"\#(canteen.tea.text)","quantity":1}],"soldAt":"2026-11-20T06:00:00Z"}"#
             let said = try await till.postJSON("/canteen/tills/self/sales", body)
             #expect(said.body.contains(#""state":"refused""#) && said.body.contains(#""reason":"banned""#) && said.body.contains("Запретили родители: Чай."))
-            #expect(try await till.postJSON("/canteen/tills/self/sales", body).body == said.body)
+            try await expectEqual(till.postJSON("/canteen/tills/self/sales", body).body, said.body)
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")
             Self.isWhole(purchases)
             #expect(purchases.body.contains("Запретили родители: Мармелад (вся группа «Сладости»), Чай.") && !purchases.body.contains("Остальное можно"))
-            #expect(try await canteen.said(sale) == ["canteen.sale.refused.v1"])
+            try await expectEqual(canteen.said(sale), ["canteen.sale.refused.v1"])
         }
     }
 }

@@ -60,10 +60,10 @@ import Testing
         let sale = try await canteen.sell(both, of: [(canteen.tea, 2), (canteen.bun, 1)])
         #expect(sale.state == .refused && sale.reason == .banned)
         #expect(sale.banned == [BannedGood(item: canteen.tea, name: "Чай")])
-        #expect(try await canteen.sale(both) == sale)
-        #expect(try await canteen.said(both) == ["canteen.sale.refused.v1"])
-        #expect(try await canteen.attempt(both) == nil)
-        #expect(try await canteen.sell(rest, of: [(canteen.bun, 1)]).state == .pending)
+        try await expectEqual(canteen.sale(both), sale)
+        try await expectEqual(canteen.said(both), ["canteen.sale.refused.v1"])
+        try await expect(canteen.attempt(both) == nil)
+        try await expectEqual(canteen.sell(rest, of: [(canteen.bun, 1)]).state, .pending)
         // Another family's child buys what he likes.
         let other = canteen.selling(.v7(), of: [(canteen.tea, 1)], to: canteen.timur)
         let free = try await canteen.database.transaction { [canteen] in try other.run(now: canteen.now, in: $0, outbox: canteen.outbox) }
@@ -76,13 +76,13 @@ import Testing
         let id = UUID.v7()
         try await change(.set(Self.tea))
         let first = try await canteen.sell(id)
-        for _ in 1...2 { #expect(try await canteen.sell(id) == first) }
+        for _ in 1...2 { try await expectEqual(canteen.sell(id), first) }
         await #expect(throws: SellGoods.Refused.differs) { try await canteen.sell(id, of: [(canteen.bun, 1)]) }
         await #expect(throws: SellGoods.Refused.differs) { try await canteen.sell(id, of: [(canteen.tea, 2)]) }
         try await lift(Self.tea)
-        #expect(try await canteen.sell(id) == first)
-        #expect(try await canteen.said(id) == ["canteen.sale.refused.v1"])
-        #expect(try await canteen.sell(.v7()).state == .pending)
+        try await expectEqual(canteen.sell(id), first)
+        try await expectEqual(canteen.said(id), ["canteen.sale.refused.v1"])
+        try await expectEqual(canteen.sell(.v7()).state, .pending)
     }
 
     @Test("BY-05, BY-01: what was sold before the ban stays sold, however often the till says it again")
@@ -93,11 +93,11 @@ import Testing
         try await canteen.accept(done)
         try await canteen.sell(waiting)
         try await change(.set(Self.drinks))
-        #expect(try await canteen.sell(done).state == .completed)
-        #expect(try await canteen.sell(waiting).state == .pending)
+        try await expectEqual(canteen.sell(done).state, .completed)
+        try await expectEqual(canteen.sell(waiting).state, .pending)
         try await canteen.accept(waiting)
-        #expect(try await canteen.sale(waiting)?.state == .completed)
-        #expect(try await canteen.said(done) == ["ledger.charge.v1", "canteen.sale.completed.v1"])
+        try await expectEqual(canteen.sale(waiting)?.state, .completed)
+        try await expectEqual(canteen.said(done), ["ledger.charge.v1", "canteen.sale.completed.v1"])
     }
 
     @Test("BY-05: a ban of a group takes in what comes into it later, and lets go what leaves it")
@@ -111,13 +111,13 @@ import Testing
             return .derived(from: canteen.school, "product \(name)")
         }
         let cola = try await put("Кола", "напитки")
-        #expect(try await canteen.sell(.v7(), of: [(cola, 1)]).banned == [BannedGood(item: cola, name: "Кола", group: "напитки")])
+        try await expectEqual(canteen.sell(.v7(), of: [(cola, 1)]).banned, [BannedGood(item: cola, name: "Кола", group: "напитки")])
         _ = try await put("Кола", "Разное")
-        #expect(try await canteen.sell(.v7(), of: [(cola, 1)]).state == .pending)
+        try await expectEqual(canteen.sell(.v7(), of: [(cola, 1)]).state, .pending)
         // Off sale and back again it is the same product, and as banned as before.
         try await canteen.database.transaction { [canteen] in try Product.end(canteen.tea, school: canteen.school, in: $0) }
         _ = try await put("Чай", "Напитки")
-        #expect(try await canteen.sell(.v7()).reason == .banned)
+        try await expectEqual(canteen.sell(.v7()).reason, .banned)
     }
 
     @Test("BY-05: meals of the menu are no goods of the buffet: the class's lunch is never banned")
@@ -131,8 +131,8 @@ import Testing
         }
         for ban in [Self.tea, Self.drinks, Ban(scope: .product, name: "Обед"), Ban(scope: .group, name: "lunch")] { try await change(.set(ban)) }
         let lunch = try #require(served.first?.id)
-        #expect(try await canteen.sell(.v7(), of: [(lunch, 1)]).state == .pending)
-        #expect(try await canteen.sell(.v7(), of: [(lunch, 1), (canteen.tea, 1)]).banned.map(\.item) == [canteen.tea])
+        try await expectEqual(canteen.sell(.v7(), of: [(lunch, 1)]).state, .pending)
+        try await expectEqual(canteen.sell(.v7(), of: [(lunch, 1), (canteen.tea, 1)]).banned.map(\.item), [canteen.tea])
     }
 
     @Test("SC-01, BY-05: bans go with the child to another school, whose goods have other ids")
@@ -149,18 +149,18 @@ import Testing
     @Test("BY-05: the whole list is told with every change and only then, newest versions last, and again to whoever asks")
     func telling() async throws {
         try await canteen.open()
-        #expect(try await change(.set(Self.tea)))
-        #expect(try await !change(.set(Ban(scope: .product, name: " чай"))))
-        #expect(try await change(.set(Self.drinks)))
-        #expect(try await change(.lift(Self.tea.id(of: canteen.masha))))
-        #expect(try await !change(.lift(Self.tea.id(of: canteen.masha))))
+        try await expect(change(.set(Self.tea)))
+        try await expect(!change(.set(Ban(scope: .product, name: " чай"))))
+        try await expect(change(.set(Self.drinks)))
+        try await expect(change(.lift(Self.tea.id(of: canteen.masha))))
+        try await expect(!change(.lift(Self.tea.id(of: canteen.masha))))
         // A ban is lifted by the family of its child alone.
-        #expect(try await !change(.lift(Self.drinks.id(of: canteen.masha)), for: canteen.timur))
+        try await expect(!change(.lift(Self.drinks.id(of: canteen.masha)), for: canteen.timur))
         let said = try await told()
         #expect(said.map(\.version) == [1, 2, 3] && said.allSatisfy { $0.personID == canteen.masha && !$0.ended })
         #expect(said.map { $0.bans.map(\.name) } == [["Чай"], ["Напитки", "Чай"], ["Напитки"]])
         let again = try await canteen.database.read { try ChangeBans.published(after: nil, limit: 10, in: $0) }
-        #expect(again == [try #require(said.last)])
+        expectEqual(again, [try #require(said.last)])
         let rest = try await canteen.database.read { [canteen] in try ChangeBans.published(after: canteen.masha, limit: 10, in: $0) }
         #expect(rest == [])
     }
@@ -170,7 +170,7 @@ import Testing
         try await canteen.open()
         for number in 1...ChangeBans.most { try await change(.set(Ban(scope: .product, name: "\(number)"))) }
         await #expect(throws: ChangeBans.Refused.tooMany) { try await change(.set(Self.tea)) }
-        #expect(try await !change(.set(Ban(scope: .product, name: "1"))))
+        try await expect(!change(.set(Ban(scope: .product, name: "1"))))
     }
 
     @Test("A child who is forgotten leaves no bans, and everyone who heard of them is told")
@@ -183,8 +183,8 @@ import Testing
                 try WhatIsKept.book.forget(canteen.masha, in: tx)
             }
         }
-        #expect(try await canteen.database.rows("select person_id from ban", as: UUID.self) == [canteen.timur])
-        #expect(try await canteen.database.rows("select person_id from child_bans", as: UUID.self) == [canteen.timur])
+        try await expectEqual(canteen.database.rows("select person_id from ban", as: UUID.self), [canteen.timur])
+        try await expectEqual(canteen.database.rows("select person_id from child_bans", as: UUID.self), [canteen.timur])
         let ends = try await told().filter(\.ended)
         #expect(ends == [BansChanged(personID: canteen.masha, version: 2, bans: [], ended: true)])
     }
@@ -279,11 +279,11 @@ import Testing
             switch state {
             case .refused:
                 #expect(bans.contains { $0.maybe }, "refused, and nothing was banned: \(items)")
-                #expect(try await canteen.said(id) == ["canteen.sale.refused.v1"])
-                #expect(try await canteen.attempt(id) == nil)
+                try await expectEqual(canteen.said(id), ["canteen.sale.refused.v1"])
+                try await expect(canteen.attempt(id) == nil)
             case .pending:
                 #expect(!bans.contains { $0.surely }, "sold, and it was banned before: \(items)")
-                #expect(try await canteen.said(id) == ["ledger.charge.v1"])
+                try await expectEqual(canteen.said(id), ["ledger.charge.v1"])
             case .completed, .undone: Issue.record("nobody has paid")
             }
         }

@@ -45,7 +45,7 @@ struct CategoryListTests {
             ("не многодетная", "!"), ("ОВЗ?", "!"), ("м/д, ОВЗ", "!"), ("мал.", "!"), ("СВО", "!"), ("1", "!"),
         ])
     func cell(written: String, verdict: String) throws {
-        #expect(try read("ФИО;Класс;Льгота\nАгеев Иван;5А;\(written)\n") == verdict)
+        try expectEqual(read("ФИО;Класс;Льгота\nАгеев Иван;5А;\(written)\n"), verdict)
     }
 
     @Test("SM-2: a heading gives its category to its block, and one that is not understood gives none")
@@ -59,7 +59,7 @@ struct CategoryListTests {
             Малообеспеченные:;
             Гусев Лев;5Б
             """
-        #expect(try read(inNames) == "1!2")
+        try expectEqual(read(inNames), "1!2")
         let inCounters: String = """
             Список детей с ОВЗ;;
             №;ФИО;Класс
@@ -68,17 +68,17 @@ struct CategoryListTests {
             м/о;;
             1;Гусев Лев;5Б
             """
-        #expect(try read(inCounters, choosesFirst: false) == "112")
-        #expect(try read("ФИО;Класс\nАгеев Иван;5А\nОВЗ;\nБелов Олег;5А\n") == "!1")
+        try expectEqual(read(inCounters, choosesFirst: false), "112")
+        try expectEqual(read("ФИО;Класс\nАгеев Иван;5А\nОВЗ;\nБелов Олег;5А\n"), "!1")
     }
 
     @Test("SM-2: the category beside the file holds only for a list that tells nobody apart")
     func chosen() throws {
         let plain: String = "ФИО;Класс\nАгеев Иван;5А\nБелов Олег;5А\n"
-        #expect(try read(plain) == "00")
-        #expect(try read(plain, choosesFirst: false) == "!!")
-        #expect(try read("ФИО;Класс;Заметка\nАгеев Иван;5А;многодетные\nБелов Олег;5А;\n") == "!!")
-        #expect(try read("ФИО;Класс;ОВЗ\nАгеев Иван;5А;+\nБелов Олег;5А;\n") == "!!")
+        try expectEqual(read(plain), "00")
+        try expectEqual(read(plain, choosesFirst: false), "!!")
+        try expectEqual(read("ФИО;Класс;Заметка\nАгеев Иван;5А;многодетные\nБелов Олег;5А;\n"), "!!")
+        try expectEqual(read("ФИО;Класс;ОВЗ\nАгеев Иван;5А;+\nБелов Олег;5А;\n"), "!!")
     }
 
     @Test(
@@ -90,7 +90,7 @@ struct CategoryListTests {
             ("Основание", "Удостоверение многодетной семьи", "", "00"), ("Заявление", "да", "", "00"),
         ])
     func otherColumn(title: String, first: String, second: String, verdicts: String) throws {
-        #expect(try read("ФИО;Класс;\(title)\nАгеев Иван;5А;\(first)\nБелов Олег;5А;\(second)\n") == verdicts)
+        try expectEqual(read("ФИО;Класс;\(title)\nАгеев Иван;5А;\(first)\nБелов Олег;5А;\(second)\n"), verdicts)
     }
 
     @Test(

@@ -79,7 +79,7 @@ extension CanteenOfTests {
             let page: String = try await mother.get("/canteen/meals").body
             #expect(page.contains(/<b>0(,00)?\s₽</) && page.contains(/<b>57(,00)?\s₽</))
             try await canteen.hear(canteen.note(from: tomorrow, at: canteen.now))
-            #expect(try await canteen.cancelled().last?.saved.map(\.price) == [.zero, Money(roubles: 57)])
+            try await expectEqual(canteen.cancelled().last?.saved.map(\.price), [.zero, Money(roubles: 57)])
             let noted: String = try await mother.get("/canteen/meals").body
             #expect(noted.contains("Отменено по записке.") && noted.contains("Отменено по записке: 57"))
             #expect(!noted.contains("<span>обед<"))
@@ -128,14 +128,14 @@ extension CanteenOfTests {
         var found: [[Int64]] = []
         for back in [61, 4, 3, 2, 1, 0] { found.append(try await canteen.rates(of: canteen.masha, on: today - back)) }
         #expect(found == [[], [70], [75], [75, 82], [75, 82], []])
-        #expect(try await canteen.rates(of: canteen.timur, on: today).isEmpty)
+        try await expect(canteen.rates(of: canteen.timur, on: today).isEmpty)
     }
 
     @Test("SM-5: the budget pays the first portion that was eaten, and neither goods nor a second one") func firstPortion() async throws {
         let ledger = try await open(balance: 500)
         try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 200)
         try await canteen.sell(.v7(), of: [(try await canteen.item(.lunch), 2), (canteen.tea, 1)])
-        #expect(try await settled(ledger) == [80, 405])
+        try await expectEqual(settled(ledger), [80, 405])
         try await canteen.sell([.lunch], second: [.lunch])
         try await canteen.confirm(ticks: MealTicks(second: [canteen.masha]))
         let asked = try await ledger.asked()
@@ -148,16 +148,16 @@ extension CanteenOfTests {
     {
         let ledger = try await open(balance: 0)
         try await canteen.confirm(ticks: MealTicks(eaten: [canteen.masha]), .breakfast)
-        #expect(try await settled(ledger) == [0, 0])
+        try await expectEqual(settled(ledger), [0, 0])
         try await canteen.category("Начальная школа", .grade, 1...4, [.breakfast, .lunch], roubles: 200)
         try await canteen.confirm(ticks: MealTicks(again: [canteen.masha]), .breakfast)
-        #expect(try await settled(ledger) == [50, 0])
+        try await expectEqual(settled(ledger), [50, 0])
         try await canteen.order(canteen.today, at: canteen.morning)
         try await canteen.database.transaction { [canteen] tx in
             try OrderRules(closesAt: OrderRules.usual.closesAt, isDayBefore: false, isUneatenPaid: true)
                 .save(for: canteen.school, by: canteen.cook, in: tx, at: canteen.now)
         }
-        #expect(try await canteen.confirm(ticks: MealTicks()) == 0)
+        try await expectEqual(canteen.confirm(ticks: MealTicks()), 0)
     }
 
     @Test("SM-5: a family that tells of an absence too late is not told to pay for a free meal")
@@ -171,9 +171,9 @@ extension CanteenOfTests {
             try await canteen.order(canteen.today, at: canteen.morning)
             try await canteen.hear(canteen.note(at: canteen.now))
             let mother = try await counter.mother()
-            #expect(try await mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
+            try await expect(mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
             try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 70)
-            #expect(try await !mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
+            try await expect(!mother.get("/canteen/meals?day=\(canteen.today)").body.contains("придётся оплатить"))
         }
     }
 
@@ -189,7 +189,7 @@ extension CanteenOfTests {
         try await ledger.answerAll()
         ledger.balances[canteen.masha, default: .zero] += Money(roubles: 100)
         try await canteen.sell(.v7(), of: [(try await canteen.item(.lunch), 1), (canteen.tea, 1)])
-        #expect(try await settled(ledger) == [isCategory ? 70 : 0, 175])
+        try await expectEqual(settled(ledger), [isCategory ? 70 : 0, 175])
         let standing = try await canteen.database.rows("select meal from sale where state = 'completed' order by meal", as: String.self)
         #expect(standing == ["buffet", "lunch"])
     }
@@ -202,13 +202,13 @@ extension CanteenOfTests {
         try await canteen.sell([.lunch])
         try await ledger.answer(ledger.asked())
         #expect(ledger.balances[canteen.masha] == Money(roubles: 10))
-        #expect(try await settled(ledger) == [70, 90])
+        try await expectEqual(settled(ledger), [70, 90])
     }
 
     @Test("The budget is not promised for a meal that was bought before the category") func boughtEarlier() async throws {
         let ledger = try await open(balance: 100)
         try await canteen.sell([.lunch])
-        #expect(try await settled(ledger) == [0, 20])
+        try await expectEqual(settled(ledger), [0, 20])
         try await canteen.category("Начальная школа", .grade, 1...4, [.breakfast, .lunch], roubles: 200)
         let places = try await canteen.database.read { [canteen] tx -> [Place] in
             let classes = try Directory.classes(ofSchool: canteen.school, in: tx)
@@ -223,7 +223,7 @@ extension CanteenOfTests {
         let health = try await canteen.category("ОВЗ", .document, 1...11, [.lunch], roubles: 168)
         try await canteen.give(health, to: canteen.masha, from: canteen.today + 1, until: nil)
         let rations = try await canteen.database.transaction { [canteen] tx in
-            #expect(try SubsidyRation.all(of: canteen.school, on: canteen.today, in: tx).map(\.title) == ["ОВЗ"])
+            try expectEqual(SubsidyRation.all(of: canteen.school, on: canteen.today, in: tx).map(\.title), ["ОВЗ"])
             try SubsidyRation(title: "ОВЗ", ration: "5-11 классы").save(for: canteen.school, by: canteen.cook, in: tx, at: canteen.now)
             let child = try #require(try Directory.child(canteen.masha, in: tx))
             return try [Eater.of(child, on: canteen.today, in: tx).rations, Eater.of(child, on: canteen.today + 1, in: tx).rations]
@@ -279,9 +279,9 @@ extension CanteenOfTests {
                 "meal": "lunch", "budget": "regional", "rate": "82 руб", "rate-from": "01.09.2026",
             ]
             let address = try #require(try await accountant.post(all, form).location)
-            #expect(try await accountant.post(all, form).location == address)
+            try await expectEqual(accountant.post(all, form).location, address)
             form["id"] = UUID.v7().text
-            #expect(try await accountant.post(all, form).body.contains("с таким названием"))
+            try await expect(accountant.post(all, form).body.contains("с таким названием"))
 
             let list = """
                 Список льготников
@@ -309,7 +309,7 @@ extension CanteenOfTests {
             let door: String = "/canteen/schools/\(canteen.school.text)/category-lists"
             let empty: String = try #require(
                 try await pedagogue.post(door, [:], file: "file", named: "7А.csv", bare).location)
-            #expect(try await pedagogue.get(empty).body.contains("Строк без категории: 1 (Ким Тимур)"))
+            try await expect(pedagogue.get(empty).body.contains("Строк без категории: 1 (Ким Тимур)"))
             _ = try await pedagogue.post(empty)
             let stored = try await canteen.database.rows("select id, version from meal_entitlement", as: UUID.self, Int64.self)
             #expect(stored.map(\.1) == [1])
@@ -325,17 +325,17 @@ extension CanteenOfTests {
                 #expect(seen.status == .ok && !hidden.contains { seen.body.lowercased().contains($0) }, "\(path)")
             }
             for path in [document, "/canteen/schools/\(canteen.school.text)/category-lists"] {
-                #expect(try await accountant.get(path).status == .notFound, "\(path)")
+                try await expectEqual(accountant.get(path).status, .notFound, "\(path)")
             }
             for path in [address + "/documents", document, document + "/deletion"] {
-                #expect(try await accountant.post(path).status == .notFound, "\(path)")
+                try await expectEqual(accountant.post(path).status, .notFound, "\(path)")
             }
             _ = try await pedagogue.post(
                 document, ["document": "Удостоверение", "number": "15", "from": "2026-11-01", "until": "2026-11-19"])
-            #expect(try await load().contains("прекращено"))
-            #expect(try await canteen.rates(of: canteen.timur, on: canteen.today - 1) == [82])
-            #expect(try await canteen.rates(of: canteen.timur, on: canteen.today).isEmpty)
-            #expect(try await counter.mother().get(address).status == .notFound)
+            try await expect(load().contains("прекращено"))
+            try await expectEqual(canteen.rates(of: canteen.timur, on: canteen.today - 1), [82])
+            try await expect(canteen.rates(of: canteen.timur, on: canteen.today).isEmpty)
+            try await expectEqual(counter.mother().get(address).status, .notFound)
         }
     }
 

@@ -86,7 +86,7 @@ import Testing
         let found = try await report(canteen.today)
         #expect(found.map(\.sale) == (expected.map { [$0.sale] } ?? []), "\(planted)")
         #expect(found.map(\.kind) == (expected.map { [$0.kind] } ?? []), "\(planted)")
-        if planted == .otherDay { #expect(try await report(tomorrow).map(\.kind) == [.soldOn(canteen.today)]) }
+        if planted == .otherDay { try await expectEqual(report(tomorrow).map(\.kind), [.soldOn(canteen.today)]) }
     }
 
     private func onNextDay(_ one: BookedCharge) -> BookedCharge {
@@ -114,7 +114,7 @@ import Testing
             let list = Received(
                 ChargesBooked(bookID: booked.bookID, schoolID: canteen.school, day: canteen.today, charges: [movement]))
             try await canteen.database.transaction { try BookedCharges.remember([list], in: $0) }
-            #expect(try await report(canteen.today).isEmpty)
+            try await expect(report(canteen.today).isEmpty)
         }
     }
 }

@@ -49,22 +49,22 @@ import Testing
         try await canteen.database.execute(
             "insert into known_refund values (\(UUID.v7()), \(Attempt.chargeID(of: refunded, number: 1)), \(canteen.masha), 1500, now())")
         try await compare(reporting: [posted(other, 2_000)])
-        #expect(try await kinds() == ["otherAmount", "refunded"])
-        for sale in [other, refunded] { #expect(try await canteen.said(sale) == [Charge.name, SaleCompleted.name]) }
+        try await expectEqual(kinds(), ["otherAmount", "refunded"])
+        for sale in [other, refunded] { try await expectEqual(canteen.said(sale), [Charge.name, SaleCompleted.name]) }
     }
 
     @Test("A night is compared once, and after missed nights from the last one that was")
     func nights() async throws {
         let work = CompareSales(database: canteen.database, outbox: canteen.outbox, zone: .moscow, logger: Logger(label: "test"))
-        #expect(try await !work.advance(at: canteen.now), "the first start only marks where comparing begins")
+        try await expect(!work.advance(at: canteen.now), "the first start only marks where comparing begins")
         try await canteen.database.execute("update sales_comparison set due_at = due_at - interval '4 days'")
         let later = canteen.now + 4 * 86_400
-        #expect(try await [work.advance(at: later), work.advance(at: later + 60)] == [true, false])
+        try await expectEqual([work.advance(at: later), work.advance(at: later + 60)], [true, false])
         let reaches = try await canteen.database.rows(
             "select since < now() - interval '119 hours' from sales_comparison where finished_at is null", as: Bool.self)
         #expect(reaches == [true])
         try await canteen.database.execute("update sales_comparison set queried_at = queried_at - interval '6 minutes'")
-        #expect(try await work.advance(at: later + 360), "a query without a report is sent again")
+        try await expect(work.advance(at: later + 360), "a query without a report is sent again")
     }
 
     @Test("The accountant reads the differences of her school and marks them as checked, which a later comparison leaves so")
@@ -87,8 +87,8 @@ import Testing
             let empty = try await accountant.get(path)
             PagesTests.isWhole(empty)
             #expect(empty.body.contains("Проверять нечего") && !empty.body.contains("Кисель"))
-            #expect(try await accountant.get("/canteen/sales").body.contains(path))
-            #expect(try await counter.reader(canteen.cashier, sections: ["till"]).get(path).status == .notFound)
+            try await expect(accountant.get("/canteen/sales").body.contains(path))
+            try await expectEqual(counter.reader(canteen.cashier, sections: ["till"]).get(path).status, .notFound)
 
             try await canteen.sell(lost)
             try await canteen.accept(lost)
@@ -99,12 +99,12 @@ import Testing
             #expect(found.body.contains("сумма списана автоматически") && found.body.contains("Уточните у кассира"))
             #expect(found.body.contains("\(unknown.text)/checked") && !found.body.contains("\(lost.text)/checked"))
             for sale in [unknown, foreign.saleID] {
-                #expect(try await accountant.post("\(path)/\(sale.text)/checked", [:]).status == .seeOther)
+                try await expectEqual(accountant.post("\(path)/\(sale.text)/checked", [:]).status, .seeOther)
             }
             try await compare(reporting: [posted(unknown, 2_000), posted(lost, 1_500)])
             let checked = try await accountant.get(path)
             #expect(checked.body.contains("Проверено бухгалтером") && checked.body.contains("Проверять нечего"))
-            #expect(try await kinds() == ["unknownSale"], "the other school's stays open")
+            try await expectEqual(kinds(), ["unknownSale"], "the other school's stays open")
         }
     }
 }

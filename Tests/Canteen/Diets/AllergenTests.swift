@@ -39,22 +39,22 @@ import Web
             let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
             let child = "/canteen/children/\(canteen.masha.text)"
             for (name, allergens) in [("Кекс", "глютен, молоко"), ("Чай", "нет")] {
-                #expect(
-                    try await cook.post("/canteen/kitchen/products", ["name": name, "price": "20", "allergens": allergens]).status
-                        == .seeOther)
+                try await expectEqual(
+                    cook.post("/canteen/kitchen/products", ["name": name, "price": "20", "allergens": allergens]).status,
+                    .seeOther)
             }
             let list = ImportProducts(try NamedRows(text: "name,price\nКекс,25\nЧай,20"), school: canteen.school)
-            #expect(try await canteen.database.transaction { try list.run(in: $0).changed } == 1)
+            try await expectEqual(canteen.database.transaction { try list.run(in: $0).changed }, 1)
             let kitchen = try await cook.get("/canteen/kitchen")
             PagesTests.isWhole(kitchen)
             for words in ["содержит: глютен, молоко", "аллергенов нет", "аллергены не проверены"] {
                 #expect(kitchen.body.contains(words), "\(words)")
             }
-            #expect(try await !mother.get("/canteen/meals").body.contains("не проверены"))
+            try await expect(!mother.get("/canteen/meals").body.contains("не проверены"))
 
-            #expect(try await !nurse.get("\(child)/diet").body.contains("Сообщить школе"))
-            #expect(try await nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status == .seeOther)
-            #expect(try await mother.get("/canteen/meals").body.contains("аллергены не проверены"))
+            try await expect(!nurse.get("\(child)/diet").body.contains("Сообщить школе"))
+            try await expectEqual(nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status, .seeOther)
+            try await expect(mother.get("/canteen/meals").body.contains("аллергены не проверены"))
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)").body
             let tiles = till.matches(of: /<button class="tile"[\s\S]*?<\/button>/).map { String($0.output) }
@@ -103,7 +103,7 @@ import Web
                 #expect([canteen.masha, canteen.timur].filter { page.body.contains("/children/\($0.text)/diet") } == children, "\(typed)")
                 #expect(page.body.contains("нет такого ученика") == children.isEmpty)
             }
-            #expect(try await nurse.get("/canteen/children/\(canteen.timur.text)/diet").body.contains("Ёлкин Тимур"))
+            try await expect(nurse.get("/canteen/children/\(canteen.timur.text)/diet").body.contains("Ёлкин Тимур"))
         }
     }
 }

@@ -43,7 +43,7 @@ import Web
             let wrong = try await mother.post(path, ["kind": "allergy", "what": "", "until": "2020-01-01"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("Напишите, что именно"))
             let form = ["id": UUID.v7().text, "kind": "allergy", "what": "орехи <и мёд>"]
-            for _ in 1...2 { #expect(try await mother.post(path, form).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(mother.post(path, form).status, .seeOther) }
             let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
             let waiting = try await nurse.get("/canteen/diets")
             PagesTests.isWhole(waiting)
@@ -51,13 +51,13 @@ import Web
             let confirmation = try #require(waiting.body.firstMatch(of: /action="([^"]+confirmation[^"]*)"/)?.output.1)
             let back = try #require(try await nurse.post(String(confirmation), [:]).location)
             #expect(back.hasPrefix("/canteen/diets?"))
-            #expect(try await nurse.get(back).body.contains(/role="status">Подтверждено: .*аллергия: орехи/))
-            #expect(try await mother.get(path).body.contains("подтвердила медсестра"))
+            try await expect(nurse.get(back).body.contains(/role="status">Подтверждено: .*аллергия: орехи/))
+            try await expect(mother.get(path).body.contains("подтвердила медсестра"))
             let file: String = "/canteen/schools/\(canteen.school.text)/diets.zip"
             #expect(waiting.body.contains(file))
             let exported: Data = try #require(try Archive(try await nurse.bytes(file))?.content(of: "diets.csv"))
             #expect(String(decoding: exported, as: UTF8.self).contains(";аллергия;орехи <и мёд>;;"))
-            #expect(try await mother.get(file).status == .notFound)
+            try await expectEqual(mother.get(file).status, .notFound)
 
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
@@ -81,11 +81,12 @@ import Web
                 #expect(page.body.contains("аллергия: орехи"))
             }
             // What the nurse enters needs no second look; what is over is read by nobody.
-            #expect(try await nurse.post(path, ["kind": "diet", "what": "стол 5", "until": (canteen.today + 10).iso]).status == .seeOther)
-            #expect(try await mother.get(path).body.contains("диета: стол 5"))
+            try await expectEqual(
+                nurse.post(path, ["kind": "diet", "what": "стол 5", "until": (canteen.today + 10).iso]).status, .seeOther)
+            try await expect(mother.get(path).body.contains("диета: стол 5"))
             let end = try #require(try await mother.get(path).body.firstMatch(of: /action="([^"]+\/end)"/)?.output.1)
-            #expect(try await mother.post(String(end), [:]).status == .seeOther)
-            #expect(!(try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)").body.contains("аллергия")))
+            try await expectEqual(mother.post(String(end), [:]).status, .seeOther)
+            expect(!(try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)").body.contains("аллергия")))
         }
     }
 
@@ -150,18 +151,18 @@ import Web
             }
             let old = try await counter.reader(canteen.nurse, sections: ["diets"])
             let new = try await counter.reader(nurse, sections: ["diets"])
-            #expect(try await old.get("/canteen/diets").body.contains("орехи"))
-            #expect(try await !new.get("/canteen/diets").body.contains("орехи"))
+            try await expect(old.get("/canteen/diets").body.contains("орехи"))
+            try await expect(!new.get("/canteen/diets").body.contains("орехи"))
             let moved = PupilChanged(
                 personID: canteen.masha, version: 2, schoolID: school, classID: home, accountNumber: "0270000001", pupilCode: "I44F2EUE1",
                 ended: false)
             try await canteen.database.transaction { try Directory.apply([Told(moved)], in: $0) }
-            #expect(try await !old.get("/canteen/diets").body.contains("орехи"))
+            try await expect(!old.get("/canteen/diets").body.contains("орехи"))
             let page = try await new.get("/canteen/diets")
             PagesTests.isWhole(page)
             #expect(page.body.contains("аллергия: орехи") && !page.body.contains("/confirmation"))
-            #expect(try await new.get("/canteen/children/\(canteen.masha.text)/diet").body.contains("подтвердила медсестра"))
-            #expect(try await old.get("/canteen/children/\(canteen.masha.text)/diet").status == .notFound)
+            try await expect(new.get("/canteen/children/\(canteen.masha.text)/diet").body.contains("подтвердила медсестра"))
+            try await expectEqual(old.get("/canteen/children/\(canteen.masha.text)/diet").status, .notFound)
         }
     }
 
@@ -173,7 +174,7 @@ import Web
             let path = "/canteen/children/\(canteen.masha.text)/diet"
             let mother = try await counter.mother()
             let nurse = try await counter.reader(canteen.nurse, sections: ["diets"])
-            #expect(try await mother.post(path, ["kind": "allergy", "what": "фейхоа"]).status == .seeOther)
+            try await expectEqual(mother.post(path, ["kind": "allergy", "what": "фейхоа"]).status, .seeOther)
             try await canteen.order(canteen.today + 1, at: canteen.now)
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])

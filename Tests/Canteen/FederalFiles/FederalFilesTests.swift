@@ -42,10 +42,10 @@ import Web
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let nobody = Browser(counter.client)
             let page = "/canteen/kitchen/federal"
-            #expect(try await cook.post("\(page)/breaks", ["from": "2026-11-30", "until": "2026-11-01"]).status == .unprocessableContent)
-            #expect(try await cook.post("\(page)/breaks", ["from": "2026-11-23", "until": "2026-11-24"]).status == .seeOther)
+            try await expectEqual(cook.post("\(page)/breaks", ["from": "2026-11-30", "until": "2026-11-01"]).status, .unprocessableContent)
+            try await expectEqual(cook.post("\(page)/breaks", ["from": "2026-11-23", "until": "2026-11-24"]).status, .seeOther)
             let answers = ["position": "директор", "valid": "2026-09-01", "C6": "+7 495 000-01-07", "waste": "29", "C99": "лишнее"]
-            #expect(try await cook.post("\(page)/index", answers).status == .seeOther)
+            try await expectEqual(cook.post("\(page)/index", answers).status, .seeOther)
 
             let menu = try await self.cells("tm2026-sm.xlsx", nobody)
             for words in [
@@ -69,7 +69,7 @@ import Web
             }
             #expect(!index.contains("лишнее") && !index.contains("C28="))
             for name in ["tm2026.xlsx", "kp2026-sm.xlsx", "kp26.xlsx"] {
-                #expect(try await nobody.get("/canteen/food/\(canteen.school.text)/\(name)").status == .notFound, "\(name)")
+                try await expectEqual(nobody.get("/canteen/food/\(canteen.school.text)/\(name)").status, .notFound, "\(name)")
             }
         }
     }
@@ -86,7 +86,7 @@ import Web
             let path = "/canteen/kitchen/cycle"
             let form = ["ration": "1 классы", "day": (canteen.today + 4).iso]
             let cycle = try await nobody.bytes("\(folder)/tm2026-sm.xlsx")
-            #expect(try await cook.post(path, form, file: "list", named: "tm2026-sm.xlsx", cycle).status == .seeOther)
+            try await expectEqual(cook.post(path, form, file: "list", named: "tm2026-sm.xlsx", cycle).status, .seeOther)
             let read = try await canteen.database.read { try CyclicMenu.of(canteen.school, in: $0) }
             #expect(read.days.count == 10)
             for (number, meals) in read.days {
@@ -96,7 +96,7 @@ import Web
                 #expect(own.flatMap(\.dishes).map(\.name) == other.flatMap(\.dishes).map(\.name), "day \(number)")
             }
             let day = try await nobody.bytes("\(folder)/\(canteen.today)-sm.xlsx")
-            #expect(try await cook.post(path, form, file: "list", named: "2026-11-20-sm.xlsx", day).status == .seeOther)
+            try await expectEqual(cook.post(path, form, file: "list", named: "2026-11-20-sm.xlsx", day).status, .seeOther)
             let draft = try await canteen.database.read { try MenuDraft.of(canteen.school, on: canteen.today + 4, in: $0) }
             #expect(draft?.meals.map(\.kind) == [.breakfast, .lunch])
             #expect(draft?.meals.map(\.price) == [Money(kopecks: 5_000), Money(kopecks: 8_000)])
@@ -119,7 +119,7 @@ import Web
             let kitchen = try await cook.get("/canteen/kitchen")
             // Saturday has one; Monday's has to be there today.
             #expect(kitchen.body.contains("Меню ещё не опубликовано") && kitchen.body.contains("23\u{a0}ноября"))
-            #expect(try await counter.mother().get("/canteen/kitchen/federal").status == .notFound)
+            try await expectEqual(counter.mother().get("/canteen/kitchen/federal").status, .notFound)
         }
     }
 
@@ -138,17 +138,17 @@ import Web
                 """, as: String.self)
         }
         // Saturday has a menu, Monday has none.
-        #expect(try await remind.remind(at: canteen.now) == 0)
-        #expect(try await remind.remind(at: afternoon) == 1)
-        #expect(try await remind.remind(at: afternoon + 60) == 0)
+        try await expectEqual(remind.remind(at: canteen.now), 0)
+        try await expectEqual(remind.remind(at: afternoon), 1)
+        try await expectEqual(remind.remind(at: afternoon + 60), 0)
         let monday = canteen.today + 3
-        #expect(try await said() == ["\(monday) false"])
+        try await expectEqual(said(), ["\(monday) false"])
         let menu = ImportMenu(
             try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub\n1-4 классы,,\(monday),Обед,Плов,250,80"),
             school: canteen.school)
         _ = try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }
-        #expect(try await said() == ["\(monday) false", "\(monday) true"])
-        #expect(try await remind.remind(at: afternoon + 120) == 0)
+        try await expectEqual(said(), ["\(monday) false", "\(monday) true"])
+        try await expectEqual(remind.remind(at: afternoon + 120), 0)
     }
 
     @Test("CA-01: a family sees what the week's meals give its child, in a picture and in words")

@@ -37,28 +37,28 @@ import Web
             let (canteen, path) = (counter.canteen, "/canteen/kitchen/cyclic-menu")
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             func stored() async throws -> CyclicMenu { try await canteen.database.read { try CyclicMenu.of(canteen.school, in: $0) } }
-            #expect(try await cook.get(path).body.contains("Цикличного меню пока нет"))
+            try await expect(cook.get(path).body.contains("Цикличного меню пока нет"))
             let meal = ["ration": "1-4 классы", "number": "6", "key": "", "kind": "lunch", "dish-0": "Борщ <b>", "price-0": "41,50"]
             let wrong = try await cook.post("\(path)/meals", meal.merging(["price-0": "дорого"]) { $1 })
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Неделя 2"))
-            #expect(try await cook.post("\(path)/meals", meal.merging(["number": "99"]) { $1 }).status == .badRequest)
+            try await expectEqual(cook.post("\(path)/meals", meal.merging(["number": "99"]) { $1 }).status, .badRequest)
             PagesTests.isWhole(try await cook.get(try #require(try await cook.post("\(path)/meals", meal).location)))
-            #expect(try await cook.post("\(path)/meals", meal).status == .unprocessableContent)
+            try await expectEqual(cook.post("\(path)/meals", meal).status, .unprocessableContent)
             let copy = ["ration": "5-11 классы", "original": "1-4 классы"]
             let page = try await cook.get(try #require(try await cook.post("\(path)/rations", copy).location) + "&week=2")
             PagesTests.isWhole(page)
             #expect(page.body.contains("Борщ &lt;b&gt;") && page.body.contains("41,50"))
             let dearer = ["ration": "5-11 Классы", "key": "lunch|5-11 классы|", "price-0": "55"]
-            #expect(try await cook.post("\(path)/meals", meal.merging(dearer) { $1 }).status == .seeOther)
-            #expect(try await cook.post("\(path)/rations", copy).status == .unprocessableContent)
-            #expect(try await stored().meals(of: 6).map(\.price.kopecks) == [4_150, 5_500])
-            #expect(
-                try await cook.post("\(path)/meals", meal.merging(["key": "lunch|1-4 классы|", "drop": "yes"]) { $1 }).status == .seeOther)
-            #expect(try await stored().rations == ["5-11 классы"])
+            try await expectEqual(cook.post("\(path)/meals", meal.merging(dearer) { $1 }).status, .seeOther)
+            try await expectEqual(cook.post("\(path)/rations", copy).status, .unprocessableContent)
+            try await expectEqual(stored().meals(of: 6).map(\.price.kopecks), [4_150, 5_500])
+            try await expectEqual(
+                cook.post("\(path)/meals", meal.merging(["key": "lunch|1-4 классы|", "drop": "yes"]) { $1 }).status, .seeOther)
+            try await expectEqual(stored().rations, ["5-11 классы"])
             let end = Routes.address("/canteen/kitchen/cyclic-menu/end", query: ["ration": "5-11 классы"])
-            #expect(try await counter.mother().post(end).status != .seeOther)
-            #expect(try await cook.post(end).status == .seeOther)
-            #expect(try await stored().days.isEmpty)
+            try await expect(counter.mother().post(end).status != .seeOther)
+            try await expectEqual(cook.post(end).status, .seeOther)
+            try await expect(stored().days.isEmpty)
         }
     }
 
@@ -81,31 +81,31 @@ import Web
             func week(of day: Day) async throws -> [MenuWeek.OneDay] {
                 try await canteen.database.read { try MenuWeek(of: school, around: day, in: $0).days }
             }
-            #expect(try await cook.get("\(path)?day=\(monday)").body.contains("не заполняются: все."))
-            #expect(try await cook.post("\(path)/drafts", ["day": monday.iso, "week": "3"]).status == .unprocessableContent)
+            try await expect(cook.get("\(path)?day=\(monday)").body.contains("не заполняются: все."))
+            try await expectEqual(cook.post("\(path)/drafts", ["day": monday.iso, "week": "3"]).status, .unprocessableContent)
             let page = try await cook.get(try #require(try await cook.post("\(path)/drafts", ["day": monday.iso, "week": "2"]).location))
             PagesTests.isWhole(page)
             #expect(page.body.contains("не заполняются: все.") && !page.body.contains("Рационы без меню"))
             #expect(page.body.contains("(черновики): 2.") && page.body.contains("или черновик: 2."))
-            #expect(try await cook.post("\(path)/drafts", ["day": monday.iso, "week": "1"]).location?.contains("filled=0") == true)
+            try await expectEqual(cook.post("\(path)/drafts", ["day": monday.iso, "week": "1"]).location?.contains("filled=0"), true)
             let drafts = try await week(of: monday).map { ($0.draft?.meals ?? []).flatMap(\.dishes).map(\.name) }
             #expect(drafts == [["Суп 6", "Суп 6"], [], [], ["Плов"], ["Суп 10", "Суп 10"], [], []])
             // Of this week only today is left.
             _ = try await cook.post("\(path)/drafts", ["day": canteen.today.iso])
-            #expect(try await week(of: canteen.today).filter(\.isWritten).map(\.day) == [canteen.today])
+            try await expectEqual(week(of: canteen.today).filter(\.isWritten).map(\.day), [canteen.today])
 
             try await canteen.database.transaction { tx in
                 _ = try MenuDraft(meals: Self.cycle("1-4 классы", days: 1...1)[1] ?? [])
                     .save(school, on: monday + 7, by: canteen.cook, in: tx, at: canteen.now)
             }
-            #expect(try await cook.get("\(path)?day=\(monday + 7)").body.contains("Рационы без меню: 5-11 классы<"))
+            try await expect(cook.get("\(path)?day=\(monday + 7)").body.contains("Рационы без меню: 5-11 классы<"))
 
-            #expect(try await cook.get(PrintedMenu.address(of: monday)).status == .notFound)
-            #expect(try await cook.post("\(path)/publication", ["day": monday.iso]).status == .unprocessableContent)
+            try await expectEqual(cook.get(PrintedMenu.address(of: monday)).status, .notFound)
+            try await expectEqual(cook.post("\(path)/publication", ["day": monday.iso]).status, .unprocessableContent)
             for _ in 1...2 {
-                #expect(try await cook.post("\(path)/publication", ["day": monday.iso, "chosen": monday.iso]).status == .seeOther)
+                try await expectEqual(cook.post("\(path)/publication", ["day": monday.iso, "chosen": monday.iso]).status, .seeOther)
             }
-            #expect(try await week(of: monday).map(\.published.count) == [2, 1, 0, 0, 0, 0, 0])
+            try await expectEqual(week(of: monday).map(\.published.count), [2, 1, 0, 0, 0, 0, 0])
             let sheets = try await PrintedText.pages(of: cook.bytes(PrintedMenu.address(of: monday)))
             #expect(sheets.count == 2)
             for (sheet, ration) in zip(sheets, ["1-4 классы", "5-11 классы"]) {

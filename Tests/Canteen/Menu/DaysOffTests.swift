@@ -49,7 +49,7 @@ import Testing
     func holiday() async throws {
         try await orderEveryDay()
         try await publish(version: 1, daysOff: [canteen.today])
-        #expect(try await canteen.confirm() == 0)
+        try await expectEqual(canteen.confirm(), 0)
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
@@ -58,17 +58,17 @@ import Testing
             #expect(!portions.contains("Заявки принимают") && !portions.contains("Приём заявок закрыт"))
             let offered = try await counter.mother().get("/canteen/meals").body
             #expect(offered.contains("В этот день питания нет") && !offered.contains("Борщ"))
-            #expect(try await cook.get("/canteen/kitchen").body.contains("Это день без питания"))
+            try await expect(cook.get("/canteen/kitchen").body.contains("Это день без питания"))
             let written = try await cook.get("/canteen/kitchen/day?day=\(canteen.today)&published=1").body
             #expect(written.contains("Это день без питания") && !written.contains("Опубликовано:"))
-            #expect(try await cook.get("/canteen/food/\(canteen.school.text)/\(canteen.today)-sm.xlsx").status == .notFound)
+            try await expectEqual(cook.get("/canteen/food/\(canteen.school.text)/\(canteen.today)-sm.xlsx").status, .notFound)
         }
         try await publish(version: 2)
-        #expect(try await endings() == [false, true, false])
-        #expect(try await canteen.confirm() == 1)
+        try await expectEqual(endings(), [false, true, false])
+        try await expectEqual(canteen.confirm(), 1)
         // What has been charged stays in sight.
         try await publish(version: 3, daysOff: [canteen.today])
-        #expect(try await canteen.places(canteen.today).map(\.meal) == [.lunch])
+        try await expectEqual(canteen.places(canteen.today).map(\.meal), [.lunch])
     }
 
     @Test("CA-06: on a Saturday only the classes eat that have lessons, and a kitchen's day without meals outranks the calendar")
@@ -76,15 +76,15 @@ import Testing
         try await orderEveryDay()
         let saturday = canteen.today + 1
         try await publish(version: 1, classDays: [DaysOfClasses(classIDs: [canteen.otherClass], days: [saturday])])
-        #expect(try await canteen.places(saturday).isEmpty)
-        #expect(try await canteen.places(saturday, of: canteen.otherClass).map(\.isOrdered) == [true])
+        try await expect(canteen.places(saturday).isEmpty)
+        try await expectEqual(canteen.places(saturday, of: canteen.otherClass).map(\.isOrdered), [true])
         try await Counter.story(canteen) { counter in
-            #expect(try await counter.mother().get("/canteen/meals?day=\(saturday)").body.contains("В этот день у класса нет уроков."))
+            try await expect(counter.mother().get("/canteen/meals?day=\(saturday)").body.contains("В этот день у класса нет уроков."))
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
-            #expect(
-                try await cook.post("/canteen/kitchen/federal/breaks", ["from": saturday.iso, "until": saturday.iso]).status == .seeOther)
+            try await expectEqual(
+                cook.post("/canteen/kitchen/federal/breaks", ["from": saturday.iso, "until": saturday.iso]).status, .seeOther)
         }
-        #expect(try await canteen.places(saturday, of: canteen.otherClass).isEmpty)
+        try await expect(canteen.places(saturday, of: canteen.otherClass).isEmpty)
     }
 
     @Test("BY-19: a menu is due for every school day, and its reminder ends when the day becomes a holiday")
@@ -98,7 +98,7 @@ import Testing
         }
         #expect(isReminded == true)
         try await publish(version: 1, daysOff: [monday], classDays: [DaysOfClasses(classIDs: [canteen.otherClass], days: [monday + 5])])
-        #expect(try await canteen.database.rows("select ended from menu_due", as: Bool.self) == [true])
+        try await expectEqual(canteen.database.rows("select ended from menu_due", as: Bool.self), [true])
         let calendar = try await canteen.database.read { try MealCalendar.of(canteen.school, from: monday, through: monday + 6, in: $0) }
         #expect((0...6).filter { calendar.hasMeals(monday + $0) } == [1, 2, 3, 4, 5])
     }

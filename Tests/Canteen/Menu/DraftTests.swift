@@ -29,9 +29,9 @@ import Web
         for (day, number) in [
             ("2026-09-01", 2), ("2026-09-07", 6), ("2026-09-14", 1), ("2026-12-21", 1), ("2026-12-26", 5), ("2027-01-11", 6),
         ] {
-            #expect(cycle.number(of: try #require(Day(day))) == number, "\(day)")
+            expectEqual(cycle.number(of: try #require(Day(day))), number, "\(day)")
         }
-        #expect(CyclicMenu(days: [:]).number(of: try #require(Day("2026-09-01"))) == nil)
+        expect(CyclicMenu(days: [:]).number(of: try #require(Day("2026-09-01"))) == nil)
     }
 
     @Test("A day is made from the cycle, corrected and published whole; nothing of it is seen before, nor while a price is missing")
@@ -46,25 +46,25 @@ import Web
             let (day, path) = (canteen.today + 3, "/canteen/kitchen/day")
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             PagesTests.isWhole(try await cook.get("\(path)?day=\(day)"))
-            #expect(try await cook.post("\(path)/cycle", ["day": day.iso, "number": "1"]).status == .seeOther)
+            try await expectEqual(cook.post("\(path)/cycle", ["day": day.iso, "number": "1"]).status, .seeOther)
             let draft = try await cook.get("\(path)?day=\(day)")
             PagesTests.isWhole(draft)
             #expect(draft.body.contains("Каша 1") && draft.body.contains("нет цены: Борщ 1"))
             func isSeen() async throws -> Bool { try await counter.mother().get("/canteen/meals?day=\(day)").body.contains("Борщ 1") }
-            #expect(try await cook.post("\(path)/publication", ["day": day.iso]).status == .unprocessableContent)
-            #expect(try await !isSeen())
+            try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .unprocessableContent)
+            try await expect(!isSeen())
             let meal = ["day": day.iso, "key": "lunch|1-4 классы|", "kind": "lunch", "ration": "1-4 классы", "dish-0": "Борщ 1"]
             let wrong = try await cook.post("\(path)/meals", meal.merging(["price-0": "дорого", "dish-1": "Хлеб"]) { $1 })
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("дорого") && wrong.body.contains("Хлеб"))
-            #expect(try await cook.post("\(path)/meals", meal.merging(["price-0": "41,50"]) { $1 }).status == .seeOther)
-            for _ in 1...2 { #expect(try await cook.post("\(path)/publication", ["day": day.iso]).status == .seeOther) }
-            #expect(try await isSeen())
-            #expect(try await counter.mother().get("/canteen/meals?day=\(day)").body.contains("41,50\u{a0}₽"))
+            try await expectEqual(cook.post("\(path)/meals", meal.merging(["price-0": "41,50"]) { $1 }).status, .seeOther)
+            for _ in 1...2 { try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .seeOther) }
+            try await expect(isSeen())
+            try await expect(counter.mother().get("/canteen/meals?day=\(day)").body.contains("41,50\u{a0}₽"))
             // A change of what is published is a draft again, and can be dropped.
-            #expect(try await cook.post("\(path)/meals", meal.merging(["price-0": "50"]) { $1 }).status == .seeOther)
-            #expect(try await cook.get("\(path)?day=\(day)").body.contains("черновик"))
-            #expect(try await cook.post("\(path)/\(day)/end", [:]).status == .seeOther)
-            #expect(try await cook.get("\(path)?day=\(day)").body.contains("опубликовано"))
+            try await expectEqual(cook.post("\(path)/meals", meal.merging(["price-0": "50"]) { $1 }).status, .seeOther)
+            try await expect(cook.get("\(path)?day=\(day)").body.contains("черновик"))
+            try await expectEqual(cook.post("\(path)/\(day)/end", [:]).status, .seeOther)
+            try await expect(cook.get("\(path)?day=\(day)").body.contains("опубликовано"))
         }
     }
 
@@ -83,7 +83,7 @@ import Web
             let path = "/canteen/kitchen/day"
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let meal = ["day": (day + 1).iso, "key": "", "kind": "lunch", "ration": "1-4 классы", "dish-0": "плов", "price-0": "95"]
-            #expect(try await cook.post("\(path)/meals", meal).status == .seeOther)
+            try await expectEqual(cook.post("\(path)/meals", meal).status, .seeOther)
             let page = try await cook.get("\(path)?day=\(day + 1)")
             PagesTests.isWhole(page)
             for value in ["200", "14,2/12/36,4", "265", "95"] { #expect(page.body.contains("value=\"\(value)\""), "\(value)") }
@@ -94,8 +94,8 @@ import Web
             let again = meal.merging(shown) { $1 }
             let wrong = try await cook.post("\(path)/meals", again.merging(["nutrients-0": "14,2/12"]) { $1 })
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("Три числа через черту"))
-            #expect(try await cook.post("\(path)/meals", again.merging(["nutrients-0": "14,2/12/36,4"]) { $1 }).status == .seeOther)
-            #expect(try await cook.post("\(path)/publication", ["day": (day + 1).iso]).status == .seeOther)
+            try await expectEqual(cook.post("\(path)/meals", again.merging(["nutrients-0": "14,2/12/36,4"]) { $1 }).status, .seeOther)
+            try await expectEqual(cook.post("\(path)/publication", ["day": (day + 1).iso]).status, .seeOther)
             let dish = try await canteen.database.read {
                 try MenuOfDay.meals(school: canteen.school, day: day + 1, in: $0).first?.dishes.first
             }
@@ -112,8 +112,8 @@ import Web
                 insert into product (id, school_id, name, product_group, price_kopecks)
                 values (\(UUID.v7()), \(school), 'чай ', 'Напитки', 1300)
                 """)
-            #expect(try Product.put("ЧАЙ", group: "Напитки", price: Money(kopecks: 1_400), school: school, in: tx))
-            #expect(try !Product.put("Чай", group: "Напитки", price: Money(kopecks: 1_400), school: school, in: tx))
+            try expect(Product.put("ЧАЙ", group: "Напитки", price: Money(kopecks: 1_400), school: school, in: tx))
+            try expect(!Product.put("Чай", group: "Напитки", price: Money(kopecks: 1_400), school: school, in: tx))
             return try Product.all(of: school, in: tx).filter { $0.name.lowercased().contains("чай") }.map(\.price)
         }
         #expect(prices == [Money(kopecks: 1_400)])
@@ -137,7 +137,7 @@ import Web
                 #expect(said.contains(text), "\(text) in \(said)")
             }
             for name in ["2020-01-01-sm.xlsx", "findex.xlsx", "x"] {
-                #expect(try await nobody.get("/canteen/food/\(canteen.school.text)/\(name)").status == .notFound)
+                try await expectEqual(nobody.get("/canteen/food/\(canteen.school.text)/\(name)").status, .notFound)
             }
         }
     }

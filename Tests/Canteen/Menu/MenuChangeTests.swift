@@ -46,8 +46,8 @@ import Web
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let day = canteen.today + 3
             func first(after changes: [String: String], isReplaced: Bool) async throws -> DraftDish {
-                #expect(try await cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status == .seeOther)
-                #expect(try await Self.save(changes, on: day, cook).location?.contains("replaced=1") == isReplaced)
+                try await expectEqual(cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status, .seeOther)
+                try await expectEqual(Self.save(changes, on: day, cook).location?.contains("replaced=1"), isReplaced)
                 let dishes = try await canteen.database.read { try MenuDraft.of(canteen.school, on: day, in: $0)?.meals.first?.dishes }
                 #expect(dishes?.last?.kilocalories == 20.6 && dishes?.last?.section == "соус")
                 return try #require(dishes?.first)
@@ -57,9 +57,9 @@ import Web
                 name: "Рыба тушёная", yieldGrams: "100", price: price, kilocalories: 105.2, protein: 10, fat: 5, carbohydrates: 4,
                 recipe: "229",
                 allergens: "рыба", section: "блюдо")
-            #expect(try await first(after: ["dish-0": fish.name], isReplaced: true) == fish)
+            try await expectEqual(first(after: ["dish-0": fish.name], isReplaced: true), fish)
             let unknown = DraftDish(name: "Гуляш", yieldGrams: "90", price: price, recipe: "260", allergens: "", section: "2 блюдо")
-            #expect(try await first(after: ["dish-0": "Гуляш", "recipe-0": "260"], isReplaced: true) == unknown)
+            try await expectEqual(first(after: ["dish-0": "Гуляш", "recipe-0": "260"], isReplaced: true), unknown)
             let respelt = try await first(after: ["dish-0": "Котлеты"], isReplaced: false)
             #expect(respelt.kilocalories == 220.4 && respelt.recipe == "268" && respelt.allergens == "глютен")
         }
@@ -80,11 +80,12 @@ import Web
                     }
                 return meals.flatMap(\.dishes).map(\.section)
             }
-            #expect(try await sections(in: "tm2026-sm.xlsx") == ["2 блюдо", "соус", "блюдо"])
-            #expect(try await cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status == .seeOther)
-            #expect(try await Self.save(["section-0": "гор.блюдо", "dish-2": "Компот", "price-2": "9"], on: day, cook).status == .seeOther)
-            #expect(try await cook.post("\(Self.path)/publication", ["day": day.iso]).status == .seeOther)
-            #expect(try await sections(in: "\(day)-sm.xlsx") == ["гор.блюдо", "соус", "напиток"])
+            try await expectEqual(sections(in: "tm2026-sm.xlsx"), ["2 блюдо", "соус", "блюдо"])
+            try await expectEqual(cook.post("\(Self.path)/cycle", ["day": day.iso, "number": "1"]).status, .seeOther)
+            try await expectEqual(
+                Self.save(["section-0": "гор.блюдо", "dish-2": "Компот", "price-2": "9"], on: day, cook).status, .seeOther)
+            try await expectEqual(cook.post("\(Self.path)/publication", ["day": day.iso]).status, .seeOther)
+            try await expectEqual(sections(in: "\(day)-sm.xlsx"), ["гор.блюдо", "соус", "напиток"])
         }
     }
 
@@ -103,23 +104,23 @@ import Web
                     "\($0.version) \($0.ended)"
                 }
             }
-            #expect(try await cook.post("\(path)/cycle", ["day": day.iso, "number": "1"]).status == .seeOther)
-            #expect(try await cook.post("\(path)/publication", ["day": day.iso]).status == .seeOther)
+            try await expectEqual(cook.post("\(path)/cycle", ["day": day.iso, "number": "1"]).status, .seeOther)
+            try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .seeOther)
             try await canteen.order(day, at: canteen.now)
-            #expect(try await cook.get("\(path)?day=\(day)").body.contains("Заказано порций: 1."))
-            for _ in 1...2 { #expect(try await cook.post("\(path)/\(day)/withdrawal", [:]).status == .seeOther) }
-            #expect(try await told() == ["2 true"])
-            #expect(try await !mother.get("/canteen/meals?day=\(day)").body.contains("Котлета"))
-            #expect(try await cook.get("/canteen/food/\(canteen.school.text)/\(day)-sm.xlsx").status == .notFound)
+            try await expect(cook.get("\(path)?day=\(day)").body.contains("Заказано порций: 1."))
+            for _ in 1...2 { try await expectEqual(cook.post("\(path)/\(day)/withdrawal", [:]).status, .seeOther) }
+            try await expectEqual(told(), ["2 true"])
+            try await expect(!mother.get("/canteen/meals?day=\(day)").body.contains("Котлета"))
+            try await expectEqual(cook.get("/canteen/food/\(canteen.school.text)/\(day)-sm.xlsx").status, .notFound)
             let draft = try await cook.get("\(path)?day=\(day)")
             PagesTests.isWhole(draft)
             #expect(draft.body.contains("value=\"Котлета\"") && draft.body.contains("\(day)/end") && !draft.body.contains("/withdrawal"))
 
-            #expect(try await cook.post("\(path)/publication", ["day": day.iso]).status == .seeOther)
-            #expect(try await told() == ["3 false"])
-            #expect(try await cook.get("\(path)?day=\(day)").body.contains("Заказано порций: 1."))
-            for step in ["withdrawal", "end"] { #expect(try await cook.post("\(path)/\(day)/\(step)", [:]).status == .seeOther) }
-            #expect(try await !cook.get("\(path)?day=\(day)").body.contains("id=\"discard\""))
+            try await expectEqual(cook.post("\(path)/publication", ["day": day.iso]).status, .seeOther)
+            try await expectEqual(told(), ["3 false"])
+            try await expect(cook.get("\(path)?day=\(day)").body.contains("Заказано порций: 1."))
+            for step in ["withdrawal", "end"] { try await expectEqual(cook.post("\(path)/\(day)/\(step)", [:]).status, .seeOther) }
+            try await expect(!cook.get("\(path)?day=\(day)").body.contains("id=\"discard\""))
             let events = try await canteen.database.rows(
                 "select convert_from(body, 'UTF8')::jsonb->'data'->>'ended' from outbox where type = \(MenuPublished.name) order by seq",
                 as: String.self)
@@ -146,6 +147,6 @@ import Web
         await #expect(throws: WithdrawMenu.Refused.isSold) { try await withdraw(today, at: canteen.now) }
         try await canteen.decline(sale)
         try await withdraw(today, at: canteen.now)
-        #expect(try await canteen.database.read { try MenuOfDay.served(school: school, day: today, in: $0) }.isEmpty)
+        try await expect(canteen.database.read { try MenuOfDay.served(school: school, day: today, in: $0) }.isEmpty)
     }
 }

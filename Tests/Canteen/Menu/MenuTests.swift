@@ -50,11 +50,11 @@ import Testing
             }
         }
         #expect(sums == [Money(kopecks: 7_747), Money(kopecks: 9_295)])
-        #expect(try await announced() == first.days)
+        try await expectEqual(announced(), first.days)
         let second = try await bring(try Self.kaspiysk())
         #expect(second.days == 0)
         #expect(second.unchangedDays == first.days)
-        #expect(try await announced() == first.days)
+        try await expectEqual(announced(), first.days)
     }
 
     @Test("A menu of last spring is served again on other days")
@@ -81,7 +81,7 @@ import Testing
                 """))
         #expect(report.bad.map(\.line) == [3, 4, 5, 6])
         #expect(report.days == 1 && report.dishes == 1)
-        #expect(try await bring(NamedRows(text: "a,b\n1,2\n")).bad.count == 1)
+        try await expectEqual(bring(NamedRows(text: "a,b\n1,2\n")).bad.count, 1)
     }
 
     /// A kitchen's file, as it comes.
@@ -108,12 +108,12 @@ import Testing
         }
         let first = try await bring(file: lunch(""))
         #expect(first.days == 0 && first.bad.map(\.line) == [3])
-        #expect(try await meals("2027-01-21") == [])
-        #expect(try await bring(file: lunch("41,00")).days == 1)
+        try await expectEqual(meals("2027-01-21"), [])
+        try await expectEqual(bring(file: lunch("41,00")).days, 1)
         let before = try await meals("2027-01-21")
         #expect(before.map(\.price) == [Money(kopecks: 6_150)])
-        #expect(try await bring(file: lunch("")).bad.map(\.line) == [3])
-        #expect(try await meals("2027-01-21") == before)
+        try await expectEqual(bring(file: lunch("")).bad.map(\.line), [3])
+        try await expectEqual(meals("2027-01-21"), before)
     }
 
     @Test("A meal's name holds for its whole block: breakfast is three dishes; calories have a comma")
@@ -125,11 +125,11 @@ import Testing
             1-4 классы;;2027-01-22;Завтрак;Омлет;150;220,5;41,20
 
             """
-        #expect(try await bring(file: Self.columns + block).bad.isEmpty)
+        try await expect(bring(file: Self.columns + block).bad.isEmpty)
         let breakfast = try await meals("2027-01-20")
         #expect(breakfast.map(\.kind) == [.breakfast] && breakfast.map(\.price) == [Money(kopecks: 6_147)])
         #expect(breakfast.first?.dishes.map(\.name) == ["Каша гречневая", "Тефтели", "Компот"])
-        #expect(try await meals("2027-01-22").first?.dishes.first?.kilocalories == 220.5)
+        try await expectEqual(meals("2027-01-22").first?.dishes.first?.kilocalories, 220.5)
     }
 
     @Test("A changed day is announced again with a higher version, and republishing tells the newest")
@@ -142,9 +142,9 @@ import Testing
         let published = try await canteen.database.read { try MenuOfDay.published(after: nil, limit: 10, in: $0) }
         #expect(published.map(\.version) == [2])
         #expect(published.first?.meals.map(\.price) == [Money(kopecks: 3_100)])
-        #expect(try await announced() == 2)
+        try await expectEqual(announced(), 2)
         let last = published.first?.menuID
-        #expect(try await canteen.database.read { try MenuOfDay.published(after: last, limit: 10, in: $0) }.isEmpty)
+        try await expect(canteen.database.read { try MenuOfDay.published(after: last, limit: 10, in: $0) }.isEmpty)
     }
 
     @Test("CA-03: a meal is sold as one bundle that unfolds into its dishes")

@@ -33,7 +33,7 @@ import Testing
             let form = ["ration": "1-4 классы"]
             let text = "\u{feff}Меню на осень\nДень\tПриём пищи\tБлюдо\tЦена\n1\tОбед\tБорщ\t41,50\n2\tЗавтрак\tКаша\t20\n"
             let file = try #require(text.data(using: .utf16LittleEndian))
-            #expect(try await cook.post(path, form, file: "list", named: "menu.txt", file).status == .seeOther)
+            try await expectEqual(cook.post(path, form, file: "list", named: "menu.txt", file).status, .seeOther)
             let lacking = try await cook.post(path, form, file: "list", named: "menu.csv", Data("День;Приём пищи\n1;Обед\n".utf8))
             #expect(lacking.status == .unprocessableContent && lacking.body.contains("«блюдо»"))
             let school = counter.canteen.school
@@ -57,8 +57,8 @@ import Testing
             let keys = ["week", "day_no", "meal", "dish", "yield_g", "", "price_rub"].enumerated().map {
                 ("column-\($0.offset)", $0.element)
             }
-            #expect(try await cook.post(columns, Dictionary(uniqueKeysWithValues: keys + [("kind", "federal")])).status == .seeOther)
-            #expect(try await !bring().hasSuffix("/columns"))
+            try await expectEqual(cook.post(columns, Dictionary(uniqueKeysWithValues: keys + [("kind", "federal")])).status, .seeOther)
+            try await expect(!bring().hasSuffix("/columns"))
         }
     }
 
@@ -80,17 +80,17 @@ import Testing
             let preview = try await cook.get(address)
             PagesTests.isWhole(preview)
             for words in ["Сырники &lt;с&gt; мёдом", "Ужин", "44,00", "Ильина"] { #expect(preview.body.contains(words), "\(words)") }
-            #expect(try await cycle().days.isEmpty)
-            for _ in 1...2 { #expect(try await cook.post(address, [:]).location == address) }
-            #expect(try await cycle().days.mapValues { $0.map(\.price) } == [106: [Money(kopecks: 4_400)]])
+            try await expect(cycle().days.isEmpty)
+            for _ in 1...2 { try await expectEqual(cook.post(address, [:]).location, address) }
+            try await expectEqual(cycle().days.mapValues { $0.map(\.price) }, [106: [Money(kopecks: 4_400)]])
 
             let saturday = canteen.today + 8
             for step in ["cycle", "publication"] {
-                #expect(try await cook.post("/canteen/kitchen/day/\(step)", ["day": saturday.iso]).status == .seeOther)
+                try await expectEqual(cook.post("/canteen/kitchen/day/\(step)", ["day": saturday.iso]).status, .seeOther)
             }
             let served = try await canteen.database.read { try MenuOfDay.meals(school: canteen.school, day: saturday, in: $0) }
             #expect(served.map(\.kind) == [.dinner])
-            #expect(try await cook.get("/canteen/kitchen?day=\(saturday)").body.contains("Ужин"))
+            try await expect(cook.get("/canteen/kitchen?day=\(saturday)").body.contains("Ужин"))
         }
     }
 

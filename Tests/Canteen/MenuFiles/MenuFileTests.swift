@@ -97,7 +97,7 @@ import Testing
         func last(of count: Int) throws -> String? {
             Self.meals(try Self.read(text: "День;Приём пищи;Блюдо\n" + (1...count).map { "\($0);Обед;Суп \($0)\n" }.joined())).last
         }
-        #expect(try last(of: 10) == "2.5 lunch: Суп 10" && last(of: 12) == "2.6 lunch: Суп 12" && last(of: 20) == "4.5 lunch: Суп 20")
+        try expect(last(of: 10) == "2.5 lunch: Суп 10" && last(of: 12) == "2.6 lunch: Суп 12" && last(of: 20) == "4.5 lunch: Суп 20")
         let through = try Self.read(SampleBook(Self.cycle + "1;5;Обед;;Щи;;;1\n2;6;Обед;;Уха;;;1"))
         #expect(Self.meals(through) == ["1.5 lunch: Щи", "2.1 lunch: Уха"])
         let named = try Self.read(text: "День;Приём пищи;Блюдо\nПятница;Обед;Щи\nПонедельник;Обед;Уха\n")
@@ -109,7 +109,7 @@ import Testing
         let titled = try Self.read(SampleBook(rows))
         #expect(Self.meals(titled) == ["1.1 breakfast: Каша", "2.3 lunch: Уха"] && titled.account.isEmpty)
         let days = SampleBook([.init("Вторник", Self.daily + "Обед;;Щи;;9"), .init("Среда", Self.daily + "Обед;;Уха;;9")])
-        #expect(Self.meals(try Self.read(days)) == ["1.2 lunch: Щи", "1.3 lunch: Уха"])
+        expectEqual(Self.meals(try Self.read(days)), ["1.2 lunch: Щи", "1.3 lunch: Уха"])
         let header = "День;Прием пищи;Блюдо;Цена\n"
         let weeks = try Self.read(
             SampleBook([
@@ -119,7 +119,7 @@ import Testing
         #expect(Self.meals(weeks) == ["1.1 lunch: Щи", "2.1 lunch: Уха"] && Self.account(weeks).contains("Sheet «Старшие»"))
         let list = try Self.read(text: header + "Неделя 2;;;\nЧетверг;;;\n;Полдник;;\n;;Кефир;12\n;;Сушка;3\n")
         #expect(Self.meals(list) == ["2.4 snack: Кефир, Сушка"])
-        #expect(Self.meals(try Self.read(SampleBook("Вторник\n" + Self.daily + "Обед;;Щи;;9"))) == ["lunch: Щи"])
+        expectEqual(Self.meals(try Self.read(SampleBook("Вторник\n" + Self.daily + "Обед;;Щи;;9"))), ["lunch: Щи"])
     }
 
     @Test("Units go, computed prices are rounded, and what is no figure is named") func figures() throws {

@@ -42,7 +42,7 @@ import Testing
         let menu = try Self.menu(Data((Self.header + rows).utf8))
         #expect(menu.days.values.flatMap { $0.map(\.shift) } == ["1 смена", "2 смена"] && menu.bad.map(\.line) == [5])
         #expect(menu.account.lines.joined().contains("The menu of 05.03.2027 (Плов)"))
-        #expect(menu.beginning(try #require(Day("2027-03-05"))).account.lines.joined().contains("(Щи · Уха): The day is over"))
+        expect(menu.beginning(try #require(Day("2027-03-05"))).account.lines.joined().contains("(Щи · Уха): The day is over"))
     }
 
     @Test("The date may stand in the title alone, unless the list could be of several days") func titled() throws {

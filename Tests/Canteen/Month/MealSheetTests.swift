@@ -65,23 +65,23 @@ import Testing
             try await canteen.sell(.v7(), of: [(try await canteen.item(.breakfast), 1), (canteen.tea, 1)])
             try await ledger.answerAll()
             // Neither the parents' part of a breakfast nor tea is another meal.
-            #expect(try await sheet().marks == ["+"])
+            try await expectEqual(sheet().marks, ["+"])
             try await canteen.sell([.lunch])
             try await ledger.answerAll()
-            #expect(try await sheet().marks == ["+•"])
+            try await expectEqual(sheet().marks, ["+•"])
             let account: MealMonthAccount = MealMonthAccount(
                 personID: canteen.masha, paidIn: Money(roubles: 400),
                 balance: try #require(ledger.balances[canteen.masha]),
                 opening: Money(roubles: 300), transferred: Money(roubles: -200))
             try await Self.hear(version: 1, isClosed: true, accounts: [account], canteen)
-            #expect(
-                try await sheet().accounts?.rows.map(\.amounts) == [[30_000, 40_000, -20_000, 9_000, 1_500, 39_500]])
+            try await expectEqual(
+                sheet().accounts?.rows.map(\.amounts), [[30_000, 40_000, -20_000, 9_000, 1_500, 39_500]])
             try await canteen.database.execute("update booked_month set titles = titles - 'marksPaidMeals'")
             try await canteen.database.execute(
                 "update month_account set opening_kopecks = null, transferred_kopecks = null")
             let signed: Sheet = try await sheet()
             #expect(signed.marks == ["+"] && signed.accounts == nil)
-            #expect(try await accountant.get(path + query).body.contains("395,00"))
+            try await expect(accountant.get(path + query).body.contains("395,00"))
         }
     }
 
@@ -103,7 +103,7 @@ import Testing
             #expect(told.map(\.amount.kopecks) == [16_800, 0, 16_800] && Set(told.map(\.compensationID)).count == 1)
             let page: String = try await Self.accountant(at: counter)
                 .get("/canteen/schools/\(canteen.school.text)/compensation?month=2026-11").body
-            #expect(page.contains("/payouts/\(try #require(told.first).compensationID.text)"))
+            expect(page.contains("/payouts/\(try #require(told.first).compensationID.text)"))
             #expect(!page.contains(canteen.timur.text))
         }
     }

@@ -86,17 +86,17 @@ import Testing
         // Nobody has a kopeck: what was eaten is paid all the same.
         let ledger = LedgerOfTests(canteen, [:])
         for one in (sold + sold + dice.some(of: sold)).shuffled(using: &dice) {
-            #expect(try await settle(one, at: monday).isKept, "seed \(seed)")
+            try await expect(settle(one, at: monday).isKept, "seed \(seed)")
             if dice.chance(20) { try await ledger.answer(dice.some(of: ledger.asked())) }
         }
         try await ledger.answer(ledger.asked())
-        for one in dice.some(of: sold) { #expect(try await settle(one, at: monday).sale.state == .completed, "seed \(seed)") }
+        for one in dice.some(of: sold) { try await expectEqual(settle(one, at: monday).sale.state, .completed, "seed \(seed)") }
         let price = Dictionary(uniqueKeysWithValues: list.items.map { ($0.item, $0.price) })
         let sums = sold.map { one in one.lines.reduce(Money.zero) { $0 + (price[$1.item] ?? .zero) * $1.quantity } }
         for (one, sum) in zip(sold, sums) {
             let sale = try #require(try await canteen.sale(one.id))
             #expect(sale.state == .completed && sale.amount == sum && sale.day == canteen.today && sale.soldAt == one.at, "seed \(seed)")
-            #expect(try await canteen.said(one.id) == ["ledger.charge.v1", "canteen.sale.completed.v1"], "seed \(seed)")
+            try await expectEqual(canteen.said(one.id), ["ledger.charge.v1", "canteen.sale.completed.v1"], "seed \(seed)")
         }
         #expect(ledger.posted.count == sold.count && ledger.posted.values.map(\.amount).total == sums.total, "seed \(seed)")
         #expect(ledger.posted.values.allSatisfy { $0.offlineDay == canteen.today && $0.expiresAt == nil }, "seed \(seed)")
@@ -112,16 +112,16 @@ import Testing
         let sold = Sold(
             id: id, till: tills[0], sequence: 1, child: canteen.masha, lines: [.init(item: canteen.tea, quantity: 1)], prices: list.id,
             at: canteen.now)
-        #expect(try await !settle(sold, at: canteen.now).isKept)
+        try await expect(!settle(sold, at: canteen.now).isKept)
         try await canteen.giveUp(id)
-        #expect(try await !settle(sold, at: canteen.now).isKept)
+        try await expect(!settle(sold, at: canteen.now).isKept)
         try await canteen.withdraw(id)
-        for _ in 1...3 { #expect(try await settle(sold, at: canteen.now).isKept) }
+        for _ in 1...3 { try await expect(settle(sold, at: canteen.now).isKept) }
         let ledger = LedgerOfTests(canteen, [:])
         let asked = try await ledger.asked()
         #expect(asked.map(\.attempt) == [1, 2])
         try await ledger.answer(asked.filter { $0.attempt == 2 })
-        #expect(try await canteen.sale(id)?.state == .completed)
+        try await expectEqual(canteen.sale(id)?.state, .completed)
         // With other goods it is another sale.
         let other = Sold(
             id: id, till: tills[0], sequence: 1, child: canteen.masha, lines: [.init(item: canteen.bun, quantity: 1)], prices: list.id,
@@ -141,12 +141,12 @@ import Testing
                 prices: list.id,
                 at: canteen.now + offset)
             ids.append(sold.id)
-            #expect(try await settle(sold, at: canteen.now + 3_600).sale.day == canteen.today)
+            try await expectEqual(settle(sold, at: canteen.now + 3_600).sale.day, canteen.today)
         }
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour'")
         let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
-        #expect(try await loop.giveUp() == 0)
-        for id in ids { #expect(try await canteen.attempt(id) == "asked") }
+        try await expectEqual(loop.giveUp(), 0)
+        for id in ids { try await expectEqual(canteen.attempt(id), "asked") }
     }
 
     @Test("BY-01, BY-05, BY-07: a till is given who may buy what; what it brings by prices of its own is told apart, and the rest is taken")
@@ -177,7 +177,7 @@ import Testing
             for words in [CanteenOfTests.mashasCard, "аллергия: орехи", #""free":12000"#, #""limitLeft":10000"#, #""aside":8000"#, "Борщ"] {
                 #expect(supply.body.contains(words), "\(words)")
             }
-            #expect(try await till.get("/canteen/tills/self/supply").body.contains(CanteenOfTests.mashasCard))
+            try await expect(till.get("/canteen/tills/self/supply").body.contains(CanteenOfTests.mashasCard))
             let prices = try #require(try JSONDecoder().decode(Supply.self, from: Data(supply.body.utf8)).days.first?.prices)
             let ids = [UUID.v7(), .v7(), .v7()]
             func sales(_ prices: [UUID]) -> String {
@@ -191,18 +191,18 @@ import Testing
             }
             let said = try await cashier.postJSON("/canteen/till/offline-sales", sales([prices, .v7()]))
             #expect(said.status == .ok && said.body.contains(#""isKept":true"#) && said.body.contains(#""wrong":""#))
-            #expect(try await till.postJSON("/canteen/tills/self/offline-sales", sales([prices])).body.contains(#""isKept":true"#))
-            #expect(try await canteen.said(ids[0]) == ["ledger.charge.v1"])
-            #expect(try await canteen.sale(ids[1]) == nil)
+            try await expect(till.postJSON("/canteen/tills/self/offline-sales", sales([prices])).body.contains(#""isKept":true"#))
+            try await expectEqual(canteen.said(ids[0]), ["ledger.charge.v1"])
+            try await expect(canteen.sale(ids[1]) == nil)
             let shift = try await cashier.get("/canteen/till/shift")
             PagesTests.isWhole(shift)
             #expect(shift.body.contains("без сети: 1"))
-            #expect(try await cashier.get("/canteen/till-worker.js").body.contains("addEventListener"))
-            #expect(try await counter.mother().get("/canteen/till/supply").status == .notFound)
+            try await expect(cashier.get("/canteen/till-worker.js").body.contains("addEventListener"))
+            try await expectEqual(counter.mother().get("/canteen/till/supply").status, .notFound)
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
-            #expect(try await cook.post("/canteen/kitchen/lending", ["lend": "много"]).status == .unprocessableContent)
-            #expect(try await cook.post("/canteen/kitchen/lending", ["lend": "150"]).status == .seeOther)
-            #expect(try await cashier.get("/canteen/till/supply", accept: "application/json").body.contains(#""lend":15000"#))
+            try await expectEqual(cook.post("/canteen/kitchen/lending", ["lend": "много"]).status, .unprocessableContent)
+            try await expectEqual(cook.post("/canteen/kitchen/lending", ["lend": "150"]).status, .seeOther)
+            try await expect(cashier.get("/canteen/till/supply", accept: "application/json").body.contains(#""lend":15000"#))
         }
     }
 }

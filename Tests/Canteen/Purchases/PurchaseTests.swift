@@ -39,7 +39,7 @@ import Web
             func undo(_ sale: UUID, _ reason: String = "не тот товар") async throws -> Browser.Seen {
                 try await cashier.post("/canteen/till/sales/\(sale.text)/undoing", ["reason": reason])
             }
-            #expect(try await undo(last, " ").status == .unprocessableContent)
+            try await expectEqual(undo(last, " ").status, .unprocessableContent)
             // A child who could not pay has come since.
             let refused = UUID.v7()
             let selling = SellGoods(
@@ -50,12 +50,12 @@ import Web
                 try selling.run(now: canteen.now + 60, in: $0, outbox: outbox)
             }
             try await canteen.decline(refused)
-            #expect(try await cashier.get("/canteen/till").body.contains("/canteen/till/sales/\(last.text)/undoing"))
+            try await expect(cashier.get("/canteen/till").body.contains("/canteen/till/sales/\(last.text)/undoing"))
             func undoable(after seconds: Double) async throws -> Set<UUID> {
                 Set(try await canteen.database.read { try RecentSale.of(canteen.cashier, at: canteen.now + seconds, in: $0).map(\.id) })
             }
-            #expect(try await undoable(after: UndoSale.longest - 1) == [first, last])
-            #expect(try await undoable(after: UndoSale.longest + 1) == [])
+            try await expectEqual(undoable(after: UndoSale.longest - 1), [first, last])
+            try await expectEqual(undoable(after: UndoSale.longest + 1), [])
             for (by, seconds) in [(canteen.cashier, UndoSale.longest + 1), (canteen.cook, 0)] {
                 let late: UndoSale = UndoSale(saleID: first, reason: "не тот товар", by: by)
                 let refusal: UndoSale.Refused? = try await canteen.database.transaction { tx in
@@ -69,15 +69,16 @@ import Web
             let done = try await undo(last)
             PagesTests.isWhole(done)
             #expect(!done.body.contains("\(last.text)/undoing") && done.body.contains("\(first.text)/undoing"))
-            #expect(try await undo(last).status == .conflict)
-            #expect(try await canteen.sale(last)?.state == .completed)
+            try await expectEqual(undo(last).status, .conflict)
+            try await expectEqual(canteen.sale(last)?.state, .completed)
             for _ in 1...2 { try await canteen.withdraw(last, wasPosted: true) }
-            #expect(try await canteen.sale(last)?.state == .undone)
-            #expect(
-                try await canteen.said(last) == [
+            try await expectEqual(canteen.sale(last)?.state, .undone)
+            try await expectEqual(
+                canteen.said(last),
+                [
                     "ledger.charge.v1", "canteen.sale.completed.v1", "ledger.charge.withdraw.v1", "canteen.sale.undone.v1",
                 ])
-            #expect(try await !cashier.get("/canteen/till").body.contains("\(last.text)/undoing"))
+            try await expect(!cashier.get("/canteen/till").body.contains("\(last.text)/undoing"))
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")
             #expect(purchases.body.contains("не тот товар"))
             let shift = try await cashier.get("/canteen/till/shift")
@@ -96,7 +97,7 @@ import Web
             let mother = try await counter.mother()
             let list = "/canteen/children/\(canteen.masha.text)/purchases"
             let path = "/canteen/children/\(canteen.masha.text)/purchases/\(sale.text)"
-            #expect(try await mother.get(list).body.contains(path))
+            try await expect(mother.get(list).body.contains(path))
             let page = try await mother.get(path)
             PagesTests.isWhole(page)
             #expect(
@@ -104,23 +105,23 @@ import Web
             let empty = try await mother.post(path, ["about": "other", "words": " "])
             #expect(empty.status == .unprocessableContent && empty.body.contains("Напишите в двух словах"))
             for words in ["Чай <холодный>", "Ещё раз"] {
-                #expect(try await mother.post(path, ["about": "quality", "words": words]).status == .seeOther)
+                try await expectEqual(mother.post(path, ["about": "quality", "words": words]).status, .seeOther)
             }
-            #expect(try await mother.get(list).body.contains("передано в столовую"))
+            try await expect(mother.get(list).body.contains("передано в столовую"))
             let told = try await mother.get(path)
             PagesTests.isWhole(told)
             #expect(told.body.contains("Чай &lt;холодный&gt;") && !told.body.contains("Ещё раз") && !told.body.contains("name=\"about\""))
 
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
-            #expect(try await cook.get("/canteen/kitchen").body.contains("1 жалоба ждёт ответа"))
+            try await expect(cook.get("/canteen/kitchen").body.contains("1 жалоба ждёт ответа"))
             let waiting = try await cook.get("/canteen/complaints")
             PagesTests.isWhole(waiting)
             let address = String(try #require(waiting.body.firstMatch(of: /action="(\/canteen\/complaints\/[^"#]+)/)?.output.1))
-            #expect(try await cook.post(address, ["answer": ""]).status == .unprocessableContent)
-            #expect(try await cook.post(address, ["state": "taken", "answer": ""]).status == .seeOther)
-            #expect(try await mother.get(path).body.contains("столовая разбирается"))
-            #expect(try await cook.post(address, ["answer": "Починили титан"]).status == .seeOther)
-            #expect(try await cook.post(address, ["answer": "Передумали"]).status == .notFound)
+            try await expectEqual(cook.post(address, ["answer": ""]).status, .unprocessableContent)
+            try await expectEqual(cook.post(address, ["state": "taken", "answer": ""]).status, .seeOther)
+            try await expect(mother.get(path).body.contains("столовая разбирается"))
+            try await expectEqual(cook.post(address, ["answer": "Починили титан"]).status, .seeOther)
+            try await expectEqual(cook.post(address, ["answer": "Передумали"]).status, .notFound)
             PagesTests.isWhole(try await cook.get("/canteen/complaints"))
             let said = try await canteen.database.rows(
                 "select convert_from(body, 'UTF8')::jsonb->'data'->>'answer' from outbox where type = 'canteen.complaint.answered.v1'",
@@ -132,10 +133,10 @@ import Web
             #expect(answered.body.contains("Починили титан") && answered.body.contains("name=\"about\""))
 
             let other = try await counter.reader(canteen.otherMother, kids: [.init(id: canteen.timur, name: "Тимур", accent: "sea")])
-            #expect(try await other.get(path).status == .notFound)
+            try await expectEqual(other.get(path).status, .notFound)
             // Somebody else's purchase under one's own child.
-            #expect(try await other.get(path.replacing(canteen.masha.text, with: canteen.timur.text)).status == .notFound)
-            #expect(try await other.post(address, ["answer": "Нет"]).status == .notFound)
+            try await expectEqual(other.get(path.replacing(canteen.masha.text, with: canteen.timur.text)).status, .notFound)
+            try await expectEqual(other.post(address, ["answer": "Нет"]).status, .notFound)
         }
     }
 
@@ -151,11 +152,11 @@ import Web
             try await canteen.decline(refused)
             let list = "/canteen/children/\(canteen.masha.text)/purchases"
             let mother = try await counter.mother()
-            #expect(try await mother.post("\(list)/\(sold.text)", ["about": "quality", "words": "Чай холодный"]).status == .seeOther)
-            #expect(try await mother.get(list).body.contains("Не хватает денег"))
+            try await expectEqual(mother.post("\(list)/\(sold.text)", ["about": "quality", "words": "Чай холодный"]).status, .seeOther)
+            try await expect(mother.get(list).body.contains("Не хватает денег"))
 
             let masha = try await counter.reader(canteen.masha, isPupil: true)
-            #expect(try await masha.get("/canteen/meals").body.contains(list))
+            try await expect(masha.get("/canteen/meals").body.contains(list))
             let page = try await masha.get(list)
             PagesTests.isWhole(page)
             #expect(page.body.contains("Чай") && page.body.contains("15\u{a0}₽") && page.body.contains("личная покупка"))
@@ -166,8 +167,8 @@ import Web
             PagesTests.isWhole(one)
             #expect(one.body.contains("15\u{a0}₽") && !one.body.contains("холодный") && !one.body.contains("name=\"about\""))
             #expect(!one.body.contains("/refund"))
-            #expect(try await masha.get("\(list)/\(refused.text)").status == .notFound)
-            #expect(try await masha.post("\(list)/\(sold.text)", ["about": "quality", "words": ""]).status == .notFound)
+            try await expectEqual(masha.get("\(list)/\(refused.text)").status, .notFound)
+            try await expectEqual(masha.post("\(list)/\(sold.text)", ["about": "quality", "words": ""]).status, .notFound)
         }
     }
 
@@ -191,7 +192,7 @@ import Web
         let unknown = UUID.v7()
         try await canteen.sell(right)
         try await canteen.accept(right)
-        #expect(try await report().differences.isEmpty)
+        try await expect(report().differences.isEmpty)
         for sale in [late, dearer, waiting] { try await canteen.sell(sale) }
         let answers = [
             accepted(late, on: canteen.today + 1), accepted(dearer, 1_600, on: canteen.today), accepted(unknown, on: canteen.today),
@@ -238,7 +239,7 @@ import Web
             let right = try await page(2, 1, 1_500)
             #expect(right.contains("По данным учёта: 1 списание, 15\u{a0}₽") && right.contains("Всё проданное списано"))
             #expect(!right.contains("/ledger/settlement"), "a cashier keeps no books")
-            #expect(try await page(1, 9, 99_900).contains("По данным учёта: 1 списание"), "an older message changes nothing")
+            try await expect(page(1, 9, 99_900).contains("По данным учёта: 1 списание"), "an older message changes nothing")
             let more = try await page(3, 2, 4_000)
             #expect(more.contains("По данным учёта на 25\u{a0}₽ больше, чем сообщено столовой.") && !more.contains("Всё проданное списано"))
         }
@@ -264,8 +265,8 @@ import Web
             )
             try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
             PagesTests.isWhole(try await counter.reader(accountant, sections: ["desk"]).get("/canteen/sales"))
-            #expect(try await counter.mother().get("/canteen/sales").status == .notFound)
-            #expect(try await cashier.get("/canteen/sales").status == .notFound)
+            try await expectEqual(counter.mother().get("/canteen/sales").status, .notFound)
+            try await expectEqual(cashier.get("/canteen/sales").status, .notFound)
         }
     }
 }

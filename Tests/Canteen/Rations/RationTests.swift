@@ -94,7 +94,7 @@ import Web
             let other = try await parts(
                 try await counter.reader(canteen.otherMother, kids: [.init(id: canteen.timur, name: "Тимур", accent: "sky")]))
             // In the order of the day, whatever the kitchen's.
-            #expect(try #require(other.own.range(of: "Омлет")).lowerBound < #require(other.own.range(of: "Борщ")).lowerBound)
+            try expect(#require(other.own.range(of: "Омлет")).lowerBound < #require(other.own.range(of: "Борщ")).lowerBound)
             // Whoever has no child there sees everything at once.
             let cashier = try await counter.reader(canteen.cashier, sections: ["till", "meals"]).get("/canteen/meals")
             #expect(cashier.body.contains("<details class=\"fold\" data-printed open>"))
@@ -114,26 +114,26 @@ import Web
             let teacher = try await counter.reader(canteen.classTeacher)
             PagesTests.isWhole(try await teacher.get(path))
             let field = "child-\(canteen.masha.text)"
-            #expect(try await teacher.post(path, ["class": "", field: "ОВЗ"]).status == .seeOther)
+            try await expectEqual(teacher.post(path, ["class": "", field: "ОВЗ"]).status, .seeOther)
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let till = try await cashier.get("/canteen/till?card=\(CanteenOfTests.mashasCard)")
             PagesTests.isWhole(till)
             let first = try #require(till.body.components(separatedBy: "Другие рационы").first)
             #expect(first.contains(/<span>Обед\s*<\/span>/) && first.contains("110\u{a0}₽") && !first.contains("80\u{a0}₽"))
             #expect(till.body.contains("Обед, 1-4 классы"))
-            #expect(try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Суп протёртый"))
+            try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Суп протёртый"))
             let gone = try await teacher.post(path, ["class": "небывалый|", field: "ОВЗ"])
             #expect(gone.status == .unprocessableContent && gone.body.contains("Такого рациона в меню больше нет."))
-            #expect(try await teacher.post(path, ["class": "5-11 классы|", field: ""]).status == .seeOther)
-            #expect(try await counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
+            try await expectEqual(teacher.post(path, ["class": "5-11 классы|", field: ""]).status, .seeOther)
+            try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
             let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day="
-            #expect(try await counter.mother().get(short + canteen.today.iso).body.contains("Борщ"))
-            #expect(try await counter.mother().get(short + (canteen.today + 30).iso).body.isEmpty)
+            try await expect(counter.mother().get(short + canteen.today.iso).body.contains("Борщ"))
+            try await expect(counter.mother().get(short + (canteen.today + 30).iso).body.isEmpty)
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let all = try await cook.get("/canteen/rations")
             PagesTests.isWhole(all)
             #expect(all.body.contains("3\u{a0}«Б»") && all.body.contains("5-11 классы"))
-            #expect(try await teacher.get("/canteen/classes/\(canteen.otherClass.text)/rations").status == .notFound)
+            try await expectEqual(teacher.get("/canteen/classes/\(canteen.otherClass.text)/rations").status, .notFound)
         }
     }
 }

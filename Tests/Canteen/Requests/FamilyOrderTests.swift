@@ -28,21 +28,21 @@ import Web
             PagesTests.isWhole(page)
             #expect(page.body.contains("Не заказано.") && page.body.contains("action=\"\(orders)\""))
             let form = ["day": tomorrow.iso, "meal": "lunch", "until": "day"]
-            #expect(try await mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .seeOther)
-            #expect(try await mother.get("/canteen/meals?day=\(tomorrow)").body.contains("Заказано вами."))
+            try await expectEqual(mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status, .seeOther)
+            try await expect(mother.get("/canteen/meals?day=\(tomorrow)").body.contains("Заказано вами."))
             let teacher = try await counter.reader(canteen.classTeacher)
-            #expect(
-                try await teacher.get("/canteen/classes/\(canteen.ownClass.text)/meals?day=\(tomorrow)").body.contains("заказала семья"))
+            try await expect(
+                teacher.get("/canteen/classes/\(canteen.ownClass.text)/meals?day=\(tomorrow)").body.contains("заказала семья"))
             let pupil = try await counter.reader(canteen.masha, isPupil: true)
-            #expect(try await pupil.post(orders, form.merging(["wanted": "no"]) { $1 }).status == .seeOther)
-            #expect(try await canteen.places(tomorrow).allSatisfy { !$0.isOrdered })
+            try await expectEqual(pupil.post(orders, form.merging(["wanted": "no"]) { $1 }).status, .seeOther)
+            try await expect(canteen.places(tomorrow).allSatisfy { !$0.isOrdered })
             // Today is cooked: there is no button, and a late form is told so.
             let today = try await mother.get("/canteen/meals?day=\(canteen.today)")
             #expect(!today.body.contains("action=\"\(orders)\""))
             let late = try await mother.post(orders, ["day": canteen.today.iso, "meal": "lunch", "wanted": "yes", "until": "day"])
             #expect(late.status == .conflict)
             let other = try await counter.reader(canteen.otherMother)
-            #expect(try await other.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .notFound)
+            try await expectEqual(other.post(orders, form.merging(["wanted": "yes"]) { $1 }).status, .notFound)
         }
     }
 
@@ -71,7 +71,7 @@ import Web
                     "select concat_ws(' ', side, from_on, is_standing, is_wanted) from meal_wish order by 1", as: String.self)
             }
             try await canteen.order(tomorrow, of: canteen.masha, by: .schoolClass, at: canteen.now)
-            #expect(try await mother.get("/canteen/meals?day=\(tomorrow)").body.contains("Заказать или отменить можно до"))
+            try await expect(mother.get("/canteen/meals?day=\(tomorrow)").body.contains("Заказать или отменить можно до"))
             let presses = [
                 ("no", "day", "Отменено на "), ("yes", "all", "Заказано на каждый день с "), ("no", "day", "Отменено на "),
                 ("no", "all", "Отменено на все дни с "), ("yes", "day", "Заказано на "),
@@ -82,16 +82,16 @@ import Web
                 let done = try await page(after: orders, press)
                 #expect(done.contains("role=\"status\">\(words)") && undoing(on: done).count == 2)
                 for _ in 1...2 {
-                    #expect(try await page(after: "\(orders)/undoing", undoing(on: done)).contains("Вернули как было."))
-                    #expect(try await wishes() == before)
+                    try await expect(page(after: "\(orders)/undoing", undoing(on: done)).contains("Вернули как было."))
+                    try await expectEqual(wishes(), before)
                 }
                 _ = try await page(after: orders, press)
-                #expect(try await undoing(on: page(after: orders, press)).isEmpty, "a repeated press has nothing to take back")
+                try await expect(undoing(on: page(after: orders, press)).isEmpty, "a repeated press has nothing to take back")
             }
-            #expect(try await mother.post("\(orders)/undoing", ["day": canteen.today.iso, "meal": "lunch"]).status == .conflict)
-            #expect(try await mother.post("\(orders)/undoing", meal.merging(["was-of-day": "perhaps"]) { $1 }).status == .badRequest)
-            #expect(try await counter.reader(canteen.otherMother).post("\(orders)/undoing", meal).status == .notFound)
-            #expect(try await mother.get("/canteen/meals?day=\(canteen.today)").body.contains("Приём заявок закрыт с"))
+            try await expectEqual(mother.post("\(orders)/undoing", ["day": canteen.today.iso, "meal": "lunch"]).status, .conflict)
+            try await expectEqual(mother.post("\(orders)/undoing", meal.merging(["was-of-day": "perhaps"]) { $1 }).status, .badRequest)
+            try await expectEqual(counter.reader(canteen.otherMother).post("\(orders)/undoing", meal).status, .notFound)
+            try await expect(mother.get("/canteen/meals?day=\(canteen.today)").body.contains("Приём заявок закрыт с"))
         }
     }
 
@@ -149,7 +149,7 @@ import Web
                 // The first request about a child also reads his school's zone, which the service then remembers.
                 _ = try await mother.get(path)
                 let log = StatementLog()
-                #expect(try await log.noting { try await mother.get(path) }.status == .ok)
+                try await expectEqual(log.noting { try await mother.get(path) }.status, .ok)
                 #expect((2...budget).contains(log.statements.count), "\(path): \(log.statements.count)")
             }
         }
@@ -172,19 +172,19 @@ import Web
                 }
             }
             let mother = try await counter.mother()
-            #expect(try await mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status == .seeOther)
+            try await expectEqual(mother.post(orders, form.merging(["wanted": "yes"]) { $1 }).status, .seeOther)
             let page: String = try await mother.get("/canteen/meals").body
             #expect(page.contains("?day=\(tomorrow)\" aria-current=\"date\"") && page.contains("action=\"\(orders)\""))
             #expect(page.contains(/<td class="shown">\s*<span>обед</))
-            #expect(try await told().isEmpty)
+            try await expect(told().isEmpty)
 
             let pupil = try await counter.reader(canteen.masha, isPupil: true)
             for _ in 1...2 { _ = try await pupil.post(orders, form.merging(["wanted": "no"]) { $1 }) }
             _ = try await pupil.post(orders + "/undoing", form.merging(["was-from-day": "yes"]) { $1 })
-            #expect(try await told() == ["true false", "true true"])
+            try await expectEqual(told(), ["true false", "true true"])
             // An undoing that takes her mother's order away is a change as well.
             _ = try await pupil.post(orders + "/undoing", form)
-            #expect(try await told().dropFirst(2) == ["true false"])
+            try await expectEqual(told().dropFirst(2), ["true false"])
         }
     }
 
@@ -203,7 +203,7 @@ import Web
             let several = try await cashier.get("/canteen/till?card=%D0%B1%D0%B5%D0%BB%D0%BE%D0%B2")
             PagesTests.isWhole(several)
             #expect(several.body.contains("?person=\(canteen.masha.text)") && several.body.contains("?person=\(canteen.timur.text)"))
-            #expect(try await cashier.get("/canteen/till?card=0270000002").body.contains("Тимур Белов"))
+            try await expect(cashier.get("/canteen/till?card=0270000002").body.contains("Тимур Белов"))
             let sale = UUID.v7()
             async let answered: Void = counter.accepting(sale)
             let paid = try await cashier.post(
@@ -228,17 +228,18 @@ import Web
             }
             let slip = try await sell()
             _ = try await sell()
-            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": " "]).status == .unprocessableContent)
+            try await expectEqual(cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": " "]).status, .unprocessableContent)
             let till = try await cashier.get("/canteen/till").body
             #expect(till.contains("/canteen/till/sales/\(slip.text)/undoing"))
             #expect(till.contains(#"data-sale="\#(slip.text)" data-person="\#(canteen.masha.text)" data-kopecks="#))
             #expect(till.contains(#"data-day="\#(canteen.today.iso)" data-meals="" data-sold-at="#))
-            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status == .ok)
-            #expect(try await cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status == .conflict)
+            try await expectEqual(cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status, .ok)
+            try await expectEqual(cashier.post("/canteen/till/sales/\(slip.text)/undoing", ["reason": "не тот товар"]).status, .conflict)
             for _ in 1...2 { try await canteen.withdraw(slip, wasPosted: true) }
-            #expect(try await canteen.sale(slip)?.state == .undone)
-            #expect(
-                try await canteen.said(slip) == [
+            try await expectEqual(canteen.sale(slip)?.state, .undone)
+            try await expectEqual(
+                canteen.said(slip),
+                [
                     "ledger.charge.v1", "canteen.sale.completed.v1", "ledger.charge.withdraw.v1", "canteen.sale.undone.v1",
                 ])
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")

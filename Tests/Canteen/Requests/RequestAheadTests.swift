@@ -56,34 +56,34 @@ import Testing
             let path: String = "/canteen/coming-classes/\(canteen.otherClass.text)/meals"
             let tick: String = "\(canteen.masha.text).lunch"
             let form: [String: String] = ["day": day.iso, "seen": tick, "eats": tick, "until": "all"]
-            #expect(try await coming.get(path).status == .notFound)
+            try await expectEqual(coming.get(path).status, .notFound)
 
             try await schedule(1, masha: canteen.otherClass)
             let page: Browser.Seen = try await coming.get(path + "?day=\(canteen.today)")
             PagesTests.isWhole(page)
             #expect(page.body.contains(tick) && !page.body.contains(canteen.timur.text))
-            #expect(try await present.get(path).status == .notFound)
+            try await expectEqual(present.get(path).status, .notFound)
             let family: Places = try await canteen.database.read { tx in
                 try Places(of: Directory.children([canteen.timur], in: tx), school: canteen.school, on: day, in: tx)
             }
             #expect(family.pupils.count == 1 && family.all.isEmpty && family.unserved.isEmpty)
             let own: String = "/canteen/classes/\(canteen.ownClass.text)/meals"
-            #expect(try await present.get(own + "?day=\(day)").body.contains("в этом классе другие ученики"))
-            #expect(try await present.post(own, form).status == .unprocessableContent)
+            try await expect(present.get(own + "?day=\(day)").body.contains("в этом классе другие ученики"))
+            try await expectEqual(present.post(own, form).status, .unprocessableContent)
             let early: [String: String] = form.merging(["day": canteen.today.iso]) { $1 }
-            #expect(try await coming.post(path, early).status == .unprocessableContent)
-            #expect(try await coming.post(path, form).status == .seeOther)
-            #expect(try await isOrdered())
+            try await expectEqual(coming.post(path, early).status, .unprocessableContent)
+            try await expectEqual(coming.post(path, form).status, .seeOther)
+            try await expect(isOrdered())
             let portions: String = try await counter.reader(canteen.cook)
                 .get("/canteen/kitchen/portions?day=\(day)").body
             #expect(portions.contains("Обед: 1") && portions.contains("Плов") && !portions.contains("Борщ"))
 
             try await schedule(2, masha: canteen.ownClass)
-            #expect(try await !isOrdered())
+            try await expect(!isOrdered())
             try await schedule(3, masha: nil)
-            #expect(try await !isOrdered())
+            try await expect(!isOrdered())
             try await schedule(4, masha: canteen.otherClass)
-            #expect(try await isOrdered())
+            try await expect(isOrdered())
         }
     }
 
@@ -95,13 +95,13 @@ import Testing
             budget: .federal, rates: [MealRate(from: day - 200, amount: Money(roubles: 80))])
         try await canteen.database.transaction { try SaveCategory(category: free).run(in: $0, outbox: canteen.outbox) }
         try await canteen.order(canteen.today, isStanding: true, by: .family, at: canteen.now - 86_400)
-        #expect(try await isOrdered())
+        try await expect(isOrdered())
         try await schedule(1, masha: canteen.otherClass)
-        #expect(try await !isOrdered())
+        try await expect(!isOrdered())
         let round: PublishNewYearMeals = PublishNewYearMeals(
             database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
-        #expect(try await round.tell(at: canteen.now) == 1)
-        #expect(try await round.tell(at: canteen.now + 3600) == 0)
+        try await expectEqual(round.tell(at: canteen.now), 1)
+        try await expectEqual(round.tell(at: canteen.now + 3600), 0)
         let told: [NewYearMealsChanged] = try await canteen.database.read {
             try PublishNewYearMeals.told(after: nil, limit: 9, in: $0)
         }

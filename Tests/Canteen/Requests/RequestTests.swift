@@ -81,22 +81,22 @@ extension CanteenOfTests {
         func isOrdered(_ day: Day, _ meal: MealKind = .lunch) async throws -> Bool {
             try await canteen.places(day).first { $0.meal == meal }?.isOrdered ?? false
         }
-        #expect(try await !isOrdered(today))
+        try await expect(!isOrdered(today))
         try await canteen.order(today, at: morning)
-        #expect(try await isOrdered(today))
-        #expect(try await !isOrdered(today + 1))
-        #expect(try await !isOrdered(today, .breakfast))
+        try await expect(isOrdered(today))
+        try await expect(!isOrdered(today + 1))
+        try await expect(!isOrdered(today, .breakfast))
         try await canteen.order(today, isStanding: true, at: morning)
-        #expect(try await isOrdered(today + 1))
+        try await expect(isOrdered(today + 1))
         try await canteen.order(today + 1, .lunch, false, at: morning)
-        #expect(try await isOrdered(today))
-        #expect(try await !isOrdered(today + 1))
+        try await expect(isOrdered(today))
+        try await expect(!isOrdered(today + 1))
         try await canteen.order(today, .lunch, false, by: .family, at: morning)
-        #expect(try await !isOrdered(today))
+        try await expect(!isOrdered(today))
         await #expect(throws: OrderMeals.Refused.closed) { try await canteen.order(today, .lunch, true, by: .family, at: canteen.now) }
         try await canteen.order(today + 1, .lunch, true, at: canteen.now)
-        #expect(try await isOrdered(today + 1))
-        #expect(try await !isOrdered(today))
+        try await expect(isOrdered(today + 1))
+        try await expect(!isOrdered(today))
     }
 
     @Test("D-02, CA-07: who ate is charged by himself and once, however often and from how many pages it is confirmed")
@@ -109,14 +109,14 @@ extension CanteenOfTests {
         }
         #expect(charges == 1)
         let sale = ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today)
-        #expect(try await canteen.sale(sale)?.kind == .collective)
-        #expect(try await canteen.sale(sale)?.items.first?.parts.map(\.name) == ["Борщ"])
-        #expect(try await canteen.said(sale) == ["ledger.charge.v1"])
+        try await expectEqual(canteen.sale(sale)?.kind, .collective)
+        try await expectEqual(canteen.sale(sale)?.items.first?.parts.map(\.name), ["Борщ"])
+        try await expectEqual(canteen.said(sale), ["ledger.charge.v1"])
         // A child of another class is none of this one's.
-        #expect(try await canteen.confirm([canteen.timur]) == 0)
+        try await expectEqual(canteen.confirm([canteen.timur]), 0)
         await #expect(throws: ConfirmMeal.Refused.notNow) { try await canteen.confirm(on: canteen.today + 1) }
         await #expect(throws: ConfirmMeal.Refused.notNow) { try await canteen.confirm(on: canteen.today - 7) }
-        #expect(try await canteen.confirm(Set(), .breakfast) == 0)
+        try await expectEqual(canteen.confirm(Set(), .breakfast), 0)
     }
 
     @Test("AC-05: the charge of a meal that is confirmed on a later day names the meal's day") func confirmedLater() async throws {
@@ -141,18 +141,19 @@ extension CanteenOfTests {
         try await canteen.confirm()
         try await ledger.answer(try await ledger.asked())
         let sale = ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today)
-        #expect(try await canteen.sale(sale)?.state == .refused)
+        try await expectEqual(canteen.sale(sale)?.state, .refused)
         // The same form once more asks nobody.
-        #expect(try await canteen.confirm() == 0)
+        try await expectEqual(canteen.confirm(), 0)
         ledger.balances[canteen.masha] = Money(kopecks: 20_000)
-        #expect(try await canteen.confirm(again: [canteen.masha]) == 1)
-        #expect(try await canteen.confirm(again: [canteen.masha]) == 0)
+        try await expectEqual(canteen.confirm(again: [canteen.masha]), 1)
+        try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
         for _ in 1...2 { try await ledger.answer(try await ledger.asked()) }
-        #expect(try await canteen.sale(sale)?.state == .completed)
+        try await expectEqual(canteen.sale(sale)?.state, .completed)
         #expect(ledger.balances[canteen.masha] == Money(kopecks: 12_000))
-        #expect(try await canteen.confirm(again: [canteen.masha]) == 0)
-        #expect(
-            try await canteen.said(sale) == [
+        try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
+        try await expectEqual(
+            canteen.said(sale),
+            [
                 "ledger.charge.v1", "canteen.sale.refused.v1", "ledger.charge.v1", "canteen.sale.completed.v1",
             ])
     }
@@ -164,7 +165,7 @@ extension CanteenOfTests {
         try await canteen.confirm()
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour'")
         let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: .init(label: "test"))
-        #expect(try await loop.giveUp() == 0)
+        try await expectEqual(loop.giveUp(), 0)
     }
 }
 
@@ -179,7 +180,7 @@ extension CanteenOfTests {
             let home = "/canteen/classes/\(canteen.ownClass.text)"
             let tomorrow = canteen.today + 1
             let teacher = try await counter.reader(canteen.classTeacher, sections: ["class-meals"])
-            #expect(try await teacher.get("/canteen/class-meals?day=\(tomorrow)").location == "\(home)/meals?day=\(tomorrow)")
+            try await expectEqual(teacher.get("/canteen/class-meals?day=\(tomorrow)").location, "\(home)/meals?day=\(tomorrow)")
             let page = try await teacher.get("\(home)/meals?day=\(tomorrow)")
             PagesTests.isWhole(page)
             #expect(page.body.contains("Заявку можно менять до") && page.body.contains("0 порций"))
@@ -190,10 +191,10 @@ extension CanteenOfTests {
             }
             for wrong in ["[[", "{{"] { #expect(!eaters.body.contains(wrong)) }
             let place = "\(canteen.masha.text).lunch"
-            #expect(
-                try await teacher.post("\(home)/meals", ["day": tomorrow.iso, "seen": place, "eats": place, "until": "day"]).status
-                    == .seeOther)
-            #expect(try await teacher.post("\(home)/meals", ["day": tomorrow.iso, "all": "breakfast"]).status == .seeOther)
+            try await expectEqual(
+                teacher.post("\(home)/meals", ["day": tomorrow.iso, "seen": place, "eats": place, "until": "day"]).status,
+                .seeOther)
+            try await expectEqual(teacher.post("\(home)/meals", ["day": tomorrow.iso, "all": "breakfast"]).status, .seeOther)
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])
             let portions = try await cook.get("/canteen/kitchen/portions?day=\(tomorrow)")
             PagesTests.isWhole(portions)
@@ -206,18 +207,18 @@ extension CanteenOfTests {
             let tutor = try await counter.reader(canteen.tutor, sections: ["class-meals"])
             PagesTests.isWhole(try await tutor.get("/canteen/class-meals"))
             PagesTests.isWhole(try await tutor.get("\(home)/eaten?day=\(canteen.today)&meal=lunch"))
-            #expect(
-                try await tutor.post("\(home)/eaten", ["day": canteen.today.iso, "meal": "lunch", "eaten": canteen.masha.text]).status
-                    == .seeOther)
+            try await expectEqual(
+                tutor.post("\(home)/eaten", ["day": canteen.today.iso, "meal": "lunch", "eaten": canteen.masha.text]).status,
+                .seeOther)
             let ledger = LedgerOfTests(canteen, [canteen.masha: Money(kopecks: 10_000)])
             try await ledger.answer(try await ledger.asked())
-            #expect(try await tutor.get("\(home)/eaten?day=\(canteen.today)&meal=lunch").body.contains("Оплачено: 1"))
+            try await expect(tutor.get("\(home)/eaten?day=\(canteen.today)&meal=lunch").body.contains("Оплачено: 1"))
             let purchases = try await counter.mother().get("/canteen/children/\(canteen.masha.text)/purchases")
             #expect(purchases.body.contains("по заявке классного руководителя") && purchases.body.contains("<details open>"))
             // The kitchen orders for whom it is asked to, and confirms nothing.
-            #expect(try await cook.get("\(home)/meals").status == .ok)
-            #expect(try await cook.get("\(home)/eaten").status == .notFound)
-            #expect(try await teacher.get("/canteen/classes/\(canteen.otherClass.text)/meals").status == .notFound)
+            try await expectEqual(cook.get("\(home)/meals").status, .ok)
+            try await expectEqual(cook.get("\(home)/eaten").status, .notFound)
+            try await expectEqual(teacher.get("/canteen/classes/\(canteen.otherClass.text)/meals").status, .notFound)
         }
     }
 
@@ -228,7 +229,7 @@ extension CanteenOfTests {
             let cook = try await counter.reader(counter.canteen.cook, sections: ["menu"])
             let wrong = try await cook.post("/canteen/kitchen/orders", ["time": "рано", "day": "before"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("рано") && wrong.body.contains("Укажите время"))
-            #expect(try await cook.post("/canteen/kitchen/orders", ["time": "15:30", "day": "same"]).status == .seeOther)
+            try await expectEqual(cook.post("/canteen/kitchen/orders", ["time": "15:30", "day": "same"]).status, .seeOther)
             let page = try await cook.get("/canteen/kitchen/portions").body
             // Which of them, depends on the hour.
             #expect(page.contains("Заявки принимают до 15:30") || page.contains("Приём заявок закрыт с 15:30"))

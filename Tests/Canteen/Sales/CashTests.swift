@@ -50,26 +50,26 @@ import Testing
                     "/canteen/till/cash-sales",
                     ["sale": sale.text, "item-\(canteen.bun.text)": "\(buns)", "given": given])
             }
-            for wrong in ["32", "много", "0012345678"] { #expect(try await pay(wrong).status == .unprocessableContent) }
-            for _ in 1...2 { #expect(try await pay("50").body.contains("Сдача: 17,50\u{a0}₽")) }
-            #expect(try await pay("100", buns: 2).status == .conflict)
+            for wrong in ["32", "много", "0012345678"] { try await expectEqual(pay(wrong).status, .unprocessableContent) }
+            for _ in 1...2 { try await expect(pay("50").body.contains("Сдача: 17,50\u{a0}₽")) }
+            try await expectEqual(pay("100", buns: 2).status, .conflict)
             var bill: [String: String] = [
                 "sale": sale.text, "person": canteen.masha.text, "item-\(canteen.bun.text)": "1",
             ]
-            #expect(try await cashier.post("/canteen/till/sales", bill).status == .conflict)
+            try await expectEqual(cashier.post("/canteen/till/sales", bill).status, .conflict)
             bill.merge(["sale": UUID.v7().text, "given": "50"]) { $1 }
-            #expect(try await cashier.post("/canteen/till/sales", bill).status == .unprocessableContent)
-            #expect(try await canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
+            try await expectEqual(cashier.post("/canteen/till/sales", bill).status, .unprocessableContent)
+            try await expect(canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
             for report in ["goods", "day"] {
                 PagesTests.isWhole(try await cashier.get("/canteen/till/\(report)"))
-                #expect(
-                    try await cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
+                try await expect(
+                    cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
             }
             let address: String = "/canteen/till/sales/\(sale.text)/undoing"
-            #expect(try await cashier.post(address, ["reason": "не тот товар"]).body.contains("верните 32,50\u{a0}₽"))
-            #expect(try await cashier.post(address, ["reason": "не тот товар"]).status == .conflict)
-            #expect(try await canteen.said(sale) == [CashSaleChanged.name, CashSaleChanged.name])
-            #expect(try await cashier.get("/canteen/till/goods.json").body.contains("\"takings\":\"0\u{a0}₽\""))
+            try await expect(cashier.post(address, ["reason": "не тот товар"]).body.contains("верните 32,50\u{a0}₽"))
+            try await expectEqual(cashier.post(address, ["reason": "не тот товар"]).status, .conflict)
+            try await expectEqual(canteen.said(sale), [CashSaleChanged.name, CashSaleChanged.name])
+            try await expect(cashier.get("/canteen/till/goods.json").body.contains("\"takings\":\"0\u{a0}₽\""))
         }
     }
 
@@ -89,10 +89,10 @@ import Testing
                     "/canteen/till/\(way)",
                     ["sale": UUID.v7().text, "person": canteen.masha.text, "item-\(item.text)": "1", "second": second])
             }
-            #expect(try await pay(canteen.bun).body.contains("Запретили родители: Булочка"))
-            #expect(try await pay(lunch).status == .ok)
-            for way in ["cash-sales", "sales"] { #expect(try await pay(lunch, at: way).status == .conflict) }
-            #expect(try await pay(lunch, second: "lunch").status == .ok)
+            try await expect(pay(canteen.bun).body.contains("Запретили родители: Булочка"))
+            try await expectEqual(pay(lunch).status, .ok)
+            for way in ["cash-sales", "sales"] { try await expectEqual(pay(lunch, at: way).status, .conflict) }
+            try await expectEqual(pay(lunch, second: "lunch").status, .ok)
         }
     }
 
@@ -107,8 +107,8 @@ import Testing
                 return page.body
             }
             let card: String = CanteenOfTests.mashasCard
-            #expect(try await scan("0270000001").contains("data-bill"))
-            #expect(try await scan(card, .secondDinner).contains("data-bill"))
+            try await expect(scan("0270000001").contains("data-bill"))
+            try await expect(scan(card, .secondDinner).contains("data-bill"))
             try await canteen.database.execute(
                 """
                 insert into diet (id, person_id, kind, what, said_by, said_at)
@@ -116,15 +116,15 @@ import Testing
                 """)
             let stopped: String = try await scan(card)
             #expect(stopped.contains("аллергия: орехи") && stopped.contains(#"inputmode="numeric" value="1""#))
-            #expect(try await canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
+            try await expect(canteen.database.rows("select id from sale", as: UUID.self).isEmpty)
             try await canteen.database.execute("delete from diet")
             let sale: UUID = .v7()
             async let answered: Void = counter.accepting(sale)
             let sold: String = try await scan(card, as: sale)
             try await answered
             #expect(sold.contains(#"<b class="sold-to">I44F2EUE1"#) && !sold.contains("data-bill"))
-            #expect(try await scan(card).contains("Обед второй раз не продан"))
-            #expect(try await canteen.database.rows("select id from sale", as: UUID.self) == [sale])
+            try await expect(scan(card).contains("Обед второй раз не продан"))
+            try await expectEqual(canteen.database.rows("select id from sale", as: UUID.self), [sale])
         }
     }
 
@@ -138,19 +138,19 @@ import Testing
             let buyer: String = #""person":"\#(canteen.masha.text)","#
             let unsent: UUID = .v7()
             for _ in 1...2 {
-                #expect(try await isKept("sales", tea(unsent, list, buyer + #""undoneBecause":"не тот товар","#)))
-                #expect(try await isKept("undoings", undoing(unsent)))
+                try await expect(isKept("sales", tea(unsent, list, buyer + #""undoneBecause":"не тот товар","#)))
+                try await expect(isKept("undoings", undoing(unsent)))
             }
-            #expect(try await canteen.sale(unsent)?.state == .undone)
-            #expect(try await canteen.said(unsent).isEmpty)
+            try await expectEqual(canteen.sale(unsent)?.state, .undone)
+            try await expect(canteen.said(unsent).isEmpty)
 
             let sent: UUID = .v7()
-            #expect(try await isKept("sales", tea(sent, list, buyer)))
-            #expect(try await !isKept("undoings", undoing(sent)))
+            try await expect(isKept("sales", tea(sent, list, buyer)))
+            try await expect(!isKept("undoings", undoing(sent)))
             try await canteen.accept(sent)
-            for _ in 1...2 { #expect(try await isKept("undoings", undoing(sent))) }
-            #expect(try await canteen.said(sent) == [Charge.name, SaleCompleted.name, WithdrawCharge.name])
-            #expect(try await isKept("undoings", undoing(.v7())))
+            for _ in 1...2 { try await expect(isKept("undoings", undoing(sent))) }
+            try await expectEqual(canteen.said(sent), [Charge.name, SaleCompleted.name, WithdrawCharge.name])
+            try await expect(isKept("undoings", undoing(.v7())))
         }
     }
 
@@ -159,10 +159,10 @@ import Testing
         try await Counter.story(canteen) { counter in
             let cashier: Browser = try await cashier(counter)
             let list: PriceList = try await prices()
-            #expect(try await cashier.post("/canteen/till/shift", ["counted": "-1"]).status == .unprocessableContent)
-            #expect(
-                try await cashier.post("/canteen/till/shift", ["float": "500", "counted": "515"]).status == .seeOther)
-            #expect(try await cashier.get("/canteen/till/shift").body.contains("Излишек: 15\u{a0}₽"))
+            try await expectEqual(cashier.post("/canteen/till/shift", ["counted": "-1"]).status, .unprocessableContent)
+            try await expectEqual(
+                cashier.post("/canteen/till/shift", ["float": "500", "counted": "515"]).status, .seeOther)
+            try await expect(cashier.get("/canteen/till/shift").body.contains("Излишек: 15\u{a0}₽"))
             let late: String = tea(.v7(), list)
             for _ in 1...2 { _ = try await cashier.postJSON("/canteen/till/offline-cash-sales", late) }
             for report in ["shift", "day"] {
@@ -176,7 +176,7 @@ import Testing
                         bookID: .v7(), version: Int64(version), schoolID: canteen.school, day: canteen.today, count: 0,
                         amount: .zero, until: canteen.now + 60, cash: Money(kopecks: Int64(kopecks))))
                 try await canteen.database.transaction { try BookedDay.remember(booked, in: $0) }
-                #expect(try await cashier.get("/canteen/till/day").body.contains(words))
+                try await expect(cashier.get("/canteen/till/day").body.contains(words))
             }
         }
     }

@@ -59,8 +59,8 @@ private struct NaiveSale {
                     naive.givenUp()
                     try await canteen.giveUp(id)
                 }
-                #expect(try await canteen.sale(id)?.state == naive.sale, "\(story)")
-                #expect(try await canteen.attempt(id) == naive.state.rawValue, "\(story)")
+                try await expectEqual(canteen.sale(id)?.state, naive.sale, "\(story)")
+                try await expectEqual(canteen.attempt(id), naive.state.rawValue, "\(story)")
             }
             let said = try await canteen.said(id)
             #expect(said.filter { $0 == "ledger.charge.v1" }.count == 1, "\(story)")

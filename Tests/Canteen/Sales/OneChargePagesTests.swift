@@ -53,10 +53,10 @@ import Testing
                 try GateDays.follow([changes[1]], in: tx)
                 try GateDays.remember([passage], in: tx)
             }
-            #expect(try await unseen() == [child])
+            try await expectEqual(unseen(), [child])
         }
         try await pass(child, on: canteen.today)
-        #expect(try await unseen() == [])
+        try await expectEqual(unseen(), [])
     }
 
     @Test("The list of who ate follows the gates and the till, charges the sum on its button, remembers who did not eat, and can be undone")
@@ -83,7 +83,7 @@ import Testing
             seen = try await page()
             #expect(seen.body.contains("не входил в школу") && !isTicked(late, on: seen) && seen.body.contains("<span data-sum>160\u{a0}₽"))
             // Nor of a day on which they reported nobody.
-            #expect(try await !tutor.get("\(list)?day=\(canteen.today + 1)&meal=lunch").body.contains("не входил"))
+            try await expect(!tutor.get("\(list)?day=\(canteen.today + 1)&meal=lunch").body.contains("не входил"))
 
             try await canteen.sell([.lunch], to: buyer)
             func post(_ path: String, _ fields: [String: String]) async throws -> Browser.Seen {
@@ -94,8 +94,8 @@ import Testing
             for text in ["сумма теперь 80\u{a0}₽", "куплено на кассе в 12:47", #"name="second" value="\#(buyer.text)""#] {
                 #expect(outdated.body.contains(text), "\(text)")
             }
-            #expect(try await ledger.asked().count == 1)
-            #expect(try await post(list, ["eaten": masha.text, "kopecks": "8000"]).status == .seeOther)
+            try await expectEqual(ledger.asked().count, 1)
+            try await expectEqual(post(list, ["eaten": masha.text, "kopecks": "8000"]).status, .seeOther)
             try await ledger.answerAll()
             try await pass(late, on: canteen.today)
             seen = try await page()
@@ -103,8 +103,8 @@ import Testing
 
             let sale = ConfirmMeal.saleID(of: masha, .lunch, on: canteen.today).text
             #expect(seen.body.contains(#"name="sale" value="\#(sale)""#) && seen.body.contains("Вернуть всем: 80\u{a0}₽"))
-            #expect(try await post("\(list)/undoing", [:]).status == .unprocessableContent)
-            #expect(try await post("\(list)/undoing", ["sale": sale]).status == .seeOther)
+            try await expectEqual(post("\(list)/undoing", [:]).status, .unprocessableContent)
+            try await expectEqual(post("\(list)/undoing", ["sale": sale]).status, .seeOther)
             try await ledger.answerAll()
             seen = try await page()
             #expect(seen.body.contains("списание отменено") && seen.body.contains(#"name="again" value="\#(masha.text)""#))
@@ -161,9 +161,9 @@ import Testing
                 let body = try await teacher.get(path).body
                 #expect(body.contains(figure) && body.contains("из них отсутствуют: 1"), "\(path)")
             }
-            #expect(try await isTicked(canteen.masha, on: teacher.get(lunchList)))
+            try await expect(isTicked(canteen.masha, on: teacher.get(lunchList)))
             try await canteen.confirm([])
-            #expect(try await !isTicked(canteen.masha, on: teacher.get(lunchList)))
+            try await expect(!isTicked(canteen.masha, on: teacher.get(lunchList)))
         }
     }
 
@@ -185,7 +185,7 @@ import Testing
                 #expect(page.body.contains(text), "\(text)")
             }
             for path in ["/canteen/tills/self/buyers?card=\(card)", "/canteen/tills/self/supply"] {
-                #expect(try await till.get(path).body.contains("Обед уже списан с классом"), "\(path)")
+                try await expect(till.get(path).body.contains("Обед уже списан с классом"), "\(path)")
             }
             let bill = ["sale": sale.text, "card": card, "item-\(lunch)": "1", "second": ""]
             let asked = try await cashier.post("/canteen/till/sales", bill)
@@ -193,7 +193,7 @@ import Testing
             let json = #"{"saleID":"\#(sale.text)","card":"\#(card)","items":[{"item":"\#(lunch)","quantity":1}],"secondPortions":[]}"#
             let refused = try await till.postJSON("/canteen/tills/self/sales", json)
             #expect(refused.status == .conflict && refused.body.contains(#""detail":"lunch""#))
-            #expect(try await canteen.sale(sale) == nil)
+            try await expect(canteen.sale(sale) == nil)
             async let answered: Void = counter.accepting(sale)
             let sold = try await cashier.post("/canteen/till/sales", bill.merging(["second": "lunch"]) { $1 })
             try await answered
@@ -235,7 +235,7 @@ import Testing
                 #expect(holder == CardHolder(person: canteen.timur, isBlocked: false), "\(text)")
             }
             let (cashier, till) = (try await counter.reader(canteen.cashier, sections: ["till"]), try await counter.till())
-            #expect(try await !cashier.get("/canteen/till?card=0500112233").body.contains("I44F2EUE2"))
+            try await expect(!cashier.get("/canteen/till?card=0500112233").body.contains("I44F2EUE2"))
             let page = try await cashier.get("/canteen/till?card=05AA112244").body
             #expect(page.contains("Карта заблокирована. Владелец: I44F2EUE2") && !page.contains("data-bill"))
             let json = #"{"saleID":"\#(UUID.v7().text)","card":"05AA112244","items":[{"item":"\#(canteen.tea.text)","quantity":1}]}"#
@@ -244,8 +244,8 @@ import Testing
                 try await till.postJSON("/canteen/tills/self/sales", json),
             ]
             for answer in answers { #expect(answer.status == .notFound && answer.body.contains("I44F2EUE2")) }
-            #expect(try await !till.get("/canteen/tills/self/buyers?card=0500112233").body.contains("I44F2EUE2"))
-            #expect(try await till.get("/canteen/tills/self/supply").body.contains(#""blockedCards":["05AA112244"]"#))
+            try await expect(!till.get("/canteen/tills/self/buyers?card=0500112233").body.contains("I44F2EUE2"))
+            try await expect(till.get("/canteen/tills/self/supply").body.contains(#""blockedCards":["05AA112244"]"#))
         }
     }
 
@@ -280,8 +280,8 @@ import Testing
                 let body = try await books.get(path).body
                 #expect(body.contains("0270000001") && !body.contains("I44F2EUE1"), "\(path)")
             }
-            #expect(try await counter.mother().get(purchases).body.contains("I44F2EUE1"))
-            #expect(try await counter.reader(canteen.cashier, sections: ["till"]).get("/canteen/till/day").body.contains("I44F2EUE1"))
+            try await expect(counter.mother().get(purchases).body.contains("I44F2EUE1"))
+            try await expect(counter.reader(canteen.cashier, sections: ["till"]).get("/canteen/till/day").body.contains("I44F2EUE1"))
         }
     }
 }

@@ -93,12 +93,12 @@ extension CanteenOfTests {
         }
         // Lunch is the basket's second meal.
         try await canteen.sell([.breakfast, .lunch])
-        #expect(try await canteen.confirm() == 0)
-        #expect(try await canteen.confirm([]) == 0)
-        #expect(try await paid(ledger) == Money(roubles: 130))
-        #expect(try await canteen.confirm(ticks: MealTicks(second: [canteen.masha])) == 1)
-        #expect(try await canteen.confirm(ticks: MealTicks(second: [canteen.masha])) == 0)
-        #expect(try await paid(ledger) == Money(roubles: 210))
+        try await expectEqual(canteen.confirm(), 0)
+        try await expectEqual(canteen.confirm([]), 0)
+        try await expectEqual(paid(ledger), Money(roubles: 130))
+        try await expectEqual(canteen.confirm(ticks: MealTicks(second: [canteen.masha])), 1)
+        try await expectEqual(canteen.confirm(ticks: MealTicks(second: [canteen.masha])), 0)
+        try await expectEqual(paid(ledger), Money(roubles: 210))
     }
 
     @Test("A till that can ask sells a meal again only as a second portion; a repeat of the same sale is none")
@@ -107,12 +107,12 @@ extension CanteenOfTests {
         try await canteen.confirm()
         await #expect(throws: SellGoods.Refused.self) { try await canteen.sell([.breakfast, .lunch], second: [.breakfast]) }
         let breakfast = try await canteen.sell([.breakfast])
-        #expect(try await canteen.sell([.breakfast], id: breakfast.id).id == breakfast.id)
+        try await expectEqual(canteen.sell([.breakfast], id: breakfast.id).id, breakfast.id)
         await #expect(throws: SellGoods.Refused.self) { try await canteen.sell([.breakfast]) }
-        #expect(try await paid(ledger) == Money(roubles: 130))
+        try await expectEqual(paid(ledger), Money(roubles: 130))
         try await canteen.sell([.lunch], second: [.lunch])
         try await canteen.settle(.lunch, second: [.lunch])
-        #expect(try await paid(ledger) == Money(roubles: 290))
+        try await expectEqual(paid(ledger), Money(roubles: 290))
     }
 
     @Test("A sale in one step, or one that arrives late, stands, and the class's charge is returned", arguments: [false, true])
@@ -123,12 +123,12 @@ extension CanteenOfTests {
         for _ in 1...2 {
             if isOffline { try await canteen.settle(.lunch, id: sale) } else { try await canteen.sell([.lunch], second: nil, id: sale) }
         }
-        #expect(try await canteen.returnDoubleCharges() == 0, "either may still be refused")
-        #expect(try await paid(ledger) == Money(roubles: 80))
-        #expect(try await canteen.sale(sale)?.state == .completed)
+        try await expectEqual(canteen.returnDoubleCharges(), 0, "either may still be refused")
+        try await expectEqual(paid(ledger), Money(roubles: 80))
+        try await expectEqual(canteen.sale(sale)?.state, .completed)
         let withClass = try await canteen.sale(ConfirmMeal.saleID(of: canteen.masha, .lunch, on: canteen.today))
         #expect(withClass?.state == .undone && withClass?.undoneBecause == "уже оплачено на кассе")
-        #expect(try await canteen.confirm(again: [canteen.masha]) == 0)
+        try await expectEqual(canteen.confirm(again: [canteen.masha]), 0)
     }
 
     @Test("A confirmed second portion is no meal sold twice, in whichever order the sales come", arguments: [false, true])
@@ -140,9 +140,9 @@ extension CanteenOfTests {
         }
         for isSecond in [isSecondFirst, !isSecondFirst] { try await canteen.settle(.lunch, second: isSecond ? [.lunch] : []) }
         try await canteen.settle(.breakfast)
-        #expect(try await waiting() == [])
+        try await expectEqual(waiting(), [])
         try await canteen.settle(.lunch)
-        #expect(try await waiting() == [.lunch])
+        try await expectEqual(waiting(), [.lunch])
     }
 
     @Test("A refused sale is no meal: the other side's charge stays, and a refusal with the class is not repeated after a till was paid")
@@ -153,12 +153,12 @@ extension CanteenOfTests {
         try await canteen.sell([.lunch], second: nil)
         try await canteen.confirm(nil, .breakfast)
         try await ledger.answerAll()
-        #expect(try await canteen.returnDoubleCharges() == 0)
+        try await expectEqual(canteen.returnDoubleCharges(), 0)
         #expect(ledger.balances[canteen.masha] == Money(roubles: 20))
         ledger.balances[canteen.masha] = Self.start
         try await canteen.sell([.breakfast])
-        #expect(try await canteen.confirm(again: [canteen.masha], .breakfast) == 0)
-        #expect(try await paid(ledger) == Money(roubles: 50))
+        try await expectEqual(canteen.confirm(again: [canteen.masha], .breakfast), 0)
+        try await expectEqual(paid(ledger), Money(roubles: 50))
     }
 
     @Test("A charge is taken back on its day; an old list charges nobody again, and an old undo leaves a new charge alone")
@@ -171,18 +171,18 @@ extension CanteenOfTests {
             try await canteen.database.transaction { [outbox = canteen.outbox] in try undo.run(in: $0, outbox: outbox, at: now) }
         }
         try await canteen.confirm()
-        #expect(try await paid(ledger) == Money(roubles: 80))
-        #expect(try await run(undo, at: canteen.now + 86_400) == 0)
+        try await expectEqual(paid(ledger), Money(roubles: 80))
+        try await expectEqual(run(undo, at: canteen.now + 86_400), 0)
         let ofOthers = UndoMeal(schoolClass: canteen.otherClass, day: canteen.today, meal: .lunch, sales: undo.sales)
-        #expect(try await run(ofOthers, at: canteen.now) == 0)
-        for _ in 1...2 { #expect(try await run(undo, at: canteen.now) == 1) }
-        #expect(try await paid(ledger) == .zero)
-        #expect(try await canteen.confirm() == 0)
-        #expect(try await canteen.confirm([], again: [canteen.masha]) == 1)
-        #expect(try await canteen.confirm([], again: [canteen.masha]) == 0)
-        #expect(try await paid(ledger) == Money(roubles: 80))
-        #expect(try await run(undo, at: canteen.now) == 0)
-        #expect(try await paid(ledger) == Money(roubles: 80))
+        try await expectEqual(run(ofOthers, at: canteen.now), 0)
+        for _ in 1...2 { try await expectEqual(run(undo, at: canteen.now), 1) }
+        try await expectEqual(paid(ledger), .zero)
+        try await expectEqual(canteen.confirm(), 0)
+        try await expectEqual(canteen.confirm([], again: [canteen.masha]), 1)
+        try await expectEqual(canteen.confirm([], again: [canteen.masha]), 0)
+        try await expectEqual(paid(ledger), Money(roubles: 80))
+        try await expectEqual(run(undo, at: canteen.now), 0)
+        try await expectEqual(paid(ledger), Money(roubles: 80))
     }
 
     private enum Seller: CaseIterable {
@@ -249,11 +249,11 @@ extension CanteenOfTests {
                 return try Places(of: record, on: day, in: tx).of(.lunch).filter { $0.child.id == masha }.map(\.price)
             }
         }
-        #expect(try await lunches(of: canteen.ownClass, on: today) == [Money(roubles: 80)])
-        #expect(try await lunches(of: canteen.otherClass, on: today).isEmpty)
-        #expect(try await lunches(of: canteen.ownClass, on: today + 1).isEmpty)
-        #expect(try await lunches(of: canteen.otherClass, on: today + 1) == [Money(roubles: 95)])
-        #expect(try await canteen.confirm(of: canteen.otherClass) == 0)
-        #expect(try await canteen.confirm() == 1)
+        try await expectEqual(lunches(of: canteen.ownClass, on: today), [Money(roubles: 80)])
+        try await expect(lunches(of: canteen.otherClass, on: today).isEmpty)
+        try await expect(lunches(of: canteen.ownClass, on: today + 1).isEmpty)
+        try await expectEqual(lunches(of: canteen.otherClass, on: today + 1), [Money(roubles: 95)])
+        try await expectEqual(canteen.confirm(of: canteen.otherClass), 0)
+        try await expectEqual(canteen.confirm(), 1)
     }
 }

@@ -17,11 +17,11 @@ import Testing
     func completes() async throws {
         try await canteen.open()
         let id = UUID.v7()
-        #expect(try await canteen.sell(id, of: [(canteen.tea, 2), (canteen.bun, 1)]).amount == Money(kopecks: 6_250))
+        try await expectEqual(canteen.sell(id, of: [(canteen.tea, 2), (canteen.bun, 1)]).amount, Money(kopecks: 6_250))
         for _ in 1...3 { try await canteen.sell(id, of: [(canteen.tea, 2), (canteen.bun, 1)]) }
         for _ in 1...3 { try await canteen.accept(id) }
-        #expect(try await canteen.sell(id, of: [(canteen.tea, 2), (canteen.bun, 1)]).state == .completed)
-        #expect(try await canteen.said(id) == ["ledger.charge.v1", "canteen.sale.completed.v1"])
+        try await expectEqual(canteen.sell(id, of: [(canteen.tea, 2), (canteen.bun, 1)]).state, .completed)
+        try await expectEqual(canteen.said(id), ["ledger.charge.v1", "canteen.sale.completed.v1"])
     }
 
     @Test("The same sale with other contents is refused and changes nothing")
@@ -31,7 +31,7 @@ import Testing
         try await canteen.sell(id)
         await #expect(throws: SellGoods.Refused.differs) { try await canteen.sell(id, of: [(canteen.tea, 2)]) }
         await #expect(throws: SellGoods.Refused.differs) { try await canteen.sell(id, of: [(canteen.bun, 1)]) }
-        #expect(try await canteen.said(id) == ["ledger.charge.v1"])
+        try await expectEqual(canteen.said(id), ["ledger.charge.v1"])
     }
 
     @Test("A sale repeated after a price has changed is still the same sale at the old price")
@@ -42,7 +42,7 @@ import Testing
         _ = try await canteen.database.transaction { [canteen] in
             try Product.put("Чай", group: "Напитки", price: Money(kopecks: 9_900), school: canteen.school, in: $0)
         }
-        #expect(try await canteen.sell(id).amount == Money(kopecks: 1_500))
+        try await expectEqual(canteen.sell(id).amount, Money(kopecks: 1_500))
     }
 
     @Test("AC-11, BY-05: a declined charge refuses the sale with its reason")
@@ -56,7 +56,7 @@ import Testing
         #expect(sale?.state == .refused)
         #expect(sale?.reason == .notEnoughMoney)
         #expect(sale?.available == Money(kopecks: 700))
-        #expect(try await canteen.said(id) == ["ledger.charge.v1", "canteen.sale.refused.v1"])
+        try await expectEqual(canteen.said(id), ["ledger.charge.v1", "canteen.sale.refused.v1"])
     }
 
     @Test("BY-01: what was given up ends by its withdrawal, even if the charge had been accepted")
@@ -67,12 +67,12 @@ import Testing
         try await canteen.giveUp(id)
         try await canteen.giveUp(id)
         try await canteen.accept(id)
-        #expect(try await canteen.sale(id)?.state == .pending)
+        try await expectEqual(canteen.sale(id)?.state, .pending)
         try await canteen.withdraw(id, wasPosted: true)
         try await canteen.accept(id)
-        #expect(try await canteen.sale(id)?.state == .refused)
-        #expect(try await canteen.sale(id)?.reason == .withdrawn)
-        #expect(try await canteen.said(id) == ["ledger.charge.v1", "ledger.charge.withdraw.v1", "canteen.sale.refused.v1"])
+        try await expectEqual(canteen.sale(id)?.state, .refused)
+        try await expectEqual(canteen.sale(id)?.reason, .withdrawn)
+        try await expectEqual(canteen.said(id), ["ledger.charge.v1", "ledger.charge.withdraw.v1", "canteen.sale.refused.v1"])
     }
 
     @Test("A till that hears nothing for a second is answered, and the sale is given up")
@@ -83,7 +83,7 @@ import Testing
         #expect(selling.patience == .seconds(1))
         let sale = try await selling.run(canteen.selling(id), now: canteen.now)
         #expect(sale.state == .pending)
-        #expect(try await canteen.attempt(id) == "withdrawing")
+        try await expectEqual(canteen.attempt(id), "withdrawing")
     }
 
     @Test("A till that waits is told as soon as Ledger has answered")
@@ -94,7 +94,7 @@ import Testing
         try await eventually { try await canteen.sale(id) != nil }
         try await canteen.accept(id)
         await CanteenNews.salesEnded.tell(canteen.database)
-        #expect(try await sold.state == .completed)
+        try await expectEqual(sold.state, .completed)
     }
 
     @Test("A sale that its copy forgot is given up by any other")
@@ -105,10 +105,10 @@ import Testing
         try await canteen.sell(fresh)
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 minute' where sale_id = \(old)")
         let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
-        #expect(try await loop.giveUp() == 1)
-        #expect(try await loop.giveUp() == 0)
-        #expect(try await canteen.attempt(old) == "withdrawing")
-        #expect(try await canteen.attempt(fresh) == "asked")
+        try await expectEqual(loop.giveUp(), 1)
+        try await expectEqual(loop.giveUp(), 0)
+        try await expectEqual(canteen.attempt(old), "withdrawing")
+        try await expectEqual(canteen.attempt(fresh), "asked")
     }
 
     @Test("Many copies that take the same sale at once ask Ledger once")
@@ -121,7 +121,7 @@ import Testing
                 return try await group.reduce(into: []) { $0.append($1.state) }
             }
             #expect(states == Array(repeating: .pending, count: 6))
-            #expect(try await canteen.said(id) == ["ledger.charge.v1"])
+            try await expectEqual(canteen.said(id), ["ledger.charge.v1"])
         }
     }
 
@@ -135,8 +135,8 @@ import Testing
             async let givingUp: Void = canteen.giveUp(id)
             _ = try await (accepting, givingUp)
             let withdrawn = try await canteen.said(id).contains("ledger.charge.withdraw.v1")
-            #expect(try await canteen.sale(id)?.state == (withdrawn ? .pending : .completed))
-            #expect(try await canteen.attempt(id) == (withdrawn ? "withdrawing" : "accepted"))
+            try await expectEqual(canteen.sale(id)?.state, withdrawn ? .pending : .completed)
+            try await expectEqual(canteen.attempt(id), withdrawn ? "withdrawing" : "accepted")
         }
     }
 

@@ -34,9 +34,9 @@ import Testing
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             PagesTests.isWhole(try await cashier.get("/canteen/till/goods"))
             for path in ["goods.json", "goods.json?all=1", "day.json"] {
-                #expect(try await cashier.get("/canteen/till/\(path)").body.contains("\"takings\":\"165\u{a0}₽\""), "\(path)")
+                try await expect(cashier.get("/canteen/till/\(path)").body.contains("\"takings\":\"165\u{a0}₽\""), "\(path)")
             }
-            #expect(try await cashier.get("/canteen/till/goods.json?all=1").body.contains("\"sold\":\"175\u{a0}₽\""))
+            try await expect(cashier.get("/canteen/till/goods.json?all=1").body.contains("\"sold\":\"175\u{a0}₽\""))
             let printed = try await PrintedText.pages(of: cashier.bytes("/canteen/till/goods.pdf")).joined()
             let words = printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
             for text in ["Булочка 32,50 4 130,00", "Чай 15,00 2 30,00", "Всего 6 160,00", "150,00", "165,00", "в отчёт: 1.", "Кассир"] {

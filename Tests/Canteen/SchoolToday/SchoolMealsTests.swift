@@ -32,11 +32,11 @@ import Testing
             let address = "/canteen/schools/\(canteen.school.text)/today"
             let line = try await head.get(address + "/line").body
             #expect(line.contains(">1 <small>обед заказан") && line.contains("Нет заявки от 7\u{a0}«А».") && !line.contains("<html"))
-            #expect(try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body.contains("Обед: 1"))
+            try await expect(cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body.contains("Обед: 1"))
             let page = try await head.get(address)
             PagesTests.isWhole(page)
             #expect(page.body.contains("<b>1</b> (0)") && page.body.contains("3\u{a0}«Б»") && !page.body.contains("Маша"))
-            #expect(try await cook.get(address).status == .notFound)
+            try await expectEqual(cook.get(address).status, .notFound)
 
             // A class that is on a trip has not forgotten to order, nor has the family.
             let place: TripPlaceChanged = TripPlaceChanged(
@@ -47,11 +47,11 @@ import Testing
             try await canteen.database.transaction {
                 try WhenChildIsAway.react(toTrip: Received(place), in: $0, canteen.outbox, at: canteen.morning)
             }
-            #expect(try await head.get(address + "/line").body.contains("Нет заявки от 7\u{a0}«А»."))
+            try await expect(head.get(address + "/line").body.contains("Нет заявки от 7\u{a0}«А»."))
             let portions: String = try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body
             #expect(portions.contains("без питания: 3") && portions.contains("Нет заявки: 7"))
             let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day=\(canteen.today)"
-            #expect(try await counter.mother().get(short).body.contains("Обед</a> отменён."))
+            try await expect(counter.mother().get(short).body.contains("Обед</a> отменён."))
         }
     }
 
@@ -73,7 +73,7 @@ import Testing
             for (day, isDone) in [(canteen.today - 1, false), (canteen.today, true)] {
                 try await canteen.database.execute(
                     "insert into menu (id, school_id, day) values (\(UUID.v7()), \(canteen.school), \(day))")
-                #expect(try await curator.get(address).body.contains("Нет меню начиная") == !isDone)
+                try await expectEqual(curator.get(address).body.contains("Нет меню начиная"), !isDone)
             }
         }
     }

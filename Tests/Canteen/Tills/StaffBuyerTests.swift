@@ -44,9 +44,9 @@ import Testing
         try await canteen.open()
         try await Self.introduce(canteen)
         let second: UUID = .v7()
-        #expect(try await found(Self.card, at: canteen.school) == canteen.classTeacher)
-        #expect(try await found("Орлова", at: canteen.school) == nil)
-        #expect(try await found(Self.card, at: second) == nil)
+        try await expectEqual(found(Self.card, at: canteen.school), canteen.classTeacher)
+        try await expect(found("Орлова", at: canteen.school) == nil)
+        try await expect(found(Self.card, at: second) == nil)
         let moved: RightsChanged = RightsChanged(
             personID: canteen.classTeacher, version: 2, roles: [RoleHeld(schoolID: second, role: .employee)],
             children: [])
@@ -55,8 +55,8 @@ import Testing
             return try StaffAccount.buyers(at: second, in: tx)
         }
         #expect(offline.map(\.id) == [canteen.classTeacher])
-        #expect(try await found(Self.card, at: second) == canteen.classTeacher)
-        #expect(try await found(Self.card, at: canteen.school) == nil)
+        try await expectEqual(found(Self.card, at: second), canteen.classTeacher)
+        try await expect(found(Self.card, at: canteen.school) == nil)
     }
 
     @Test("SM-6, SM-8: his lunch is charged without a benefit, is in no sheet, and still agrees with the books")
@@ -95,7 +95,7 @@ import Testing
             #expect(page.contains("Орлова") && page.contains("/staff-accounts/5550001112"))
             #expect(!page.contains("0270000001") && !page.contains("[["))
             let cashier: Browser = try await counter.reader(canteen.cashier, sections: ["till"])
-            #expect(try await cashier.get("/canteen/staff-accounts").status == .notFound)
+            try await expectEqual(cashier.get("/canteen/staff-accounts").status, .notFound)
         }
     }
 }

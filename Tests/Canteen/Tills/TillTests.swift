@@ -90,9 +90,9 @@ import Testing
     func ended() async throws {
         let register = RegisterTill(school: canteen.school, name: "Касса 1")
         let first = try await canteen.database.transaction { [outbox = canteen.outbox] in try register.run(in: $0, outbox: outbox) }
-        #expect(try await Till.presenting(first.key, canteen.database)?.id == first.tillID)
+        try await expectEqual(Till.presenting(first.key, canteen.database)?.id, first.tillID)
         try await canteen.database.transaction { [outbox = canteen.outbox] in try EndTill(till: first.tillID).run(in: $0, outbox: outbox) }
-        #expect(try await Till.presenting(first.key, canteen.database) == nil)
+        try await expect(Till.presenting(first.key, canteen.database) == nil)
         let second = try await canteen.database.transaction { [outbox = canteen.outbox] in try register.run(in: $0, outbox: outbox) }
         let working = try await canteen.database.read { [school = canteen.school] in try Till.all(of: school, in: $0).map(\.id) }
         #expect(working == [second.tillID])

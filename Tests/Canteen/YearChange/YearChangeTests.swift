@@ -119,7 +119,7 @@ private struct ChangingCanteen: Sendable {
     func applied() async throws {
         try await open()
         try await year.turn(1)
-        #expect(try await year.state() == [";|2;ОВЗ|;;;5-11 классы|2;", ";;;Диета, 1-4 классы;;Диета 5;;", "++++-+++"])
+        try await expectEqual(year.state(), [";|2;ОВЗ|;;;5-11 классы|2;", ";;;Диета, 1-4 классы;;Диета 5;;", "++++-+++"])
         let free = try await year.canteen.database.read { [year] tx in
             try [year.day - 1, year.day].map { day in
                 let covered = try Coverage.of(year.pupils, at: year.canteen.school, on: day, in: tx)
@@ -157,7 +157,7 @@ private struct ChangingCanteen: Sendable {
             } catch is NotYet { queue.append(message) }
         }
         #expect(once != before)
-        #expect(try await year.state() == (last % 2 == 1 ? once : before), "seed \(seed)")
+        try await expectEqual(year.state(), last % 2 == 1 ? once : before, "seed \(seed)")
         let said = try await year.canteen.database.rows("select type from outbox", as: String.self)
         #expect(said.contains(CanteenFollowedYear.name) && !said.contains(Charge.name))
     }
@@ -179,7 +179,7 @@ private struct ChangingCanteen: Sendable {
             ).run(in: tx, at: year.canteen.now - 86_400)
         }
         try await year.turn(2)
-        #expect(try await year.state().first == ";ОВЗ|2;Кадеты|;ОВЗ, 1-4 классы|;;5-11 классы|2;")
+        try await expectEqual(year.state().first, ";ОВЗ|2;Кадеты|;ОВЗ, 1-4 классы|;;5-11 классы|2;")
         try await year.turn(3)
         let state = try await year.state()
         #expect(state.first == ";|2;Кадеты|;;;5-11 классы|2;" && state.last == "++++++++")
@@ -205,7 +205,7 @@ private struct ChangingCanteen: Sendable {
             let cook = try await counter.reader(canteen.cook)
             let director = try await counter.reader(head)
             let path = "/canteen/schools/\(canteen.school.text)"
-            #expect(try await cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
+            try await expect(cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
             let review = try await cook.get(path + "/year-change")
             PagesTests.isWhole(review)
             for words in [
@@ -213,9 +213,9 @@ private struct ChangingCanteen: Sendable {
             ] {
                 #expect(review.body.contains(words), "\(words)")
             }
-            #expect(try await director.get(path + "/year-change/line").body.contains("Кухне осталось проверить"))
-            #expect(try await cook.post(path + "/year-change").status == .seeOther)
-            #expect(try await !cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
+            try await expect(director.get(path + "/year-change/line").body.contains("Кухне осталось проверить"))
+            try await expectEqual(cook.post(path + "/year-change").status, .seeOther)
+            try await expect(!cook.get("/canteen/kitchen/portions").body.contains(path + "/year-change"))
 
             let own = year.classes[4].text
             let reader = try await counter.reader(teacher)
@@ -223,15 +223,15 @@ private struct ChangingCanteen: Sendable {
             for past in [
                 "/canteen/classes/\(own)/meals?day=\(year.day - 1)", "/canteen/classes/\(own)/eaten?day=\(year.day - 1)", sheet + "2026-10",
             ] {
-                #expect(try await reader.get(past).status == .notFound, "\(past)")
+                try await expectEqual(reader.get(past).status, .notFound, "\(past)")
             }
-            #expect(try await reader.get("/canteen/classes/\(own)/meals?day=\(year.day)").status == .ok)
-            #expect(try await reader.get(sheet + "2026-11").status == .ok)
-            #expect(try await director.get(sheet + "2026-10").status == .ok)
+            try await expectEqual(reader.get("/canteen/classes/\(own)/meals?day=\(year.day)").status, .ok)
+            try await expectEqual(reader.get(sheet + "2026-11").status, .ok)
+            try await expectEqual(director.get(sheet + "2026-10").status, .ok)
 
             let poor: MealCategory = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
             try await canteen.give(poor, to: canteen.masha, from: canteen.today, until: nil)
-            #expect(try await director.get(path + "/diets.zip").status == .notFound)
+            try await expectEqual(director.get(path + "/diets.zip").status, .notFound)
             let zip = try #require(Archive(try await director.bytes(path + "/export.zip")))
             let documents: String = String(decoding: try zip.content(of: "free-meals.csv") ?? Data(), as: UTF8.self)
             #expect(documents.contains(";Малоимущие;") && documents.contains(canteen.masha.text))

@@ -31,10 +31,10 @@ import Testing
                 """)
             let preview = try await browser.get(list).body
             for text in ["Куликов Иван", "Ветров Пётр (В-1 → В-2)", "другая дата рождения"] { #expect(preview.contains(text), "\(text)") }
-            #expect(try await office.file("P1") == "В-2")
+            try await expectEqual(office.file("P1"), "В-2")
             _ = try await browser.post(list)
-            #expect(try await [office.file("P1"), office.file("P2"), office.file("P3")] == ["В-1", "В-2", "Е-1"])
-            #expect(try await browser.get(try await bring("Личное дело;ФИО\nВ-7;Ветрова Анна\n")).body.contains("закреплён номер В-1"))
+            try await expectEqual([office.file("P1"), office.file("P2"), office.file("P3")], ["В-1", "В-2", "Е-1"])
+            try await expect(browser.get(try await bring("Личное дело;ФИО\nВ-7;Ветрова Анна\n")).body.contains("закреплён номер В-1"))
 
             func admit(_ name: String, _ number: String) async throws -> String {
                 let child = ["surname": name, "birth": "03.02.2013", "number": number, "class": "7Б", "order": number]
@@ -42,14 +42,14 @@ import Testing
             }
             _ = try await browser.post(try await admit("Козлова Вера Ильинична", "P8") + "/cancellation", ["keep": ""])
             _ = try await admit("Котов Илья Ильич", "P9")
-            #expect(try await [office.file("P8"), office.file("P9")] == ["К-42", "К-43"])
+            try await expectEqual([office.file("P8"), office.file("P9")], ["К-42", "К-43"])
             let entry = "\(office.path)/alphabetical-book/\(try await school.id("P9").text)"
             let round = PublishPersonalFiles(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-            #expect(try await round.round() >= 5)
-            #expect(try await browser.post(entry, ["file": "к42"]).body.contains("id=\"file-wrong\""))
-            #expect(try await browser.post(entry, ["file": "К-50", "address": "пер. Тихий, 1"]).status == .seeOther)
-            #expect(try await office.told().contains { $0.fileNumber == "К-50" })
-            #expect(try await [round.round(), round.round()] == [1, 0])
+            try await expect(round.round() >= 5)
+            try await expect(browser.post(entry, ["file": "к42"]).body.contains("id=\"file-wrong\""))
+            try await expectEqual(browser.post(entry, ["file": "К-50", "address": "пер. Тихий, 1"]).status, .seeOther)
+            try await expect(office.told().contains { $0.fileNumber == "К-50" })
+            try await expectEqual([round.round(), round.round()], [1, 0])
             let files = try await school.database.read { try PublishPersonalFiles.page(after: nil, limit: 100, in: $0) }
             #expect(Set(files.map(\.number)).intersection(["В-1", "К-43", "К-50"]) == ["В-1", "К-50"])
 
@@ -63,7 +63,7 @@ import Testing
     @Test("EX-3: the head's export is logged, has only the school's own contacts, and is read by our importer") func export() async throws {
         try await school.office { office in
             let address = "\(office.path)/export.zip"
-            #expect(try await office.browser.get(address).status != .ok)
+            try await expect(office.browser.get(address).status != .ok)
             try await school.open([
                 ("staff.csv", "school,staff_number,surname,given_name,gender,role\ndemo,S9,Главная,Нина,f,director\n"),
                 (
@@ -97,8 +97,8 @@ import Testing
                 where p.surname = 'Лосев'
                 """, as: String.self)
             let account: String = try #require(accounts.first)
-            #expect(try text("account-owners.csv", in: zip).contains("\(account);Лосев Фёдор Ильич;7Б;ученик;"))
-            #expect(try !text("leavers-guardians.csv", in: zip).contains("Лосева"))
+            try expect(text("account-owners.csv", in: zip).contains("\(account);Лосев Фёдор Ильич;7Б;ученик;"))
+            try expect(!text("leavers-guardians.csv", in: zip).contains("Лосева"))
 
             let taken = RecordExport(
                 exportID: .v7(), schoolID: office.id, takenBy: try await school.id("S9"), service: "journal", fileName: "oneroster.zip",
@@ -118,11 +118,11 @@ import Testing
                 from gone join guardianship g on g.child_id = gone.person_id
                 """)
             let later: Archive = try #require(Archive(try await head.bytes(address)))
-            #expect(
-                try text("account-owners.csv", in: later).contains("\(account);Лосев Фёдор Ильич;;выбывший ученик;"))
-            #expect(try text("leavers-guardians.csv", in: later).contains("8 916 000-00-07"))
-            #expect(try !text("guardians.csv", in: later).contains("Лосева"))
-            #expect(try text("contracts.csv", in: later).contains(";Лосева Анна Петровна;2026-09-02;"))
+            try expect(
+                text("account-owners.csv", in: later).contains("\(account);Лосев Фёдор Ильич;;выбывший ученик;"))
+            try expect(text("leavers-guardians.csv", in: later).contains("8 916 000-00-07"))
+            try expect(!text("guardians.csv", in: later).contains("Лосева"))
+            try expect(text("contracts.csv", in: later).contains(";Лосева Анна Петровна;2026-09-02;"))
         }
     }
 }

@@ -28,7 +28,7 @@ import Testing
                 _ = try await school.database.transaction { try $0.script(statement) }
             }
         }
-        #expect(try await log("S1").contains { $0.action == .loginGiven })
+        try await expect(log("S1").contains { $0.action == .loginGiven })
     }
 
     @Test("A change that does not happen leaves no line")
@@ -43,7 +43,7 @@ import Testing
                 throw Stop()
             }
         }
-        #expect(try await log("S1").count == before)
+        try await expectEqual(log("S1").count, before)
     }
 
     @Test("Passwords, resets, invitations and roles stand in it with who, whom and when; found by person, name and period")
@@ -89,10 +89,10 @@ import Testing
         ])
         try await school.give("G1", login: "olga")
         let olga = try await school.id("G1")
-        #expect(try await log("X1") { $0.person = olga }.isEmpty)
-        #expect(try await log("X1").allSatisfy { $0.action == .rosterImported })
-        #expect(try await log("S3").isEmpty)
-        #expect(try await log("G1").isEmpty)
+        try await expect(log("X1") { $0.person = olga }.isEmpty)
+        try await expect(log("X1").allSatisfy { $0.action == .rosterImported })
+        try await expect(log("S3").isEmpty)
+        try await expect(log("G1").isEmpty)
     }
 
     @Test("No line holds a name, a login, a telephone or an address")

@@ -42,7 +42,7 @@ import Testing
             let terms = try await head.get("/identity/audit?kind=categories").body
             #expect(terms.contains("действует с: ") && !terms.contains("действует с: \(office.today.iso)"))
             for query in ["", "?kind=categories", "?person=\(child.text)"] {
-                #expect(try await head.get("/identity/audit\(query)").body.contains("Назначена категория"))
+                try await expect(head.get("/identity/audit\(query)").body.contains("Назначена категория"))
                 let ofCurator = try await office.browser.get("/identity/audit\(query)").body
                 #expect(ofCurator.contains("Журнал изменений") && !ofCurator.contains("категори"))
             }

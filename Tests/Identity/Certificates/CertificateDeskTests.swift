@@ -30,7 +30,7 @@ import Testing
             #expect(unseen.status == .ok && !unseen.body.contains("654321"), "it was saved where nothing said that he sees it")
             _ = try await mother.post(form, given.merging(["back": "yes"]) { $1 })
             try await school.hearCertificate(of: "P1", request: "0123456789")
-            #expect(try await keeper.get("/identity/certificates").location == registers.desk)
+            try await expectEqual(keeper.get("/identity/certificates").location, registers.desk)
             let desk = try await keeper.get(registers.desk).body
             #expect(desk.contains("Запросы семей: 1") && desk.contains("Ветрова Анна Михайловна") && !desk.contains("Ёлкин"))
 
@@ -42,11 +42,11 @@ import Testing
 
             let unchecked = try await keeper.post(page + "/activation", ["number": "0123456789"])
             #expect(unchecked.status == .unprocessableContent && unchecked.body.contains("после проверки документов"))
-            #expect(try await keeper.post(page + "/activation", ["number": "123", "checked": "yes"]).body.contains("number-wrong"))
-            #expect(try await school.take(RegisterCertificate.self).isEmpty)
+            try await expect(keeper.post(page + "/activation", ["number": "123", "checked": "yes"]).body.contains("number-wrong"))
+            try await expect(school.take(RegisterCertificate.self).isEmpty)
 
             for _ in 1...2 {
-                #expect(try await keeper.post(page + "/activation", ["number": "0123 456 789", "checked": "yes"]).location == page)
+                try await expectEqual(keeper.post(page + "/activation", ["number": "0123 456 789", "checked": "yes"]).location, page)
             }
             let sent = try await school.take(RegisterCertificate.self)
             let first = try #require(sent.first)
@@ -62,9 +62,9 @@ import Testing
 
             try await school.hearCertificate(
                 of: "P1", version: 2, request: "0123456789", answer: CertificateAnswer(commandID: first.commandID, refusal: .numberTaken))
-            #expect(try await keeper.get(page + "/answer").body.contains("event: change"))
-            #expect(try await keeper.get(page).body.contains("не выполнено. Этот номер принадлежит другому ребёнку."))
-            #expect(try await keeper.get(registers.desk).body.contains("Решения, которые не удалось выполнить: 1"))
+            try await expect(keeper.get(page + "/answer").body.contains("event: change"))
+            try await expect(keeper.get(page).body.contains("не выполнено. Этот номер принадлежит другому ребёнку."))
+            try await expect(keeper.get(registers.desk).body.contains("Решения, которые не удалось выполнить: 1"))
 
             _ = try await keeper.post(page + "/activation", ["checked": "yes"])
             let second = try #require(try await school.take(RegisterCertificate.self).first)
@@ -74,7 +74,7 @@ import Testing
             try await school.hearCertificate(of: "P1", version: 3, answer: CertificateAnswer(commandID: second.commandID))
             let done = try await keeper.get(page).body
             #expect(done.contains("4702118635, активирован") && done.contains("Активация — готово.") && !done.contains("Активировать"))
-            #expect(try await keeper.get(registers.desk).body.contains("Ничего не ждёт решения"))
+            try await expect(keeper.get(registers.desk).body.contains("Ничего не ждёт решения"))
         }
     }
 
@@ -105,16 +105,16 @@ import Testing
             }
             let requests = desk.firstRange(of: "Запросы семей: 1")
             let disputes = desk.firstRange(of: "Расхождения в номерах: 2")
-            #expect(try #require(requests).lowerBound < #require(disputes).lowerBound)
+            try expect(#require(requests).lowerBound < #require(disputes).lowerBound)
 
             let anna = try await registers.page("P1")
             let pyotr = try await registers.page("P2")
             let semyon = try await registers.page("P3")
-            #expect(try await keeper.get(anna).body.contains("<option value=\"АБ-17\" selected>"))
-            #expect(try await keeper.get(pyotr).body.contains("Выдать новый номер"))
-            #expect(try await keeper.post(semyon + "/decline", ["reason": " "]).body.contains("reason-wrong"))
-            #expect(try await keeper.post(anna + "/settlement", ["stored": "9999999999"]).body.contains("stored-wrong"))
-            #expect(try await keeper.post(anna + "/settlement").body.contains("other-number-wrong"))
+            try await expect(keeper.get(anna).body.contains("<option value=\"АБ-17\" selected>"))
+            try await expect(keeper.get(pyotr).body.contains("Выдать новый номер"))
+            try await expect(keeper.post(semyon + "/decline", ["reason": " "]).body.contains("reason-wrong"))
+            try await expect(keeper.post(anna + "/settlement", ["stored": "9999999999"]).body.contains("stored-wrong"))
+            try await expect(keeper.post(anna + "/settlement").body.contains("other-number-wrong"))
             _ = try await keeper.post(semyon + "/decline", ["reason": "Принесите свидетельство"])
             _ = try await keeper.post(anna + "/settlement", ["stored": "1111111111"])
             _ = try await keeper.post(anna + "/settlement", ["stored": "АБ-17", "other-number": "5555555555"])
@@ -136,27 +136,27 @@ import Testing
                 let body = try await keeper.get("\(registers.desk)?q=\(query)").body
                 return body.matches(of: /certificates\/[0-9a-f-]{36}"><b>([^<]+)</).map { String($0.output.1) }
             }
-            #expect(try await found("семен елкин") == ["Ёлкин Семён"])
-            #expect(try await found("№ 0123 4567") == ["Ветрова Анна Михайловна"])
-            #expect(try await found("2222222222") == ["Ветров Пётр Михайлович"])
-            for text in ["Дальнова", "7777777777", "%", "Ольга", "\\"] { #expect(try await found(text) == [], "\(text)") }
+            try await expectEqual(found("семен елкин"), ["Ёлкин Семён"])
+            try await expectEqual(found("№ 0123 4567"), ["Ветрова Анна Михайловна"])
+            try await expectEqual(found("2222222222"), ["Ветров Пётр Михайлович"])
+            for text in ["Дальнова", "7777777777", "%", "Ольга", "\\"] { try await expectEqual(found(text), [], "\(text)") }
 
             let far = try await registers.page("P7")
-            for path in [far, far + "/answer", try await registers.page("G1")] { #expect(try await keeper.get(path).status == .notFound) }
+            for path in [far, far + "/answer", try await registers.page("G1")] { try await expectEqual(keeper.get(path).status, .notFound) }
             for step in ["issue", "activation", "decline", "settlement"] {
-                #expect(try await keeper.post("\(far)/\(step)", ["checked": "yes", "reason": "нет"]).status == .notFound, "\(step)")
+                try await expectEqual(keeper.post("\(far)/\(step)", ["checked": "yes", "reason": "нет"]).status, .notFound, "\(step)")
             }
             let issues = "/identity/schools/\(registers.town.text)/certificate-issues/"
-            #expect(try await keeper.post(issues + registers.alone.text).status == .notFound)
+            try await expectEqual(keeper.post(issues + registers.alone.text).status, .notFound)
 
             // Not to who has one, asks for one or is eighteen; and not twice.
-            #expect(try await keeper.get(registers.desk).body.contains("Выдать всем, у кого нет: 3"))
-            #expect(try await keeper.post(issues + registers.member.text).location == registers.desk + "?sent=3")
-            #expect(try await keeper.post(issues + registers.member.text).location == registers.desk + "?sent=0")
+            try await expect(keeper.get(registers.desk).body.contains("Выдать всем, у кого нет: 3"))
+            try await expectEqual(keeper.post(issues + registers.member.text).location, registers.desk + "?sent=3")
+            try await expectEqual(keeper.post(issues + registers.member.text).location, registers.desk + "?sent=0")
             let sent = try await school.take(RegisterCertificate.self)
             let lacking = [try await school.id("P3"), try await school.id("P4"), try await school.id("P5")]
             #expect(sent.map(\.personID) == lacking && sent.allSatisfy { $0.action == .issue && $0.number == nil && $0.lastDay != nil })
-            #expect(try await keeper.get(registers.desk).body.contains("Решений ещё выполняется: 3"))
+            try await expect(keeper.get(registers.desk).body.contains("Решений ещё выполняется: 3"))
 
             // A school in a municipality is no register; one in none is its own.
             let member = try await registers.signIn(client, "member")
@@ -164,7 +164,7 @@ import Testing
             let told = try await member.get(own).body
             #expect(told.contains("Город Приморск") && !told.contains("Ветров"))
             for path in [own + ".xlsx", "\(own)/\(try await school.id("P1").text)", registers.desk] {
-                #expect(try await member.get(path).status == .notFound, "\(path)")
+                try await expectEqual(member.get(path).status, .notFound, "\(path)")
             }
             let hers = try await registers.signIn(client, "pedagogue").visit("/identity/certificates").body
             #expect(hers.contains("Дальнова Вера") && !hers.contains("Ветров"))
@@ -195,7 +195,7 @@ import Testing
             try await school.database.transaction {
                 try WhenChildrenAreLookedAt.record([RecordLooks(batchID: .v7(), service: "identity", looks: [look])], in: $0)
             }
-            #expect(try await school.database.rows("select roles from look", as: [String].self) == [["registerKeeper"]])
+            try await expectEqual(school.database.rows("select roles from look", as: [String].self), [["registerKeeper"]])
             #expect(LookSection.english(look.permission, service: "identity") == "Certificate")
         }
     }
@@ -229,14 +229,14 @@ import Testing
                 #expect(preview.contains(text), "\(text)")
             }
             #expect(preview.contains("<b>да</b>") && !preview.contains("<b>yes</b>"))
-            #expect(try await school.take(RegisterCertificate.self).isEmpty)
+            try await expect(school.take(RegisterCertificate.self).isEmpty)
             _ = try await keeper.post(address)
             let sent = try await school.take(RegisterCertificate.self)
             let children = [try await school.id("P1"), try await school.id("P2"), try await school.id("P5")]
             #expect(sent.map(\.personID) == children && sent.map(\.action) == [.activate, .activate, .issue])
             #expect(sent.map(\.number) == ["0123456789", "2222222222", "5555555555"])
             _ = try await keeper.post(try await bring(Data(list.utf8)))
-            #expect(try await school.take(RegisterCertificate.self).isEmpty)
+            try await expect(school.take(RegisterCertificate.self).isEmpty)
 
             let twice = """
                 Фамилия;Имя;Отчество;Дата рождения;Номер сертификата;Статус
@@ -259,7 +259,7 @@ import Testing
                     ["Ветров", "2017-09-01", "2222222222", "нет"], ["Ветрова", "2013-03-07", "0123456789", "да"],
                 ])
             _ = try await keeper.post(try await bring(file, named: "register.xlsx"))
-            #expect(try await school.take(RegisterCertificate.self).isEmpty)
+            try await expect(school.take(RegisterCertificate.self).isEmpty)
         }
     }
 

@@ -57,7 +57,7 @@ import Testing
             // ID-37: without a certificate the statement renews the password and makes no number up.
             let sheet = try await mother.post(path, ["password": "gz7mtk4q"])
             #expect(sheet.status == .ok && sheet.body.contains("Сертификат ещё не выдан") && !sheet.body.contains("№"))
-            #expect(try await school.database.rows("select count(*) from certificate", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from certificate", as: Int.self), [0])
         }
     }
 
@@ -74,7 +74,7 @@ import Testing
         let outbox = school.outbox
         let now = school.now
         for (guardian, child) in [(olga, anna), (olga, pyotr), (misha, anna), (irina, semyon)] { try await save(guardian, child) }
-        #expect(try await school.take(ParticularsChanged.self).count == 4)
+        try await expectEqual(school.take(ParticularsChanged.self).count, 4)
         func expectOne(_ guardian: UUID, _ child: UUID, version: Int64, ended: Bool) async throws {
             let told = try await school.take(ParticularsChanged.self)
             let expected = ParticularsChanged(
@@ -105,8 +105,8 @@ import Testing
         try await expectOne(irina, semyon, version: 2, ended: true)
         try await school.hear(
             CertificateAccountChanged(personID: semyon, version: 2, registerID: .v7(), number: "3333333333", state: .active))
-        #expect(try await school.database.rows("select count(*) from certificate_account", as: Int.self) == [0])
-        #expect(try await school.database.rows("select distinct guardian_id from particulars", as: UUID.self) == [olga])
+        try await expectEqual(school.database.rows("select count(*) from certificate_account", as: Int.self), [0])
+        try await expectEqual(school.database.rows("select distinct guardian_id from particulars", as: UUID.self), [olga])
     }
 
     @Test("CE-2, ID-39: numbers and particulars that were stored before are published once, in portions")
@@ -122,8 +122,8 @@ import Testing
             try tx.execute("update guardianship set ended = true, is_primary = false where guardian_id = \(misha)")
         }
         let work = PublishStoredCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"), portion: 2)
-        #expect(try await work.round() == 6)
-        #expect(try await work.round() == 0)
+        try await expectEqual(work.round(), 6)
+        try await expectEqual(work.round(), 0)
         let printed = try await school.take(CertificatePrinted.self)
         let again = try await school.database.read { try PublishStoredCertificates.printed(after: nil, limit: 10, in: $0) }
         #expect(printed.count == 3 && again.allSatisfy(printed.contains))
@@ -147,11 +147,11 @@ import Testing
             sent.map(\.lastDay) == [Day("2031-03-06")] && sent.allSatisfy { $0.personID == anna && $0.action == .issue && $0.number == nil }
         )
         try await school.hearCertificate(of: "P1", version: 3, number: "0123456789", state: .active)
-        #expect(try await school.take(RegisterCertificate.self).isEmpty)
+        try await expect(school.take(RegisterCertificate.self).isEmpty)
         try await school.database.transaction { tx in
             try tx.execute("update person set birth_on = '2012-02-29', version = version + 1 where id = \(anna)")
             try TouchedPeople(people: [anna]).publish(to: outbox, in: tx)
         }
-        #expect(try await school.take(RegisterCertificate.self).map(\.lastDay) == [Day("2030-02-28")])
+        try await expectEqual(school.take(RegisterCertificate.self).map(\.lastDay), [Day("2030-02-28")])
     }
 }

@@ -56,12 +56,12 @@ import Web
             #expect(his.status == .ok && !his.body.contains("Набережная, 7") && !his.body.withoutRandomDigits.contains("4510"))
             for login in ["irina", "anna", "savina"] {
                 let stranger = try await browser(client, login)
-                #expect(try await stranger.get(path).status == .notFound, "\(login)")
-                #expect(try await stranger.post(path, ["password": "gz7mtk4q"]).status == .notFound, "\(login)")
-                #expect(try await stranger.post(path + "/particulars", ["address": "x"]).status == .notFound, "\(login)")
+                try await expectEqual(stranger.get(path).status, .notFound, "\(login)")
+                try await expectEqual(stranger.post(path, ["password": "gz7mtk4q"]).status, .notFound, "\(login)")
+                try await expectEqual(stranger.post(path + "/particulars", ["address": "x"]).status, .notFound, "\(login)")
             }
             _ = try await mother.post(path + "/particulars", ["passport": "4510 123456"])
-            #expect(try await !mother.get(path + ".json").body.contains("Набережная, 7"))
+            try await expect(!mother.get(path + ".json").body.contains("Набережная, 7"))
         }
     }
 
@@ -70,9 +70,9 @@ import Web
         try await story { client, school in
             let path = "/identity/children/\(try await school.id("P1").text)/certificate"
             let mother = try await browser(client, "olga")
-            #expect(try await mother.get(path).body.contains("olga@example.org"))
+            try await expect(mother.get(path).body.contains("olga@example.org"))
             try await school.database.execute("update contact set email = null, new_email = null")
-            #expect(try await mother.get(path).body.contains("Почта ещё не задана"))
+            try await expect(mother.get(path).body.contains("Почта ещё не задана"))
         }
     }
 
@@ -83,7 +83,7 @@ import Web
             let mother = try await browser(client, "olga")
             let elsewhere = try await browser(client, "olga")
             try await school.database.execute("insert into certificate values (\(try await school.id("P1")), '9051273340', now())")
-            #expect(try await mother.get(path).body.contains("№ 9051273340"))
+            try await expect(mother.get(path).body.contains("№ 9051273340"))
             try await school.hearCertificate(of: "P1", number: "0123456789", state: .active)
             let refused = try await mother.post(path, ["password": "nonono"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("password-wrong"))
@@ -95,11 +95,11 @@ import Web
             let number = try #require(sheet.body.firstMatch(of: /№ ([0-9]{10})</)).output.1
             #expect(number == "0123456789" && sheet.body.contains("6\u{a0}марта 2031"))
             let password = String(try #require(sheet.body.firstMatch(of: /sheet-number">([a-z0-9]{10})</)).output.1)
-            #expect(try await mother.get(path).status == .ok)
-            #expect(try await elsewhere.get(path, accept: "application/json").status == .unauthorized)
-            #expect(try await Browser(client).post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status == .unprocessableContent)
+            try await expectEqual(mother.get(path).status, .ok)
+            try await expectEqual(elsewhere.get(path, accept: "application/json").status, .unauthorized)
+            try await expectEqual(Browser(client).post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status, .unprocessableContent)
             let again = try await browser(client, "olga", password)
-            #expect(try await again.get(path).body.contains("№ \(number)"))
+            try await expect(again.get(path).body.contains("№ \(number)"))
             let second = try await again.post(path, ["password": password])
             #expect(second.body.contains("№ \(number)<") && !second.body.contains(">\(password)<"))
         }
@@ -109,13 +109,13 @@ import Web
     func modules() async throws {
         try await story { client, school in
             let curator = try await browser(client, "savina")
-            #expect(try await curator.get("/identity/people").body.contains("/identity/modules"))
+            try await expect(curator.get("/identity/people").body.contains("/identity/modules"))
             let page = try await curator.get("/identity/modules")
             for text in ["Школьная проходная", "Школьная столовая", "Электронный кошелёк"] { #expect(page.body.contains(text), "\(text)") }
             let id = try #require(page.body.lowercased().firstMatch(of: /schools\/([0-9a-f-]{36})\/modules/)).output.1
             try await school.forget()
-            #expect(try await curator.post("/identity/schools/\(id)/modules", ["module": "canteen"]).location == "/identity/modules?done=1")
-            #expect(try await school.said("identity.school.changed.v1") == 1)
+            try await expectEqual(curator.post("/identity/schools/\(id)/modules", ["module": "canteen"]).location, "/identity/modules?done=1")
+            try await expectEqual(school.said("identity.school.changed.v1"), 1)
             let kept = try await school.database.rows("select modules from school", as: [String].self)
             #expect(kept == [["management", "canteen"]])
             let mother = try await browser(client, "olga")
@@ -124,11 +124,11 @@ import Web
             // Nothing connected is something else than nothing said.
             let keeper = try await browser(client, "tsaryov")
             _ = try await keeper.post("/identity/schools/\(id)/modules")
-            #expect(try await school.database.rows("select modules from school", as: [String].self) == [["management"]])
-            #expect(try await curator.post("/identity/schools/\(id)/modules", ["module": "teleport"]).status == .badRequest)
+            try await expectEqual(school.database.rows("select modules from school", as: [String].self), [["management"]])
+            try await expectEqual(curator.post("/identity/schools/\(id)/modules", ["module": "teleport"]).status, .badRequest)
             let cashier = try await browser(client, "zueva")
-            #expect(try await cashier.get("/identity/modules").status == .notFound)
-            #expect(try await cashier.post("/identity/schools/\(id)/modules", ["module": "wallet"]).status == .notFound)
+            try await expectEqual(cashier.get("/identity/modules").status, .notFound)
+            try await expectEqual(cashier.post("/identity/schools/\(id)/modules", ["module": "wallet"]).status, .notFound)
         }
     }
 
@@ -153,8 +153,8 @@ import Web
             let boxes = page.body.matches(of: /name="module" value="(\w+)"/).map { String($0.output.1) }
             #expect(boxes == SchoolModule.all.map(\.key) && boxes.contains("wardrobe"))
             #expect(ConnectModules.written(Set(boxes), before: [], known: boxes).contains("wardrobe"))
-            #expect(try await curator.post("/identity/schools/\(id)/modules", ["module": "wardrobe"]).status == .seeOther)
-            #expect(try await school.database.rows("select modules from school", as: [String].self) == [["management", "wardrobe"]])
+            try await expectEqual(curator.post("/identity/schools/\(id)/modules", ["module": "wardrobe"]).status, .seeOther)
+            try await expectEqual(school.database.rows("select modules from school", as: [String].self), [["management", "wardrobe"]])
         }
     }
 }

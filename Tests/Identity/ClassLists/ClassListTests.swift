@@ -20,8 +20,8 @@ import Web
             let path = "/identity/classes/\(try await school.classID("7Б").text)/list"
             _ = try await story.signIn(browser, "olga")
             let typed = ["phone": "+79167777777", "email": "private@example.org", "password": "gz7mtk4q"]
-            #expect(try await browser.post("/identity/profile/contact", typed).status == .seeOther)
-            #expect(try await browser.get(path).status == .notFound)
+            try await expectEqual(browser.post("/identity/profile/contact", typed).status, .seeOther)
+            try await expectEqual(browser.get(path).status, .notFound)
             try await school.database.execute(
                 """
                 insert into guardianship (guardian_id, child_id, topics, source, granted_by)
@@ -40,11 +40,11 @@ import Web
                 }
                 for hidden in ["777-77", "7777777", "private@", "Зуева", "Пётр ", "[["] { #expect(!text.contains(hidden), "\(hidden)") }
             }
-            #expect(try await teacher.get(path + ".xlsx").status == .ok)
-            #expect(try await teacher.get("/identity/classes/\(try await school.classID("3А").text)/list.pdf").status == .notFound)
+            try await expectEqual(teacher.get(path + ".xlsx").status, .ok)
+            try await expectEqual(teacher.get("/identity/classes/\(try await school.classID("3А").text)/list.pdf").status, .notFound)
             let curator = Browser(await browser.sameClient)
             _ = try await story.signIn(curator, "i.savina")
-            #expect(try await curator.get(path).status == .notFound)
+            try await expectEqual(curator.get(path).status, .notFound)
         }
     }
 

@@ -45,20 +45,20 @@ import Testing
     @Test("ID-38: given and withdrawn, with time and by whom; every decision stays")
     func decisions() async throws {
         try await school.open()
-        #expect(try await lines("P1").map(\.purpose) == ConsentPurpose.allCases)
-        #expect(try await lines("G1").map(\.purpose) == [.personalData])
-        #expect(try await state("P1", .photos) == .open)
+        try await expectEqual(lines("P1").map(\.purpose), ConsentPurpose.allCases)
+        try await expectEqual(lines("G1").map(\.purpose), [.personalData])
+        try await expectEqual(state("P1", .photos), .open)
         try await decide("P1", .photos, true, by: "G1")
         let given = try #require(try await lines("P1").first { $0.purpose == .photos })
         #expect(given.state == .given && given.last?.at == school.now && given.lastBy?.given == "Ольга")
         // The same once more is no second decision.
         try await decide("P1", .photos, true, by: "G1", after: 5)
         try await decide("P1", .photos, false, by: "G1", after: 10)
-        #expect(try await state("P1", .photos) == .withdrawn)
+        try await expectEqual(state("P1", .photos), .withdrawn)
         try await decide("P1", .photos, true, by: "G1", after: 20)
-        #expect(try await state("P1", .photos) == .given)
-        #expect(try await state("P1", .health) == .open)
-        #expect(try await state("P2", .photos) == .open)
+        try await expectEqual(state("P1", .photos), .given)
+        try await expectEqual(state("P1", .health), .open)
+        try await expectEqual(state("P2", .photos), .open)
         let kept = try await school.database.read { try $0.rows("select given from consent order by at, id", as: Bool.self) }
         #expect(kept == [true, false, true])
         let anna = try await school.id("P1")
@@ -81,10 +81,10 @@ import Testing
             try PublishConsentText(purpose: .photos, school: nil, title: "Съёмка", text: "Иначе.", by: nil, now: now).run(in: $0)
         }
         #expect(version == 2)
-        #expect(try await state("P1", .photos) == .outdated)
-        #expect(try await decide("P1", .photos, true, by: "G1", text: old, after: 5) == .changedMeanwhile)
+        try await expectEqual(state("P1", .photos), .outdated)
+        try await expectEqual(decide("P1", .photos, true, by: "G1", text: old, after: 5), .changedMeanwhile)
         try await decide("P1", .photos, true, by: "G1", after: 10)
-        #expect(try await state("P1", .photos) == .given)
+        try await expectEqual(state("P1", .photos), .given)
         _ = try await database.transaction { transaction in
             guard let id = try transaction.first("select id from school", as: UUID.self) else { return }
             try PublishConsentText(purpose: .photos, school: id, title: "Съёмка в нашей школе", text: "Наши слова.", by: nil, now: now)
@@ -128,7 +128,7 @@ import Testing
             try await database.transaction { try ConsentFacts.sayUndecided(of: person, at: now, to: outbox, in: $0) }
         }
         try await comesIn(teacher)
-        #expect(try await said().isEmpty)
+        try await expect(said().isEmpty)
         try await comesIn(mother)
         let first = try await said()
         #expect(Set(first.map(\.personID)).isSuperset(of: [mother, child]))
@@ -138,7 +138,7 @@ import Testing
         #expect(given.consentID == first.first { $0.personID == mother }?.consentID && given.holds && given.version > 0)
         try await school.forget()
         try await comesIn(mother)
-        #expect(try await !said().contains { $0.personID == mother })
+        try await expect(!said().contains { $0.personID == mother })
     }
 
     @Test("ID-38: who registers agrees to the words he was shown, for himself and as a parent for his child; nothing is registered without")
@@ -150,10 +150,10 @@ import Testing
         registration.childConsent = UUID.v7()
         guard case .refused(let wrong) = try await school.register(registration) else { Issue.record("registered"); return }
         #expect(Set(wrong.keys) == ["own-consent", "child-consent"] && wrong["own-consent"] != wrong["child-consent"])
-        #expect(try await said().isEmpty)
+        try await expect(said().isEmpty)
         guard case .registered = try await school.register(school.registration(code: code)) else { Issue.record("refused"); return }
-        for person in ["G1", "P1"] { #expect(try await state(person, .personalData) == .given, "\(person)") }
-        #expect(try await state("P1", .photos) == .open)
+        for person in ["G1", "P1"] { try await expectEqual(state(person, .personalData), .given, "\(person)") }
+        try await expectEqual(state("P1", .photos), .open)
         let line = try #require(try await lines("P1").first { $0.purpose == .personalData })
         #expect(line.last?.at == school.now && line.last?.version == 1 && line.lastBy?.given == "Ольга")
         // The other parent is asked about himself alone: for the child his mother has agreed.

@@ -45,15 +45,15 @@ import Web
             let named: Set<String> = Set(shown.map { String($0.prefix(36)) })
             #expect(named == Set(people.map(\.text)))
             let stranger: String = "\(try await school.id("G2").text) \(School.words?.text ?? "")"
-            #expect(try await olga.post(path, ["consent": stranger]).status == .conflict)
-            #expect(try await asked() == shown)
+            try await expectEqual(olga.post(path, ["consent": stranger]).status, .conflict)
+            try await expectEqual(asked(), shown)
             for _ in 1...2 {
                 // The test's browser sends each name once; the others ride in it.
                 let names: String = shown.dropLast().map { "consent=\($0.replacing(" ", with: "+"))&" }.joined()
                 let answer = try await olga.post(path, [names + "consent": shown.last ?? ""])
                 #expect(answer.status == .seeOther)
             }
-            #expect(try await asked().isEmpty)
+            try await expect(asked().isEmpty)
             let given: [UUID] = try await school.database.rows(
                 "select person_id from consent where given", as: UUID.self)
             #expect(given.sorted() == people.sorted())
@@ -78,7 +78,7 @@ import Web
             let sheet = try await olga.post("/identity/family/invitations", ["child": anna, "topic": "diary", "label": "Бабушка"])
             #expect(sheet.status == .ok && sheet.body.contains("приглашённый взрослый") && sheet.body.contains("Бабушка"))
             let code = try #require(sheet.body.firstMatch(of: /sheet-number">([0-9A-Z]{4}-[0-9A-Z]{4})</)).output.1
-            #expect(try await olga.get("/identity/family").body.contains("Выданные приглашения"))
+            try await expect(olga.get("/identity/family").body.contains("Выданные приглашения"))
 
             let nina = Browser(client)
             let form = try await nina.get("/identity/registration?code=\(code)")
@@ -96,7 +96,7 @@ import Web
                     ])
             }
             for wrong in ["", "нет", "nina@", "12"] {
-                #expect(try await register(wrong).body.contains("id=\"contact-wrong\""), "\(wrong)")
+                try await expect(register(wrong).body.contains("id=\"contact-wrong\""), "\(wrong)")
             }
             let done = try await register("8 916 000-00-77")
             let phones: [String] = try await school.database.rows(
@@ -117,29 +117,29 @@ import Web
             #expect(own.contains("Кто пригласил: Ветрова Ольга Игоревна") && !own.contains("Создать приглашение"))
             let ninaID = try await school.database.rows("select person_id from login where name = 'nina'", as: UUID.self)[0].text
             let adult = "/identity/children/\(anna)/adults/\(ninaID)"
-            for path in ["/identity/children/\(anna)/looks", adult] { #expect(try await nina.get(path).status == .notFound, "\(path)") }
+            for path in ["/identity/children/\(anna)/looks", adult] { try await expectEqual(nina.get(path).status, .notFound, "\(path)") }
             for path in ["/identity/family/invitations", adult, adult + "/revocation"] {
-                #expect(try await nina.post(path, ["child": anna, "topic": "money"]).status == .notFound, "\(path)")
+                try await expectEqual(nina.post(path, ["child": anna, "topic": "money"]).status, .notFound, "\(path)")
             }
 
-            #expect(try await olga.get(adult).body.contains("Закрыть доступ?"))
-            #expect(try await olga.post(adult, ["topic": "salary"]).body.contains("Выберите, что будет видно взрослому."))
+            try await expect(olga.get(adult).body.contains("Закрыть доступ?"))
+            try await expect(olga.post(adult, ["topic": "salary"]).body.contains("Выберите, что будет видно взрослому."))
             let year = SchoolZone.moscow.day(of: Date()).year + 2
-            #expect(try await olga.post(adult, ["topic": "meals", "until": "\(year)-05-31"]).location == "/identity/family?done=changed")
+            try await expectEqual(olga.post(adult, ["topic": "meals", "until": "\(year)-05-31"]).location, "/identity/family?done=changed")
             let changed = try await olga.visit("/identity/family?done=changed")
             #expect(changed.body.contains("Доступ изменён.") && changed.body.contains("до 31\u{a0}мая \(year)"))
-            #expect(try await olga.post(adult, ["topic": "certificate"]).location == "/identity/family?done=changed")
+            try await expectEqual(olga.post(adult, ["topic": "certificate"]).location, "/identity/family?done=changed")
             let part = "/identity/children/\(anna)/certificate/part"
             let (ofOlga, ofNina) = (try await olga.get(part).body, try await nina.get(part).body)
             #expect(ofOlga.contains("<dt>Законный представитель</dt>") && ofNina.contains("<dt>Взрослый</dt><dd>Бабушкина Нина"))
             // The father stands in the school's lists: his access is not the family's to change.
             let father = "/identity/children/\(anna)/adults/\(try await school.id("G2").text)"
-            #expect(try await olga.get(father).status == .notFound)
-            #expect(try await olga.post(father + "/revocation").status == .notFound)
-            #expect(try await olga.post(adult + "/revocation").location == "/identity/family?done=revoked")
-            #expect(try await olga.post(adult + "/revocation").status == .notFound)
+            try await expectEqual(olga.get(father).status, .notFound)
+            try await expectEqual(olga.post(father + "/revocation").status, .notFound)
+            try await expectEqual(olga.post(adult + "/revocation").location, "/identity/family?done=revoked")
+            try await expectEqual(olga.post(adult + "/revocation").status, .notFound)
             // Her token is good for minutes more; the decision is not.
-            #expect(try await nina.get("/identity/family").status == .notFound)
+            try await expectEqual(nina.get("/identity/family").status, .notFound)
         }
     }
 
@@ -152,9 +152,9 @@ import Web
             try await school.give("S1", login: "savina")
             let anna = try await school.id("P1").text
             let olga = try await browser(client, "olga")
-            #expect(try await olga.get("/identity/children/\(anna)/looks").body.contains("В этом месяце никто не смотрел."))
+            try await expect(olga.get("/identity/children/\(anna)/looks").body.contains("В этом месяце никто не смотрел."))
             let curator = try await browser(client, "savina")
-            #expect(try await curator.get("/identity/people/\(anna)").status == .ok)
+            try await expectEqual(curator.get("/identity/people/\(anna)").status, .ok)
             #expect(parts.looks.count == 1)
             try await parts.looks.carry(into: parts.outbox, school.database)
             struct Envelope: Decodable { let data: RecordLooks }
@@ -166,15 +166,15 @@ import Web
                 #expect(seen.status == .ok)
                 for text in ["Савина Инна Петровна", "куратор", "Данные о человеке", "Хранится 400 дней."] { #expect(seen.body.contains(text), "\(text)") }
             }
-            #expect(try await olga.get("/identity/children/\(anna)/looks.json").body.contains("\"permission\":\"keepOrders\""))
-            #expect(try await olga.get("/identity/children/\(anna)/looks?month=2020-01").body.contains("В этом месяце никто не смотрел."))
+            try await expect(olga.get("/identity/children/\(anna)/looks.json").body.contains("\"permission\":\"keepOrders\""))
+            try await expect(olga.get("/identity/children/\(anna)/looks?month=2020-01").body.contains("В этом месяце никто не смотрел."))
             // The father answers for her as well; another family's child does not exist.
             let misha = try await browser(client, "misha")
-            #expect(try await misha.get("/identity/children/\(anna)/looks").body.contains("Савина Инна Петровна"))
+            try await expect(misha.get("/identity/children/\(anna)/looks").body.contains("Савина Инна Петровна"))
             // Whoever answers for a child is no stranger who looks at it.
-            #expect(try await misha.get("/identity/children/\(anna)/export").status == .ok)
+            try await expectEqual(misha.get("/identity/children/\(anna)/export").status, .ok)
             #expect(parts.looks.count == 0)
-            #expect(try await olga.get("/identity/children/\(try await school.id("P3").text)/looks").status == .notFound)
+            try await expectEqual(olga.get("/identity/children/\(try await school.id("P3").text)/looks").status, .notFound)
         }
     }
 
@@ -191,7 +191,7 @@ import Web
             try await school.give("S2", login: "orlov")
             let (kept, extra) = (try await school.id("G1").text, try await school.id("G9").text)
             let curator = try await browser(client, "savina")
-            #expect(try await curator.get("/identity/people/\(kept)").body.contains("/identity/people/\(kept)/merging"))
+            try await expect(curator.get("/identity/people/\(kept)").body.contains("/identity/people/\(kept)/merging"))
             let found = try await curator.get("/identity/people/\(kept)/merging")
             #expect(found.status == .ok && found.body.contains("/identity/people/\(kept)/merging/\(extra)"))
             let pair = "/identity/people/\(kept)/merging/\(extra)"
@@ -202,21 +202,21 @@ import Web
                 for secret in ["79160000001", "916 000-00-01", "olga@example.org"] { #expect(!preview.body.contains(secret)) }
             }
             let teacher = try await browser(client, "orlov")
-            #expect(try await teacher.get(pair).status == .notFound)
-            #expect(try await teacher.post(pair).status == .notFound)
-            #expect(try await teacher.get("/identity/mergings").status == .notFound)
-            #expect(try await curator.post("/identity/people/\(kept)/merging/\(kept)").status == .conflict)
-            #expect(try await curator.post("/identity/people/\(kept)/merging/\(try await school.id("S2").text)").status == .conflict)
-            #expect(try await curator.post("/identity/people/\(kept)/merging/\(try await school.id("P1").text)").status == .notFound)
-            #expect(try await curator.post(pair).location == "/identity/mergings?done=merged")
+            try await expectEqual(teacher.get(pair).status, .notFound)
+            try await expectEqual(teacher.post(pair).status, .notFound)
+            try await expectEqual(teacher.get("/identity/mergings").status, .notFound)
+            try await expectEqual(curator.post("/identity/people/\(kept)/merging/\(kept)").status, .conflict)
+            try await expectEqual(curator.post("/identity/people/\(kept)/merging/\(try await school.id("S2").text)").status, .conflict)
+            try await expectEqual(curator.post("/identity/people/\(kept)/merging/\(try await school.id("P1").text)").status, .notFound)
+            try await expectEqual(curator.post(pair).location, "/identity/mergings?done=merged")
             let list = try await curator.visit("/identity/mergings?done=merged")
             #expect(list.body.contains("Учётные записи объединены.") && list.body.contains("Отменить"))
-            #expect(try await curator.get(pair).status == .notFound)
+            try await expectEqual(curator.get(pair).status, .notFound)
             let id = try await school.database.rows("select id from merging", as: UUID.self)[0].text
-            #expect(try await teacher.post("/identity/mergings/\(id)/undo").status == .notFound)
-            #expect(try await curator.post("/identity/mergings/\(id)/undo").location == "/identity/mergings?done=undone")
-            #expect(try await curator.post("/identity/mergings/\(id)/undo").body.contains("Это уже отменено."))
-            #expect(try await curator.get(pair).status == .ok)
+            try await expectEqual(teacher.post("/identity/mergings/\(id)/undo").status, .notFound)
+            try await expectEqual(curator.post("/identity/mergings/\(id)/undo").location, "/identity/mergings?done=undone")
+            try await expect(curator.post("/identity/mergings/\(id)/undo").body.contains("Это уже отменено."))
+            try await expectEqual(curator.get(pair).status, .ok)
         }
     }
 }

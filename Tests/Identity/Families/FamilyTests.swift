@@ -74,15 +74,15 @@ extension School {
         let rights = try #require(try await school.rights(of: nina))
         #expect(rights.children.map(\.topics) == [[.diary, .meals], [.diary, .meals]])
         #expect(rights.children.allSatisfy { !$0.isPrimary && $0.until == Day("2026-12-31") })
-        #expect(try await school.said(RightsChanged.name) == 1)
-        #expect(try await school.decide(nina, .seeDiary, about: "P1") == .allowed)
-        #expect(try await school.decide(nina, .seeMoney, about: "P2") == .notEntitled(.money))
-        #expect(try await school.decide(nina, .seeDiary, about: "P3") == .notFound)
+        try await expectEqual(school.said(RightsChanged.name), 1)
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P1"), .allowed)
+        try await expectEqual(school.decide(nina, .seeMoney, about: "P2"), .notEntitled(.money))
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P3"), .notFound)
         for permission in [Permission.shareAccess, .seeLooks] {
-            #expect(try await school.decide(nina, permission, about: "P1") == .notFound)
+            try await expectEqual(school.decide(nina, permission, about: "P1"), .notFound)
         }
         // Good once.
-        #expect(try await school.register(issued.code.text, login: "second") == .refused(["code": FieldMessage(InvitationRefused.used.text)]))
+        try await expectEqual(school.register(issued.code.text, login: "second"), .refused(["code": FieldMessage(InvitationRefused.used.text)]))
     }
 
     @Test("JR-15: an invited adult has remarks by their own tick; a parent has them even where his row does not name them")
@@ -101,9 +101,9 @@ extension School {
             }
             return try await school.rights("G1")?.children.first { $0.childID == anna }?.topics
         }
-        #expect(try await told(Topic.allCases.filter { $0 != .remarks }, by: "roster") == Topic.allCases)
-        #expect(try await told([.diary], by: "family") == [.diary])
-        #expect(try await told([.remarks], by: "family") == [.remarks])
+        try await expectEqual(told(Topic.allCases.filter { $0 != .remarks }, by: "roster"), Topic.allCases)
+        try await expectEqual(told([.diary], by: "family"), [.diary])
+        try await expectEqual(told([.remarks], by: "family"), [.remarks])
     }
 
     @Test("ID-30: each parent invites, for the own children, with topics and a day that is not over; whom one let in invites nobody")
@@ -117,18 +117,18 @@ extension School {
                 return Set(refused.fields.keys)
             }
         }
-        #expect(try await refused("G1", []) == ["child"])
+        try await expectEqual(refused("G1", []), ["child"])
         // Another family's child among one's own: nothing is told of which.
-        #expect(try await refused("G1", ["P1", "P3"]) == ["child"])
+        try await expectEqual(refused("G1", ["P1", "P3"]), ["child"])
         // The father stands in the lists after the mother, and with one of her children only.
-        #expect(try await refused("G2", ["P1"]) == [])
-        #expect(try await refused("G2", ["P1", "P2"]) == ["child"])
-        #expect(try await refused("S1", ["P1"]) == ["child"])
-        #expect(try await refused("G1", ["P1"], []) == ["topic"])
-        #expect(try await refused("G1", ["P1"], until: "вчера") == ["until"])
-        #expect(try await refused("G1", ["P1"], until: "2026-01-01") == ["until"])
-        #expect(try await refused("G1", ["P1"], until: "2126-01-01") == ["until"])
-        #expect(try await refused("G1", [], [], until: "x") == ["child", "topic", "until"])
+        try await expectEqual(refused("G2", ["P1"]), [])
+        try await expectEqual(refused("G2", ["P1", "P2"]), ["child"])
+        try await expectEqual(refused("S1", ["P1"]), ["child"])
+        try await expectEqual(refused("G1", ["P1"], []), ["topic"])
+        try await expectEqual(refused("G1", ["P1"], until: "вчера"), ["until"])
+        try await expectEqual(refused("G1", ["P1"], until: "2026-01-01"), ["until"])
+        try await expectEqual(refused("G1", ["P1"], until: "2126-01-01"), ["until"])
+        try await expectEqual(refused("G1", [], [], until: "x"), ["child", "topic", "until"])
         let nina = try await school.letGrandmotherIn()
         let child = try await school.id("P1")
         await #expect(throws: ProfileRefused.self) {
@@ -136,7 +136,7 @@ extension School {
                 .run(school.database, school.bench)
         }
         for _ in 0..<InviteAdult.most { _ = try await school.invite("G1", ["P1"], [.diary]) }
-        #expect(try await refused("G1", ["P1"]) == ["child"])
+        try await expectEqual(refused("G1", ["P1"]), ["child"])
     }
 
     @Test("BY-10: what is taken away is gone in the same transaction: the rights number grows, everybody is told, the code stays used")
@@ -150,8 +150,8 @@ extension School {
         #expect(isGone)
         let after = try #require(try await school.rights(of: nina))
         #expect(after.children.isEmpty && after.version == before.version + 1)
-        #expect(try await school.said(RightsChanged.name) == 1)
-        for permission in Permission.all { #expect(try await school.decide(nina, permission, about: "P1") == .notFound) }
+        try await expectEqual(school.said(RightsChanged.name), 1)
+        for permission in Permission.all { try await expectEqual(school.decide(nina, permission, about: "P1"), .notFound) }
         // A token from before opens nothing either.
         let old = Viewer(personID: nina, sessionID: .v7(), rightsNumber: before.version, name: "")
         let decision = try await school.database.read { try Directory.decide(old, .seeDiary, about: .child(child), on: Day(daysSince1970: 0), in: $0) }
@@ -162,7 +162,7 @@ extension School {
             let isGone = try await school.database.transaction { try RevokeGrant(childID: child, adultID: adult, by: child, now: school.now).run(in: $0, outbox) }
             #expect(!isGone)
         }
-        #expect(try await school.decide(father, .seeMoney, about: "P1") == .allowed)
+        try await expectEqual(school.decide(father, .seeMoney, about: "P1"), .allowed)
     }
 
     @Test("A term ends with its last day by the clock of the child's school, and is cleared away after it")
@@ -174,25 +174,25 @@ extension School {
         let today = zone.day(of: school.now)
         let nina = try await school.letGrandmotherIn(until: today.iso)
         let last = zone.start(of: today + 1)
-        #expect(try await school.decide(nina, .seeDiary, about: "P1", at: last.addingTimeInterval(-1)) == .allowed)
-        #expect(try await school.decide(nina, .seeDiary, about: "P1", at: last) == .notFound)
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P1", at: last.addingTimeInterval(-1)), .allowed)
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P1", at: last), .notFound)
         // The family's pages ask by the child's clock too: in Moscow it is still the day before.
         let viewer = Viewer(personID: nina, sessionID: .v7(), rightsNumber: 0, name: "")
         func seen(_ moment: Date) async throws -> Int {
             try await school.database.read { try Directory.children(of: viewer, .seeDiary, at: moment, in: $0).count }
         }
-        #expect(try await seen(last.addingTimeInterval(-1)) == 1)
-        #expect(try await seen(last) == 0)
+        try await expectEqual(seen(last.addingTimeInterval(-1)), 1)
+        try await expectEqual(seen(last), 0)
         let outbox = school.outbox
         func sweep(_ moment: Date) async throws {
             try await school.database.transaction { try EndRunOutGrants(now: moment).run(in: $0, outbox) }
         }
         try await school.forget()
         try await sweep(last.addingTimeInterval(-1))
-        #expect(try await school.said(RightsChanged.name) == 0)
+        try await expectEqual(school.said(RightsChanged.name), 0)
         try await sweep(last)
-        #expect(try await school.said(RightsChanged.name) == 1)
-        #expect(try await school.rights(of: nina)?.children == [])
+        try await expectEqual(school.said(RightsChanged.name), 1)
+        try await expectEqual(school.rights(of: nina)?.children, [])
     }
 
     @Test("An invitation opens nothing once its giver answers for the child no more, or it was revoked or is too old")
@@ -201,9 +201,9 @@ extension School {
         let dead = FieldMessage(InvitationRefused.revoked.text)
         let old = try await school.invite("G1", ["P1"], [.diary])
         let late = school.now.addingTimeInterval(InviteAdult.goodFor + 1)
-        #expect(try await school.register(old.code.text, login: "nina", at: late) == .refused(["code": FieldMessage(InvitationRefused.expired.text)]))
+        try await expectEqual(school.register(old.code.text, login: "nina", at: late), .refused(["code": FieldMessage(InvitationRefused.expired.text)]))
         let short = try await school.invite("G1", ["P1"], [.diary], until: SchoolZone.moscow.day(of: school.now).iso)
-        #expect(try await school.register(short.code.text, login: "nina", at: school.now.addingTimeInterval(2 * 86_400)) == .refused(["code": dead]))
+        try await expectEqual(school.register(short.code.text, login: "nina", at: school.now.addingTimeInterval(2 * 86_400)), .refused(["code": dead]))
         let withdrawn = try await school.invite("G1", ["P1"], [.diary])
         let (olga, now) = (try await school.id("G1"), school.now)
         let stranger = try await school.id("G3")
@@ -211,18 +211,18 @@ extension School {
         try await school.database.transaction { transaction in
             for id in open { try RevokeFamilyInvitation(id: id, giverID: stranger, now: now).run(in: transaction) }
         }
-        #expect(try await school.database.read { try FamilyAccess.read(for: olga, now: now, in: $0).open.count } == open.count)
+        try await expectEqual(school.database.read { try FamilyAccess.read(for: olga, now: now, in: $0).open.count }, open.count)
         try await school.database.transaction { transaction in
             for id in open { try RevokeFamilyInvitation(id: id, giverID: olga, now: now).run(in: transaction) }
         }
-        #expect(try await school.register(withdrawn.code.text, login: "nina") == .refused(["code": dead]))
+        try await expectEqual(school.register(withdrawn.code.text, login: "nina"), .refused(["code": dead]))
         let orphaned = try await school.invite("G1", ["P1"], [.diary])
         // The school names her no more: the father comes first.
         var files = School.files
         files[3].text = files[3].text.replacing("P1,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000001,olga@example.org\n", with: "")
         try await school.open(files, complete: true)
-        #expect(try await school.register(orphaned.code.text, login: "nina") == .refused(["code": dead]))
-        #expect(try await school.rights("G2")?.children.map(\.isPrimary) == [true])
+        try await expectEqual(school.register(orphaned.code.text, login: "nina"), .refused(["code": dead]))
+        try await expectEqual(school.rights("G2")?.children.map(\.isPrimary), [true])
     }
 
     @Test("Whom a guardian let in goes with him when the school names him no more")
@@ -232,8 +232,8 @@ extension School {
         var files = School.files
         files[3].text = files[3].text.replacing("P1,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000001,olga@example.org\n", with: "")
         try await school.open(files, complete: true)
-        #expect(try await school.rights(of: nina)?.children == [])
-        #expect(try await school.decide(nina, .seeDiary, about: "P1") == .notFound)
+        try await expectEqual(school.rights(of: nina)?.children, [])
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P1"), .notFound)
     }
 
     @Test("A code of the family narrows nobody, the school's code and lists widen whom the family let in")
@@ -245,23 +245,23 @@ extension School {
         }
         let (father, stranger) = (try await school.id("G2"), try await school.id("G3"))
         let code = try await school.invite("G1", ["P1"], [.meals]).code.text
-        #expect(try await add(code, father) == .refused("You see this child already."))
-        #expect(try await add(code, try await school.id("G1")) == .refused("You see this child already."))
-        #expect(try await school.rights("G2")?.children.first?.topics == Topic.allCases)
+        try await expectEqual(add(code, father), .refused("You see this child already."))
+        try await expectEqual(add(code, try await school.id("G1")), .refused("You see this child already."))
+        try await expectEqual(school.rights("G2")?.children.first?.topics, Topic.allCases)
         // It was not used up: who needs it enters it (ID-25).
-        #expect(try await add(code, stranger) == .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))
-        #expect(try await school.decide(stranger, .seeMeals, about: "P1") == .allowed)
-        #expect(try await school.decide(stranger, .seeDiary, about: "P1") == .notEntitled(.diary))
-        #expect(try await school.decide(stranger, .setLimit, about: "P1") == .notFound)
+        try await expectEqual(add(code, stranger), .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))
+        try await expectEqual(school.decide(stranger, .seeMeals, about: "P1"), .allowed)
+        try await expectEqual(school.decide(stranger, .seeDiary, about: "P1"), .notEntitled(.diary))
+        try await expectEqual(school.decide(stranger, .setLimit, about: "P1"), .notFound)
         var files = School.files
         files[3].text += "P1,G3,тётя,Ёлкина,Ирина,,f,+79160000003,irina@example.org\n"
         try await school.open(files)
-        #expect(try await school.decide(stranger, .seeDiary, about: "P1") == .allowed)
-        #expect(try await school.decide(stranger, .setLimit, about: "P1") == .allowed)
+        try await expectEqual(school.decide(stranger, .seeDiary, about: "P1"), .allowed)
+        try await expectEqual(school.decide(stranger, .setLimit, about: "P1"), .allowed)
         // A pupil lets nobody make him a parent (ID-26). A member of staff is let in like any adult.
         let other = try await school.invite("G1", ["P1"], [.meals]).code.text
-        #expect(try await add(other, try await school.id("P3")) == .refused("Only parents can see several diaries."))
-        #expect(try await add(other, try await school.id("S1")) == .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))
+        try await expectEqual(add(other, try await school.id("P3")), .refused("Only parents can see several diaries."))
+        try await expectEqual(add(other, try await school.id("S1")), .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))
     }
 
     @Test("AC-07, ID-30, SC-01, BY-10: what is decided about a child is both parents' of the lists, and nobody's whom one of them let in")
@@ -275,13 +275,13 @@ extension School {
         let (first, second) = (try #require(try await school.rights(of: mother)), try #require(try await school.rights(of: father)))
         #expect(first.children.allSatisfy { $0.isPrimary && $0.isLegal == true })
         #expect(second.children.allSatisfy { !$0.isPrimary && $0.isLegal == true } && !second.children.isEmpty)
-        #expect(try await school.rights(of: nina)?.children.allSatisfy { $0.isLegal == false } == true)
+        try await expectEqual(school.rights(of: nina)?.children.allSatisfy { $0.isLegal == false }, true)
         for permission in Permission.all where permission.guardians == .legalOnly {
-            #expect(try await school.decide(mother, permission, about: "P1") == .allowed, "\(permission.name)")
-            #expect(try await school.decide(father, permission, about: "P1") == .allowed, "\(permission.name)")
-            #expect(try await school.decide(nina, permission, about: "P1") == .notFound, "\(permission.name)")
+            try await expectEqual(school.decide(mother, permission, about: "P1"), .allowed, "\(permission.name)")
+            try await expectEqual(school.decide(father, permission, about: "P1"), .allowed, "\(permission.name)")
+            try await expectEqual(school.decide(nina, permission, about: "P1"), .notFound, "\(permission.name)")
         }
-        #expect(try await school.decide(nina, .seeMoney, about: "P1") == .allowed)
+        try await expectEqual(school.decide(nina, .seeMoney, about: "P1"), .allowed)
     }
 
     @Test("ID-30: each parent reads whom the other let in, changes it and takes it away; neither touches the other's own access")
@@ -293,16 +293,16 @@ extension School {
         func others(_ reader: UUID) async throws -> [FamilyAccess.Adult] {
             try await database.read { try FamilyAccess.read(for: reader, now: now, in: $0).children.first { $0.id == child }?.others ?? [] }
         }
-        #expect(try await Set(others(mother).map(\.id)) == [father, nina])
-        #expect(try await Set(others(father).map(\.id)) == [mother, nina])
-        #expect(try await others(father).first { $0.id == nina }?.giver == PersonName(surname: "Ветрова", given: "Ольга", patronymic: "Игоревна"))
-        #expect(try await others(nina).isEmpty)
+        try await expectEqual(Set(others(mother).map(\.id)), [father, nina])
+        try await expectEqual(Set(others(father).map(\.id)), [mother, nina])
+        try await expectEqual(others(father).first { $0.id == nina }?.giver, PersonName(surname: "Ветрова", given: "Ольга", patronymic: "Игоревна"))
+        try await expect(others(nina).isEmpty)
         let wider = GrantTerms(topics: [.diary, .meals, .attendance], until: nil)
         let isChanged = try await database.transaction {
             try ChangeGrant(childID: child, adultID: nina, terms: wider, by: father, now: now).run(in: $0, outbox)
         }
         #expect(isChanged)
-        #expect(try await school.decide(nina, .seeAttendance, about: "P1") == .allowed)
+        try await expectEqual(school.decide(nina, .seeAttendance, about: "P1"), .allowed)
         // What the father gives is his: it ends with him, and not with the mother.
         guard case .registered(let aunt, _) = try await school.register(
             try await school.invite("G2", ["P1"], [.meals]).code.text, login: "auntie")
@@ -314,11 +314,11 @@ extension School {
         var files = School.files
         files[3].text = files[3].text.replacing("P1,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000001,olga@example.org\n", with: "")
         try await school.open(files, complete: true)
-        #expect(try await school.decide(nina, .seeDiary, about: "P1") == .notFound)
-        #expect(try await school.decide(aunt, .seeMeals, about: "P1") == .allowed)
+        try await expectEqual(school.decide(nina, .seeDiary, about: "P1"), .notFound)
+        try await expectEqual(school.decide(aunt, .seeMeals, about: "P1"), .allowed)
         let isGone = try await database.transaction { try RevokeGrant(childID: child, adultID: aunt, by: father, now: now).run(in: $0, outbox) }
         #expect(isGone)
-        #expect(try await school.decide(aunt, .seeMeals, about: "P1") == .notFound)
+        try await expectEqual(school.decide(aunt, .seeMeals, about: "P1"), .notFound)
     }
 
     @Test("SC-05: the class's list of parents and the school's sheets are about those whom the school names")
@@ -328,6 +328,6 @@ extension School {
         let (schoolClass, now) = (try await school.classID("7Б"), school.now)
         let people = try await school.database.read { try ClassPeople.read(schoolClass, now: now, in: $0) }
         #expect(!people.contains { $0.personID == nina })
-        #expect(try await !school.codes("7Б").contains { $0.kind == .family })
+        try await expect(!school.codes("7Б").contains { $0.kind == .family })
     }
 }

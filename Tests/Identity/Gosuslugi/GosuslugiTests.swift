@@ -63,13 +63,13 @@ struct PortalStory: Sendable {
             let back = try await come(browser, esia, as: "+79160000001", to: "/journal/diary")
             #expect(back.status == .seeOther, "\(back.body)")
             #expect(back.location == "/journal/diary")
-            #expect(await browser.cookies.keys.sorted() == ["__Host-device", "__Host-renewal", "__Host-session"])
+            await expectEqual(browser.cookies.keys.sorted(), ["__Host-device", "__Host-renewal", "__Host-session"])
             let profile = try await browser.get("/identity/profile")
             #expect(profile.status == .ok && profile.body.contains("Ветрова"))
             // It can be renewed and ended as others can.
-            #expect(try await browser.get("/identity/session/renewal?to=/").location == "/")
-            #expect(try await browser.post("/identity/sign-out").status == .seeOther)
-            #expect(try await browser.get("/identity/profile").status == .seeOther)
+            try await expectEqual(browser.get("/identity/session/renewal?to=/").location, "/")
+            try await expectEqual(browser.post("/identity/sign-out").status, .seeOther)
+            try await expectEqual(browser.get("/identity/profile").status, .seeOther)
         }
     }
 
@@ -79,7 +79,7 @@ struct PortalStory: Sendable {
             let seen = try await come(browser, esia, as: "nosnils@example.org")
             #expect(seen.status == .forbidden)
             for text in ["не указан СНИЛС", "Мои данные", "Войти по логину и паролю", "/identity/gosuslugi"] { #expect(seen.body.contains(text), "\(text)") }
-            #expect(await browser.cookies.isEmpty)
+            await expect(browser.cookies.isEmpty)
         }
     }
 
@@ -89,10 +89,10 @@ struct PortalStory: Sendable {
             let anna = try await come(browser, esia, as: "anna@example.org")
             #expect(anna.status == .forbidden)
             #expect(anna.body.contains("Детям до 14 лет") && anna.body.contains("подтвердите их кодом"))
-            #expect(await browser.cookies.isEmpty)
+            await expect(browser.cookies.isEmpty)
             let petr = try await come(browser, esia, as: "petr@example.org")
             #expect(petr.status == .seeOther)
-            #expect(await browser.cookies["__Host-session"] != nil)
+            await expect(browser.cookies["__Host-session"] != nil)
         }
     }
 
@@ -105,7 +105,7 @@ struct PortalStory: Sendable {
             #expect(stranger.status == .forbidden)
             // Whom to tell, and how to come in until then.
             #expect(stranger.body.contains("куратору школы: И.\u{a0}П.\u{a0}Савина") && stranger.body.contains("Войти по логину и паролю"))
-            #expect(await browser.cookies.isEmpty)
+            await expect(browser.cookies.isEmpty)
         }
     }
 
@@ -114,7 +114,7 @@ struct PortalStory: Sendable {
         try await story { browser, esia in
             let seen = try await come(browser, esia, as: "+79160000001", declines: true)
             #expect(seen.status == .ok && seen.body.contains("Вы отказались"))
-            #expect(await browser.cookies.isEmpty)
+            await expect(browser.cookies.isEmpty)
         }
     }
 
@@ -125,15 +125,15 @@ struct PortalStory: Sendable {
             let answer = try await esia.signIn("+79160000001", at: place)
             // A victim is sent the attacker's answer: with no way of his own, and with one.
             let victim = await Browser(browser.sameClient)
-            #expect(try await victim.get(answer.path).status == .badRequest)
+            try await expectEqual(victim.get(answer.path).status, .badRequest)
             _ = try await victim.get("/identity/gosuslugi")
             let own = await victim.cookies["__Host-gosuslugi"]
-            #expect(try await victim.get(answer.path).body.contains("Время для входа истекло"))
-            #expect(await victim.cookies["__Host-session"] == nil)
+            try await expect(victim.get(answer.path).body.contains("Время для входа истекло"))
+            await expect(victim.cookies["__Host-session"] == nil)
             // His own way is not disturbed by it.
-            #expect(await victim.cookies["__Host-gosuslugi"] == own)
-            #expect(try await browser.get(answer.path).status == .seeOther)
-            #expect(try await browser.get(answer.path).status == .badRequest)
+            await expectEqual(victim.cookies["__Host-gosuslugi"], own)
+            try await expectEqual(browser.get(answer.path).status, .seeOther)
+            try await expectEqual(browser.get(answer.path).status, .badRequest)
         }
     }
 
@@ -156,7 +156,7 @@ struct PortalStory: Sendable {
             let seen = try await come(browser, esia, as: "+79160000001")
             #expect(seen.status == .badGateway, "\(fault)")
             #expect(seen.body.contains("не удалось принять") && seen.body.contains("Войти по логину и паролю"))
-            #expect(await browser.cookies.isEmpty)
+            await expect(browser.cookies.isEmpty)
             try await esia.spoil("")
         }
     }
@@ -169,7 +169,7 @@ struct PortalStory: Sendable {
             #expect(seen.status == .serviceUnavailable)
             #expect(seen.body.contains("Госуслуги не отвечают"))
             try await school.give("G1", login: "olga")
-            #expect(try await browser.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status == .seeOther)
+            try await expectEqual(browser.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status, .seeOther)
             try await esia.spoil("")
         }
     }
@@ -177,11 +177,11 @@ struct PortalStory: Sendable {
     @Test("BY-12: without a portal there is no button and no way, and the password works")
     func notConnected() async throws {
         try await story.tell([:]) { browser in
-            #expect(try await !browser.get("/identity/sign-in").body.contains("ГОСУСЛУГИ"))
-            #expect(try await browser.get("/identity/gosuslugi").status == .notFound)
-            #expect(try await browser.get("/identity/gosuslugi/callback?code=1&state=2").status == .notFound)
+            try await expect(!browser.get("/identity/sign-in").body.contains("ГОСУСЛУГИ"))
+            try await expectEqual(browser.get("/identity/gosuslugi").status, .notFound)
+            try await expectEqual(browser.get("/identity/gosuslugi/callback?code=1&state=2").status, .notFound)
             try await school.give("G1", login: "olga")
-            #expect(try await browser.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status == .seeOther)
+            try await expectEqual(browser.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status, .seeOther)
         }
     }
 
@@ -202,14 +202,14 @@ struct PortalStory: Sendable {
                 return "\(error)"
             }
         }
-        #expect(try await complaint([:]) == "")
-        #expect(try await complaint(["gosuslugi.key": esia.folder.appending(path: "stranger.key").path]).contains("is not the key of"))
-        #expect(try await complaint(["gosuslugi.engine": "no-such-engine"]).contains("OpenSSL has no engine «no-such-engine»"))
-        #expect(try await complaint(["gosuslugi.certificate": "/nowhere.crt"]).contains("/nowhere.crt cannot be read"))
-        #expect(try await complaint(["gosuslugi.portalCertificate": ""]).contains("gosuslugi.portalCertificate is needed"))
-        #expect(try await complaint(["gosuslugi.snilsKey": "short"]).contains("gosuslugi.snilsKey is needed"))
-        #expect(try await complaint(["gosuslugi.protocol": "eisa"]).contains("none of none, esia, oidc"))
-        #expect(try await complaint(["gosuslugi.address": "http://portal.example"]).contains("must begin with https://"))
+        try await expectEqual(complaint([:]), "")
+        try await expect(complaint(["gosuslugi.key": esia.folder.appending(path: "stranger.key").path]).contains("is not the key of"))
+        try await expect(complaint(["gosuslugi.engine": "no-such-engine"]).contains("OpenSSL has no engine «no-such-engine»"))
+        try await expect(complaint(["gosuslugi.certificate": "/nowhere.crt"]).contains("/nowhere.crt cannot be read"))
+        try await expect(complaint(["gosuslugi.portalCertificate": ""]).contains("gosuslugi.portalCertificate is needed"))
+        try await expect(complaint(["gosuslugi.snilsKey": "short"]).contains("gosuslugi.snilsKey is needed"))
+        try await expect(complaint(["gosuslugi.protocol": "eisa"]).contains("none of none, esia, oidc"))
+        try await expect(complaint(["gosuslugi.address": "http://portal.example"]).contains("must begin with https://"))
     }
 
     @Test("The portal takes no request that is not signed by us, of now, and no code twice")
@@ -250,10 +250,10 @@ struct PortalStory: Sendable {
         try await story.tell(esia.settings()) { browser in
             let back = try await come(browser, esia, as: "+79160000001")
             #expect(back.status == .seeOther, "\(back.body)")
-            #expect(await browser.cookies["__Host-session"] != nil)
+            await expect(browser.cookies["__Host-session"] != nil)
             try await esia.spoil("signature")
             let forged = await Browser(browser.sameClient)
-            #expect(try await come(forged, esia, as: "+79160000001").status == .badGateway)
+            try await expectEqual(come(forged, esia, as: "+79160000001").status, .badGateway)
         }
         let parts = try await IdentityService.parts(database: school.database, settings: esia.settings())
         let found = try await ConfiguredPortal.open(parts)?.examine(now: Date())
@@ -293,15 +293,15 @@ struct PortalStory: Sendable {
                 return try await browser.get(answer.path)
             }
             // ID-20 and ID-21 hold whoever the provider is.
-            #expect(try await come("nobody").body.contains("не указан СНИЛС"))
-            #expect(try await come("petr").body.contains("Детям до 14 лет"))
-            #expect(await browser.cookies.isEmpty)
+            try await expect(come("nobody").body.contains("не указан СНИЛС"))
+            try await expect(come("petr").body.contains("Детям до 14 лет"))
+            await expect(browser.cookies.isEmpty)
             // This provider says that somebody declined without saying to which question: that counts for nothing.
-            #expect(try await come("olga", declines: true).status == .badRequest)
-            #expect(await browser.cookies["__Host-session"] == nil)
+            try await expectEqual(come("olga", declines: true).status, .badRequest)
+            await expect(browser.cookies["__Host-session"] == nil)
             let back = try await come("olga")
             #expect(back.status == .seeOther && back.location == "/journal/diary", "\(back.body)")
-            #expect(try await browser.get("/identity/profile").status == .ok)
+            try await expectEqual(browser.get("/identity/profile").status, .ok)
         }
     }
 
@@ -330,7 +330,7 @@ struct PortalStory: Sendable {
         await #expect(throws: PortalFailure.wrongAnswer("a token that is over")) {
             try await portal.person(code: third, visit: visit, now: Date().addingTimeInterval(7200))
         }
-        #expect(try await portal.examine(now: Date()).contains("shows 1 keys"))
+        try await expect(portal.examine(now: Date()).contains("shows 1 keys"))
     }
 
     @Test("BY-12: a provider that is not there gives a calm page before anybody leaves")
@@ -355,7 +355,7 @@ struct PortalStory: Sendable {
             try await school.give("S1", login: "savina")
             _ = try await browser.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
             let (misha, operatorID) = (try await school.id("G2").text, try await school.id("S4").text)
-            #expect(try await browser.get("/identity/people/\(misha)").body.contains("/identity/people/\(misha)/snils"))
+            try await expect(browser.get("/identity/people/\(misha)").body.contains("/identity/people/\(misha)/snils"))
             let page = try await browser.get("/identity/people/\(misha)/snils")
             #expect(page.status == .ok && page.body.contains("СНИЛС для Госуслуг"))
             let wrong = try await browser.post("/identity/people/\(misha)/snils", ["snils": "112-233-445 96"])
@@ -372,7 +372,7 @@ struct PortalStory: Sendable {
             #expect(!after.body.withoutRandomDigits.contains("087") && !json.body.withoutRandomDigits.contains("654"))
             #expect(json.body.contains("03 00"))
             _ = try await browser.post("/identity/people/\(misha)/snils/removal")
-            #expect(try await !browser.get("/identity/people/\(misha)/snils").body.contains("03 00"))
+            try await expect(!browser.get("/identity/people/\(misha)/snils").body.contains("03 00"))
             // Nobody opens himself a way into the operator's account.
             let above = try await browser.post("/identity/people/\(operatorID)/snils", ["snils": "087-654-303 00"])
             #expect(above.status == .forbidden)
@@ -389,8 +389,8 @@ struct PortalStory: Sendable {
                 try await school.give(number, login: login)
                 let other = await Browser(browser.sameClient)
                 _ = try await other.post("/identity/sign-in", ["login": login, "password": "gz7mtk4q"])
-                #expect(try await other.get("/identity/people/\(misha)/snils").status == .notFound)
-                #expect(try await other.post("/identity/people/\(misha)/snils", ["snils": "087-654-303 00"]).status == .notFound)
+                try await expectEqual(other.get("/identity/people/\(misha)/snils").status, .notFound)
+                try await expectEqual(other.post("/identity/people/\(misha)/snils", ["snils": "087-654-303 00"]).status, .notFound)
             }
         }
     }

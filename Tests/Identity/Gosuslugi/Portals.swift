@@ -86,7 +86,7 @@ final class Esia: Sendable {
         ].merging(more) { $1 }
     }
 
-    func spoil(_ fault: String) async throws { #expect(try await Abroad.json(.put, "\(address)/emulator/fault", fault).status == 200) }
+    func spoil(_ fault: String) async throws { try await expectEqual(Abroad.json(.put, "\(address)/emulator/fault", fault).status, 200) }
 
     /// Signs in at the portal, where the browser was sent; gives what it answers with.
     func signIn(_ login: String, at place: String, declines: Bool = false) async throws -> Abroad.Seen {
@@ -124,7 +124,7 @@ struct OpenIDProvider: Sendable {
 
     /// A person of the provider's.
     func know(_ sub: String, _ claims: String) async throws {
-        #expect(try await Abroad.json(.put, "\(address)/users/\(sub)", claims).status == 204)
+        try await expectEqual(Abroad.json(.put, "\(address)/users/\(sub)", claims).status, 204)
     }
 
     func signIn(_ sub: String, at place: String, declines: Bool = false) async throws -> Abroad.Seen {

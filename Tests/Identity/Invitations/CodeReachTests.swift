@@ -40,18 +40,18 @@ import Testing
         try await two.open()
         let beforeMove = try await mothersCode(in: "3А", by: "S1")
         try await two.moveBrother()
-        #expect(try await register(beforeMove) == .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
+        try await expectEqual(register(beforeMove), .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
         let (here, there) = try await (mothersCode(in: "7Б", by: "S2"), mothersCode(in: "7А", by: "X1"))
         let outcome = try await register(there, with: atOnce ? here : "")
         guard case .registered(let account, _) = outcome else { throw NobodyHas(number: "\(outcome)") }
         let (listed, sister, brother) = try await (school.id("G1"), school.id("P1"), school.id("P2"))
         #expect((account == listed) == atOnce)
         if !atOnce {
-            #expect(try await openedChildren() == [brother])
+            try await expectEqual(openedChildren(), [brother])
             _ = try await AddChild(guardianID: account, code: here, address: "10.0.0.1", now: Date()).run(
                 school.database, school.outbox, school.bench)
         }
-        #expect(try await openedChildren() == [sister, brother])
+        try await expectEqual(openedChildren(), [sister, brother])
     }
 
     @Test("ID-05: staff of two schools register with the codes of both, and neither school's code ends the other's")
@@ -68,7 +68,7 @@ import Testing
             #expect(Array(fields.keys) == ["children"])
         }
         let id = try await school.id("S3")
-        #expect(try await register(there, with: here) == .registered(personID: id, login: "o.vetrova"))
+        try await expectEqual(register(there, with: here), .registered(personID: id, login: "o.vetrova"))
     }
 
     @Test("ID-05: no code opens a role that whoever printed it could not give, even one that came later")
@@ -77,16 +77,16 @@ import Testing
         let codes = try await [staffCode("S3", at: "demo", by: "S1"), mothersCode(in: "7Б", by: "S2")]
         try await school.store(.director, of: "S3", at: "demo")
         try await school.store(.accountant, of: "G1", at: "demo")
-        for code in codes { #expect(try await register(code) == .refused(["code": FieldMessage(InvitationRefused.belowRole.text)])) }
+        for code in codes { try await expectEqual(register(code), .refused(["code": FieldMessage(InvitationRefused.belowRole.text)])) }
         try await school.withPages { client in
             let curator = try await school.signedIn("X1", at: client)
             let path = "/identity/schools/\(try await school.place(coded: "other").text)/invitations"
-            #expect(try await curator.get(path).body.contains("получают доступ: Холмов Иван"))
+            try await expect(curator.get(path).body.contains("получают доступ: Холмов Иван"))
             let sheets = try await curator.post(path, accept: "application/json").body
             #expect(sheets.contains("Лугов") && !sheets.contains("Холмов"))
         }
         try await school.store(.operatorOfSystem, of: "S1", at: "demo")
         let id = try await school.id("S3")
-        #expect(try await register(staffCode("S3", at: "demo", by: "S1")) == .registered(personID: id, login: "o.vetrova"))
+        try await expectEqual(register(staffCode("S3", at: "demo", by: "S1")), .registered(personID: id, login: "o.vetrova"))
     }
 }

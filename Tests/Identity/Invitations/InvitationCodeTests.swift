@@ -1,4 +1,5 @@
 import Kernel
+import Support
 import Testing
 import Web
 
@@ -66,8 +67,8 @@ import Web
     func hash() throws {
         let code = try #require(InvitationCode("K7MT-43QX"))
         let other = try #require(InvitationCode("K7MT-43QY"))
-        #expect(try PasswordHash.ofCode(code) == PasswordHash.ofCode(code))
-        #expect(try PasswordHash.ofCode(code) != PasswordHash.ofCode(other))
+        try expectEqual(PasswordHash.ofCode(code), PasswordHash.ofCode(code))
+        try expect(PasswordHash.ofCode(code) != PasswordHash.ofCode(other))
     }
 }
 

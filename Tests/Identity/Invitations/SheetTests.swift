@@ -42,8 +42,8 @@ import Testing
             #expect(used[trail.upperBound...].contains("Ветрова Ольга Игоревна · Ветрова Анна") && used[trail.upperBound...].contains("Орлов Глеб Ильич"))
             // A class teacher has his class and no other.
             let third = try await story.school.classID("3А")
-            #expect(try await browser.get("/identity/classes/\(third.text)/invitations").status == .notFound)
-            #expect(try await browser.post("/identity/classes/\(third.text)/invitations").status == .notFound)
+            try await expectEqual(browser.get("/identity/classes/\(third.text)/invitations").status, .notFound)
+            try await expectEqual(browser.post("/identity/classes/\(third.text)/invitations").status, .notFound)
         }
     }
 
@@ -53,7 +53,7 @@ import Testing
             let school = story.school
             let seventh = try await school.classID("7Б")
             func codes() async throws -> [IssuedInvitation] { try await school.codes("7Б") }
-            #expect(try await codes().allSatisfy { $0.payment == nil })
+            try await expect(codes().allSatisfy { $0.payment == nil })
             let schoolID = try #require(try await school.database.rows("select id from school", as: UUID.self).first)
             @Sendable func told(_ version: Int64, _ payee: String, ended: Bool = false) -> WhenBankDetailsChange {
                 WhenBankDetailsChange(
@@ -84,7 +84,7 @@ import Testing
             // One code to register for each of three, one to pay for each of two parents.
             #expect(sheets.body.matches(of: /class="sheet-qr-ink" d="M4 4h7v1h-7z/).count == 5)
             try await school.database.transaction { try told(3, "ООО «Питание»", ended: true).react(in: $0) }
-            #expect(try await codes().allSatisfy { $0.payment == nil })
+            try await expect(codes().allSatisfy { $0.payment == nil })
         }
     }
 }

@@ -60,11 +60,11 @@ import Web
         let shown = try await curator.post("/identity/terminals", ["name": "Холл"])
         let code = String(try #require(shown.body.firstMatch(of: /code-shown">([A-Z0-9-]{14})</)).output.1)
         let terminal = Browser(client)
-        #expect(try await terminal.get("/identity/kiosk").body.contains("Терминал ещё не настроен"))
+        try await expect(terminal.get("/identity/kiosk").body.contains("Терминал ещё не настроен"))
         let done = try await terminal.post("/identity/kiosk/setup", ["code": code.lowercased()])
         #expect(done.location == "/identity/kiosk")
         // The code is good once.
-        #expect(try await Browser(client).post("/identity/kiosk/setup", ["code": code]).status == .unprocessableContent)
+        try await expectEqual(Browser(client).post("/identity/kiosk/setup", ["code": code]).status, .unprocessableContent)
         return terminal
     }
 
@@ -83,7 +83,7 @@ import Web
             let child = try await school.id("P1")
             let curator = try await browser(client, "savina")
             let path = "/identity/children/\(child.text)/contract"
-            #expect(try await curator.get("/identity/people/\(child.text)").body.contains(path))
+            try await expect(curator.get("/identity/people/\(child.text)").body.contains(path))
             let page = try await curator.get(path)
             for text in ["не подписан", "Ветрова Ольга Игоревна", "Отметить подписание"] { #expect(page.body.contains(text), "\(text)") }
             let mother = try await school.id("G2")
@@ -107,7 +107,7 @@ import Web
             // Never shown again.
             let again = try await curator.get(path)
             #expect(again.body.contains("Подписан: Ветров Михаил") && !again.body.contains(">\(pin)<"))
-            #expect(try await school.database.rows("select hash from pin", as: String.self).allSatisfy { $0.hasPrefix("$argon2id$") })
+            try await expect(school.database.rows("select hash from pin", as: String.self).allSatisfy { $0.hasPrefix("$argon2id$") })
 
             let terminal = try await terminal(client, by: curator)
             let start = try await terminal.get("/identity/kiosk")
@@ -123,11 +123,11 @@ import Web
             for name in ["Ветров", "Анна", "Ольга", "Михаил", "7\u{a0}«Б»"] { #expect(!cabinet.body.contains(name), "ID-33: \(name)") }
             let tiles = Set(cabinet.body.matches(of: /href="\/identity\/kiosk\/renewal\?to=([^"]+)"/).map { String($0.output.1) })
             #expect(tiles.isSuperset(of: ["/ledger/kiosk", "/canteen/kiosk", "/journal/kiosk", "/notifier/kiosk"]))
-            for tile in tiles { #expect(try await terminal.get("/identity/kiosk/renewal?to=\(tile)").location == tile) }
-            #expect(try await terminal.get("/identity/kiosk/renewal?to=/identity/people").location == "/identity/kiosk/cabinet")
+            for tile in tiles { try await expectEqual(terminal.get("/identity/kiosk/renewal?to=\(tile)").location, tile) }
+            try await expectEqual(terminal.get("/identity/kiosk/renewal?to=/identity/people").location, "/identity/kiosk/cabinet")
             let out = try await terminal.post("/identity/kiosk/exit")
             #expect(out.location == "/identity/kiosk?why=out")
-            #expect(try await terminal.get("/identity/kiosk/cabinet").location == "/identity/kiosk")
+            try await expectEqual(terminal.get("/identity/kiosk/cabinet").location, "/identity/kiosk")
         }
     }
 
@@ -139,7 +139,7 @@ import Web
             _ = try await browser(client, "olga").post("/identity/children/\(child.text)/pin", ["pin": "4096", "repeated": "4096"])
             let terminal = try await terminal(client, by: try await browser(client, "savina"))
             // The field has room for dashes, and the keypad counts digits only.
-            #expect(try await terminal.get("/identity/kiosk").body.contains("maxlength=\"40\" data-digits=\"10\""))
+            try await expect(terminal.get("/identity/kiosk").body.contains("maxlength=\"40\" data-digits=\"10\""))
             for typed in ["1577720574", "1577-720-574", "№ 1577\u{a0}720 574"] {
                 let entered = try await terminal.post("/identity/kiosk/sign-in", ["account": typed, "pin": "4096"])
                 #expect(entered.location == "/identity/kiosk/cabinet", "\(typed)")
@@ -157,7 +157,7 @@ import Web
             let refused = try await browser(client, "savina").post("/identity/terminals", ["name": name, "school": UUID.v7().text])
             #expect(refused.status == .unprocessableContent)
             for text in [name, "не больше 80 знаков", "id=\"school-wrong\""] { #expect(refused.body.contains(text), "\(text)") }
-            #expect(try await school.database.rows("select count(*) from terminal", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from terminal", as: Int.self), [0])
         }
     }
 
@@ -168,7 +168,7 @@ import Web
             let child = try await school.id("P1")
             let mother = try await browser(client, "olga")
             let path = "/identity/children/\(child.text)/pin"
-            #expect(try await mother.get("/identity/profile").body.lowercased().contains(path))
+            try await expect(mother.get("/identity/profile").body.lowercased().contains(path))
             for (pin, repeated, text) in [
                 ("123", "123", "Нужны четыре цифры."), ("1234", "1234", "пробуют первым"), ("4827", "4828", "введён по-разному"),
                 (String(account.suffix(4)), String(account.suffix(4)), "Выберите друг"),
@@ -177,31 +177,31 @@ import Web
                 #expect(refused.status == .unprocessableContent && refused.body.contains(text), "\(pin)")
             }
             let pin = ["4827", "9053", "6148"].first { Pin($0)?.isPart(of: account) == false } ?? ""
-            #expect(try await mother.post(path, ["pin": pin, "repeated": pin]).location == path + "?done=1")
+            try await expectEqual(mother.post(path, ["pin": pin, "repeated": pin]).location, path + "?done=1")
             // A browser that is no terminal cannot even ask.
             let stranger = Browser(client)
             let asked = try await stranger.post("/identity/kiosk/sign-in", ["account": account, "pin": pin])
             #expect(asked.status == .forbidden && asked.body.contains("Терминал ещё не настроен"))
             await stranger.keep(Terminal.cookie, "invented")
-            #expect(try await stranger.post("/identity/kiosk/sign-in", ["account": account, "pin": pin]).status == .forbidden)
+            try await expectEqual(stranger.post("/identity/kiosk/sign-in", ["account": account, "pin": pin]).status, .forbidden)
 
             let curator = try await browser(client, "savina")
             let terminal = try await terminal(client, by: curator)
             _ = try await terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": pin])
-            #expect(try await terminal.get("/identity/kiosk/renewal").location == "/identity/kiosk/cabinet")
+            try await expectEqual(terminal.get("/identity/kiosk/renewal").location, "/identity/kiosk/cabinet")
             // Another PIN: the visit is over at the next touch.
             let other = ["7306", "5192", "8461"].first { Pin($0)?.isPart(of: account) == false } ?? ""
             _ = try await mother.post(path, ["pin": other, "repeated": other])
-            #expect(try await terminal.get("/identity/kiosk/renewal").location == "/identity/kiosk")
-            #expect(try await terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": pin]).status == .unprocessableContent)
+            try await expectEqual(terminal.get("/identity/kiosk/renewal").location, "/identity/kiosk")
+            try await expectEqual(terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": pin]).status, .unprocessableContent)
             _ = try await terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": other])
             let list = try await curator.get("/identity/terminals")
             #expect(list.body.contains("Холл") && list.body.contains("последний вход"))
             let id = try #require(list.body.firstMatch(of: /terminals\/([0-9a-f-]{36})\/end/)).output.1
-            #expect(try await curator.post("/identity/terminals/\(id)/end").location == "/identity/terminals")
-            #expect(try await terminal.get("/identity/kiosk/renewal").location == "/identity/kiosk")
-            #expect(try await terminal.get("/identity/kiosk").body.contains("Терминал ещё не настроен"))
-            #expect(try await curator.post("/identity/terminals/\(id)/code").status == .notFound)
+            try await expectEqual(curator.post("/identity/terminals/\(id)/end").location, "/identity/terminals")
+            try await expectEqual(terminal.get("/identity/kiosk/renewal").location, "/identity/kiosk")
+            try await expect(terminal.get("/identity/kiosk").body.contains("Терминал ещё не настроен"))
+            try await expectEqual(curator.post("/identity/terminals/\(id)/code").status, .notFound)
         }
     }
 
@@ -214,19 +214,19 @@ import Web
             #expect(page.contains(#"name="module" value="informer" checked"#) && page.contains(#"name="offered" value="informer""#))
             let id = try #require(page.lowercased().firstMatch(of: /schools\/([0-9a-f-]{36})\/modules/)).output.1
             func isOn(after form: [String: String]? = nil) async throws -> Bool {
-                if let form { #expect(try await curator.post("/identity/schools/\(id)/modules", form).status == .seeOther) }
+                if let form { try await expectEqual(curator.post("/identity/schools/\(id)/modules", form).status, .seeOther) }
                 let shown = try await terminal.get("/identity/kiosk").body
                 #expect(shown.contains("Терминал отключён") != shown.contains(#"name="pin""#))
                 return shown.contains(#"name="pin""#)
             }
-            #expect(try await isOn(after: ["module": "canteen"]))
-            #expect(try await !isOn(after: ["module": "canteen", "offered": "informer"]))
-            #expect(try await terminal.post("/identity/kiosk/sign-in", ["account": "1", "pin": "4827"]).status == .forbidden)
-            #expect(try await curator.get("/identity/terminals").body.contains("«Информер» отключён"))
-            #expect(try await !isOn(after: ["module": "wallet"]))
+            try await expect(isOn(after: ["module": "canteen"]))
+            try await expect(!isOn(after: ["module": "canteen", "offered": "informer"]))
+            try await expectEqual(terminal.post("/identity/kiosk/sign-in", ["account": "1", "pin": "4827"]).status, .forbidden)
+            try await expect(curator.get("/identity/terminals").body.contains("«Информер» отключён"))
+            try await expect(!isOn(after: ["module": "wallet"]))
             _ = try await school.open([("school.csv", "school,name,time_zone,modules\ndemo,Школа № 2,Europe/Moscow,canteen\n")])
-            #expect(try await !isOn())
-            #expect(try await isOn(after: ["module": "informer", "offered": "informer"]))
+            try await expect(!isOn())
+            try await expect(isOn(after: ["module": "informer", "offered": "informer"]))
         }
     }
 
@@ -242,7 +242,7 @@ import Web
             let pin = try #require(Pin(["4827", "9053"].first { Pin($0)?.isPart(of: other) == false } ?? ""))
             try await SetPin(childID: child, pin: pin, by: by, now: Date()).run(school.database, school.bench)
             for _ in 0..<5 {
-                #expect(try await terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": "0001"]).status == .unprocessableContent)
+                try await expectEqual(terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": "0001"]).status, .unprocessableContent)
             }
             let closed = try await terminal.post("/identity/kiosk/sign-in", ["account": account, "pin": "0002"])
             #expect(closed.status == .tooManyRequests && closed.body.contains("Слишком много попыток"))
@@ -293,11 +293,11 @@ import Web
         func touch(_ seconds: Double) async throws -> Bool {
             try await school.database.transaction { try TouchVisit(session: ids.visit, now: start.addingTimeInterval(seconds)).run(in: $0) }
         }
-        for seconds in stride(from: 80.0, through: 560, by: 80) { #expect(try await touch(seconds), "\(seconds)") }
-        #expect(try await !touch(640))
+        for seconds in stride(from: 80.0, through: 560, by: 80) { try await expect(touch(seconds), "\(seconds)") }
+        try await expect(!touch(640))
         try await school.database.execute("update terminal_visit set started_at = \(start.addingTimeInterval(500))")
-        #expect(try await touch(640))
-        #expect(try await !touch(640 + 92))
+        try await expect(touch(640))
+        try await expect(!touch(640 + 92))
     }
 
     @Test("ID-31, ID-33: who may not set a PIN, print a contract or register a terminal finds nothing")
@@ -307,15 +307,15 @@ import Web
             for login in ["irina", "anna"] {
                 let stranger = try await browser(client, login)
                 for path in ["pin", "contract", "contract/print"] {
-                    #expect(try await stranger.get("/identity/children/\(child.text)/\(path)").status == .notFound, "\(login) \(path)")
+                    try await expectEqual(stranger.get("/identity/children/\(child.text)/\(path)").status, .notFound, "\(login) \(path)")
                 }
-                #expect(try await stranger.post("/identity/children/\(child.text)/pin", ["pin": "4827", "repeated": "4827"]).status == .notFound)
-                #expect(try await stranger.post("/identity/children/\(child.text)/contract/pin").status == .notFound)
-                #expect(try await stranger.get("/identity/terminals").status == .notFound)
+                try await expectEqual(stranger.post("/identity/children/\(child.text)/pin", ["pin": "4827", "repeated": "4827"]).status, .notFound)
+                try await expectEqual(stranger.post("/identity/children/\(child.text)/contract/pin").status, .notFound)
+                try await expectEqual(stranger.get("/identity/terminals").status, .notFound)
             }
             let mother = try await browser(client, "olga")
-            #expect(try await mother.post("/identity/children/\(child.text)/contract/pin").status == .notFound)
-            #expect(try await school.database.rows("select child_id from pin", as: UUID.self).isEmpty)
+            try await expectEqual(mother.post("/identity/children/\(child.text)/contract/pin").status, .notFound)
+            try await expect(school.database.rows("select child_id from pin", as: UUID.self).isEmpty)
         }
     }
 }

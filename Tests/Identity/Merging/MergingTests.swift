@@ -135,15 +135,15 @@ import Testing
         guard case .signedIn = try await school.signIn("olga.second") else { Issue.record("not in"); return }
         try await school.forget()
         _ = try await merge(kept, extra, by: curator)
-        #expect(try await school.rights("G1")?.children.count == 2)
-        #expect(try await school.rights("G1")?.children.allSatisfy(\.isPrimary) == true)
-        #expect(try await school.rights("G9")?.ended == true)
-        #expect(try await school.rights("G9")?.children == [])
-        #expect(try await school.decide(kept, .seeMoney, about: "P2") == .allowed)
-        #expect(try await school.decide(extra, .seeMoney, about: "P2") == .notFound)
-        #expect(try await school.said(RightsChanged.name) == 2)
-        #expect(try await school.said(ContactChanged.name) == 2)
-        #expect(try await school.said(SessionEnded.name) == 1)
+        try await expectEqual(school.rights("G1")?.children.count, 2)
+        try await expectEqual(school.rights("G1")?.children.allSatisfy(\.isPrimary), true)
+        try await expectEqual(school.rights("G9")?.ended, true)
+        try await expectEqual(school.rights("G9")?.children, [])
+        try await expectEqual(school.decide(kept, .seeMoney, about: "P2"), .allowed)
+        try await expectEqual(school.decide(extra, .seeMoney, about: "P2"), .notFound)
+        try await expectEqual(school.said(RightsChanged.name), 2)
+        try await expectEqual(school.said(ContactChanged.name), 2)
+        try await expectEqual(school.said(SessionEnded.name), 1)
         if case .signedIn = try await school.signIn("olga.second") { Issue.record("the ended account signs in") }
         guard case .signedIn = try await school.signIn("olga") else { Issue.record("the account that stays does not"); return }
     }
@@ -157,11 +157,11 @@ import Testing
         _ = try await school.invite("G9", ["P2"], [.diary])
         let before = try await snapshot()
         let id = try await merge(kept, extra, by: curator)
-        #expect(try await school.decide(nina, .seeMeals, about: "P2") == .allowed)
+        try await expectEqual(school.decide(nina, .seeMeals, about: "P2"), .allowed)
         try await undo(id, by: curator)
-        #expect(try await snapshot() == before)
+        try await expectEqual(snapshot(), before)
         guard case .signedIn = try await school.signIn("olga.second") else { Issue.record("the account is not back"); return }
-        #expect(try await refusal { try await undo(id, by: curator) } == .undone)
+        try await expectEqual(refusal { try await undo(id, by: curator) }, .undone)
     }
 
     @Test("ID-29: what was taken away meanwhile does not come back, and after a week nothing does")
@@ -172,12 +172,12 @@ import Testing
         var files = School.files
         files[3].text = files[3].text.replacing("P2,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000001,olga@example.org\n", with: "P2,G2,отец,Ветров,Михаил,,m,+79160000002,misha@example.org\n")
         try await school.open(files, complete: true)
-        #expect(try await school.decide(kept, .seeDiary, about: "P2") == .notFound)
-        #expect(try await refusal { try await undo(id, by: curator, at: school.now.addingTimeInterval(8 * 86_400)) } == .tooLate)
+        try await expectEqual(school.decide(kept, .seeDiary, about: "P2"), .notFound)
+        try await expectEqual(refusal { try await undo(id, by: curator, at: school.now.addingTimeInterval(8 * 86_400)) }, .tooLate)
         try await undo(id, by: curator)
-        #expect(try await school.decide(kept, .seeDiary, about: "P2") == .notFound)
-        #expect(try await school.decide(extra, .seeDiary, about: "P2") == .notFound)
-        #expect(try await school.decide(kept, .seeDiary, about: "P1") == .allowed)
+        try await expectEqual(school.decide(kept, .seeDiary, about: "P2"), .notFound)
+        try await expectEqual(school.decide(extra, .seeDiary, about: "P2"), .notFound)
+        try await expectEqual(school.decide(kept, .seeDiary, about: "P1"), .allowed)
     }
 
     @Test("The lists name the ended account still: it does not come back by them, and takes no child away")
@@ -188,10 +188,10 @@ import Testing
         files[3].text = files[3].text.replacing(
             "P2,G1,мать,Ветрова,Ольга,Игоревна,f,+79160000001,olga@example.org", with: "P2,G9,мать,Ветрова,Ольга,Петровна,f,+79160000009,olga9@example.org")
         for _ in 0..<2 { try await school.open(files, complete: true) }
-        #expect(try await school.rights("G1")?.children.count == 2)
-        #expect(try await school.rights("G9")?.ended == true)
-        #expect(try await school.profile("G1")?.name.patronymic == "Игоревна")
-        #expect(try await school.profile("G1")?.phone == "+79160000001")
+        try await expectEqual(school.rights("G1")?.children.count, 2)
+        try await expectEqual(school.rights("G9")?.ended, true)
+        try await expectEqual(school.profile("G1")?.name.patronymic, "Игоревна")
+        try await expectEqual(school.profile("G1")?.phone, "+79160000001")
     }
 
     @Test("ID-29: staff, strangers of other schools, oneself and the unregistered are not merged so")
@@ -201,15 +201,15 @@ import Testing
             try await refusal { _ = try await merge(kept, extra, by: by) }
         }
         let (teacher, pupil) = (try await school.id("S2"), try await school.id("P1"))
-        #expect(try await merging(kept, kept, by: curator) == .sameAccount)
-        #expect(try await merging(kept, teacher, by: curator) == .worksAtSchool)
-        #expect(try await merging(pupil, extra, by: curator) == .notGuardians)
-        #expect(try await merging(kept, .v7(), by: curator) == .notGuardians)
-        #expect(try await merging(kept, extra, by: teacher) == .elsewhere)
-        #expect(try await merging(kept, extra, by: kept) == .ownAccount)
+        try await expectEqual(merging(kept, kept, by: curator), .sameAccount)
+        try await expectEqual(merging(kept, teacher, by: curator), .worksAtSchool)
+        try await expectEqual(merging(pupil, extra, by: curator), .notGuardians)
+        try await expectEqual(merging(kept, .v7(), by: curator), .notGuardians)
+        try await expectEqual(merging(kept, extra, by: teacher), .elsewhere)
+        try await expectEqual(merging(kept, extra, by: kept), .ownAccount)
         // Not registered, while the other is.
         let father = try await school.id("G2")
-        #expect(try await merging(father, extra, by: curator) == .otherWayRound)
+        try await expectEqual(merging(father, extra, by: curator), .otherWayRound)
         // A parent who works at another school, or runs the system.
         let other = UUID.v7()
         try await school.database.transaction { transaction in
@@ -217,13 +217,13 @@ import Testing
             try transaction.execute(
                 "insert into role_held (id, person_id, school_id, role) values (\(UUID.v7()), \(extra), \(other), 'operator')")
         }
-        #expect(try await merging(kept, extra, by: curator) == .worksAtSchool)
-        #expect(try await merging(extra, kept, by: curator) == .worksElsewhere)
+        try await expectEqual(merging(kept, extra, by: curator), .worksAtSchool)
+        try await expectEqual(merging(extra, kept, by: curator), .worksElsewhere)
         try await school.database.transaction { transaction in
             try transaction.execute("delete from role_held where school_id = \(other)")
             try transaction.execute("update pupil set school_id = \(other), class_id = null where person_id = (select id from person where roster_number = 'P2')")
         }
-        #expect(try await merging(kept, extra, by: curator) == .elsewhere)
+        try await expectEqual(merging(kept, extra, by: curator), .elsewhere)
     }
 
     @Test("ID-29: random families: merged and taken back is as before; merged is exactly the union", arguments: Seeds.of(0..<8))
@@ -255,7 +255,7 @@ import Testing
         do {
             id = try await merge(kept, extra, by: curator)
         } catch MergingRefused.unlikeGrants {
-            #expect(try await snapshot() == before)
+            try await expectEqual(snapshot(), before)
             return
         }
         let after = try await school.database.read { try GuardianshipState.present(of: kept, in: $0) }
@@ -271,6 +271,6 @@ import Testing
             #expect(primaries == (open(kept) + open(extra)).count { $0.childID == child && $0.isPrimary && !$0.ended })
         }
         try await undo(id, by: curator)
-        #expect(try await snapshot() == before, "seed \(seed)")
+        try await expectEqual(snapshot(), before, "seed \(seed)")
     }
 }

@@ -52,8 +52,8 @@ import Testing
         try await offices { [today] former, next in
             try await two.confirm(two.ask("P1", to: two.classOfOther(7), by: "G1"), by: "X1")
             let leaving = try await line(.leaving)
-            #expect(try await former.get(leaving).body.contains("name=\"effective\""))
-            #expect(try await begin(on: -1, next).body.contains("ещё числился в прежней школе"))
+            try await expect(former.get(leaving).body.contains("name=\"effective\""))
+            try await expect(begin(on: -1, next).body.contains("ещё числился в прежней школе"))
             var dice = SeededGenerator(seed: seed)
             var left = 0
             var came = 0
@@ -64,10 +64,10 @@ import Testing
                     #expect((seen.status == .seeOther) == (day <= came), "seed \(seed)")
                     if day <= came { left = day }
                 } else {
-                    #expect(try await (begin(on: day, next).status == .seeOther) == (day >= left), "seed \(seed)")
+                    try await expectEqual(begin(on: day, next).status == .seeOther, day >= left, "seed \(seed)")
                     if day >= left { came = day }
                 }
-                #expect(try await days() == ["…\(left - 1)", "\(came)…", "leaving \(left)", "enrolment \(came)"], "seed \(seed)")
+                try await expectEqual(days(), ["…\(left - 1)", "\(came)…", "leaving \(left)", "enrolment \(came)"], "seed \(seed)")
             }
         }
     }
@@ -77,18 +77,18 @@ import Testing
         try await offices { [today] former, next in
             let (anna, target) = try await (school.id("P1"), two.classOfOther(7))
             var wish = askedBefore ? try await two.ask("P1", to: target, by: "G1") : nil
-            #expect(try await former.post("/identity/people/\(anna.text)/leaving", ["left": (today - 9).iso]).status == .seeOther)
+            try await expectEqual(former.post("/identity/people/\(anna.text)/leaving", ["left": (today - 9).iso]).status, .seeOther)
             if wish == nil { wish = try await two.ask("P1", to: target, by: "G1") }
             try await two.confirm(#require(wish), by: "X1")
-            #expect(try await begin(on: -7, next).status == .seeOther)
-            #expect(try await days() == ["…-10", "-7…", "leaving -9", "enrolment -7"])
-            #expect(try await [two.sees("X1", "P1"), two.sees("S1", "P1")] == [true, false])
-            #expect(try await school.database.rows("select ended from person where id = \(anna)", as: Bool.self) == [false])
-            #expect(try await two.said().last?.fromClassID == nil)
+            try await expectEqual(begin(on: -7, next).status, .seeOther)
+            try await expectEqual(days(), ["…-10", "-7…", "leaving -9", "enrolment -7"])
+            try await expectEqual([two.sees("X1", "P1"), two.sees("S1", "P1")], [true, false])
+            try await expectEqual(school.database.rows("select ended from person where id = \(anna)", as: Bool.self), [false])
+            try await expect(two.said().last?.fromClassID == nil)
             // Neither school takes it back alone.
             _ = try await former.post(line(.leaving) + "/cancellation", ["keep": ""])
             _ = try await next.post(line(.enrolment) + "/cancellation", ["keep": ""])
-            #expect(try await days() == ["…-10", "-7…"])
+            try await expectEqual(days(), ["…-10", "-7…"])
         }
     }
 
@@ -103,7 +103,7 @@ import Testing
             #expect(profile.contains(transfer) && profile.contains("больше там не учится") && !profile.contains("Детей пока нет"))
             #expect(profile.contains("/identity/children/\(leaving.personID.text)/deletion"))
             #expect(profile.contains("href=\"/notifier/children\""))
-            #expect(try await mother.get(transfer).body.contains("больше там не учится"))
+            try await expect(mother.get(transfer).body.contains("больше там не учится"))
         }
     }
 }

@@ -81,20 +81,20 @@ import Web
             #expect(taken.location == "/identity/transfers/\(id.text)?done=confirmed")
             let late = try await receiver.post("/identity/transfers/\(id.text)/confirmation")
             #expect(late.status == .conflict && late.body.contains("уже принято решение"))
-            #expect(try await receiver.get("/identity/people/\(child.text)").status == .ok)
-            #expect(try await sender.get("/identity/people/\(child.text)").status == .notFound)
+            try await expectEqual(receiver.get("/identity/people/\(child.text)").status, .ok)
+            try await expectEqual(sender.get("/identity/people/\(child.text)").status, .notFound)
             // Canteen does not answer: it is named with the time since when, and can be asked again, though not at once.
             for partner in TransferPartner.allCases where partner != .canteen { try await two.answer(id, partner, .done, version: 2, count: 1) }
             let waits = try await receiver.get("/identity/transfers/\(id.text)")
             #expect(waits.body.contains("Ещё ждём: Диета и питание, с ") && !waits.body.contains("Повторить запрос"))
-            #expect(try await receiver.post("/identity/transfers/\(id.text)/reminder").status == .conflict)
+            try await expectEqual(receiver.post("/identity/transfers/\(id.text)/reminder").status, .conflict)
             try await two.school.database.execute("update transfer set asked_at = asked_at - interval '2 hours', decided_at = decided_at - interval '2 hours'")
-            #expect(try await receiver.get("/identity/transfers/\(id.text)").body.contains("Повторить запрос"))
-            #expect(try await sender.post("/identity/transfers/\(id.text)/reminder").status == .notFound)
+            try await expect(receiver.get("/identity/transfers/\(id.text)").body.contains("Повторить запрос"))
+            try await expectEqual(sender.post("/identity/transfers/\(id.text)/reminder").status, .notFound)
             let reminded = try await receiver.post("/identity/transfers/\(id.text)/reminder")
             #expect(reminded.location == "/identity/transfers/\(id.text)?done=reminded")
-            #expect(try await receiver.get(reminded.location ?? "").body.contains("запрос повторён"))
-            #expect(try await two.said().map(\.version) == [1, 2, 3])
+            try await expect(receiver.get(reminded.location ?? "").body.contains("запрос повторён"))
+            try await expectEqual(two.said().map(\.version), [1, 2, 3])
             // The family may go on meanwhile: its child's place is settled.
             let meanwhile = try await mother.get(path).body
             for text in ["В другой класс или школу", "замечания учителей", "ещё в пути"] { #expect(meanwhile.contains(text), "\(text)") }
@@ -114,23 +114,23 @@ import Web
             let path = "/identity/children/\(child.text)/transfer"
             for login in ["irina", "anna", "savina", "gornaya"] {
                 let stranger = try await browser(client, login)
-                #expect(try await stranger.get(path).status == .notFound, "\(login)")
-                #expect(try await stranger.post(path, ["class": UUID.v7().text]).status == .notFound, "\(login)")
-                #expect(try await stranger.post(path + "/withdrawal").status == .notFound, "\(login)")
+                try await expectEqual(stranger.get(path).status, .notFound, "\(login)")
+                try await expectEqual(stranger.post(path, ["class": UUID.v7().text]).status, .notFound, "\(login)")
+                try await expectEqual(stranger.post(path + "/withdrawal").status, .notFound, "\(login)")
             }
             for login in ["olga", "misha", "anna", "lugov"] {
                 let stranger = try await browser(client, login)
-                #expect(try await stranger.get("/identity/transfers").status == .notFound, "\(login)")
+                try await expectEqual(stranger.get("/identity/transfers").status, .notFound, "\(login)")
                 for path in ["confirmation", "refusal"] {
-                    #expect(try await stranger.post("/identity/transfers/\(id.text)/\(path)", ["reason": "нет-нет"]).status == .notFound, "\(login)")
+                    try await expectEqual(stranger.post("/identity/transfers/\(id.text)/\(path)", ["reason": "нет-нет"]).status, .notFound, "\(login)")
                 }
             }
-            #expect(try await two.record(id)?.state == .asked)
+            try await expectEqual(two.record(id)?.state, .asked)
             let father = try await browser(client, "misha")
-            #expect(try await father.get(path).body.contains("Отозвать заявление"))
+            try await expect(father.get(path).body.contains("Отозвать заявление"))
             let mother = try await browser(client, "olga")
-            #expect(try await mother.post(path + "/withdrawal").location == path + "?done=withdrawn")
-            #expect(try await mother.post(path + "/withdrawal").status == .conflict)
+            try await expectEqual(mother.post(path + "/withdrawal").location, path + "?done=withdrawn")
+            try await expectEqual(mother.post(path + "/withdrawal").status, .conflict)
             let refused = try await two.ask("P1", to: try await two.classOfOther(8), by: "G1")
             let receiver = try await browser(client, "gornaya")
             _ = try await receiver.post("/identity/transfers/\(refused.text)/refusal", ["reason": "В классе <нет> мест"])

@@ -138,24 +138,24 @@ struct TwoSchools: Sendable {
         let (before, target) = (try await two.place("P1"), try await two.classOfOther(7))
         try await two.school.forget()
         let id = try await two.ask("P1", to: target, by: "G1")
-        #expect(try await two.place("P1") == before)
-        #expect(try await two.school.said("identity.pupil.changed.v1") == 0)
-        #expect(try await two.sees("S1", "P1"))
-        #expect(try await !two.sees("X1", "P1"))
+        try await expectEqual(two.place("P1"), before)
+        try await expectEqual(two.school.said("identity.pupil.changed.v1"), 0)
+        try await expect(two.sees("S1", "P1"))
+        try await expect(!two.sees("X1", "P1"))
         try await two.confirm(id, by: "X1")
-        #expect(try await two.place("P1").classID == target)
-        #expect(try await two.school.said("identity.pupil.changed.v1") == 1)
-        #expect(try await two.school.said("identity.person.changed.v1") == 1)
-        #expect(try await !two.sees("S1", "P1"))
-        #expect(try await two.sees("X1", "P1"))
+        try await expectEqual(two.place("P1").classID, target)
+        try await expectEqual(two.school.said("identity.pupil.changed.v1"), 1)
+        try await expectEqual(two.school.said("identity.person.changed.v1"), 1)
+        try await expect(!two.sees("S1", "P1"))
+        try await expect(two.sees("X1", "P1"))
         let said = try await two.said()
         #expect(said.map(\.state) == [.asked, .confirmed])
         #expect(said.map(\.version) == [1, 2])
         // The day is the receiving school's: in Vladivostok it is already tomorrow.
         #expect(said.last?.movedOn == SchoolZone("Asia/Vladivostok")?.day(of: two.school.now))
         // ID-28: the parents keep what they may.
-        #expect(try await two.school.rights("G1")?.children.count == 2)
-        #expect(try await two.school.rights("G2")?.children.count == 1)
+        try await expectEqual(two.school.rights("G1")?.children.count, 2)
+        try await expectEqual(two.school.rights("G2")?.children.count, 1)
     }
 
     @Test("SC-01, SC-02: only staff of the receiving school decides, and only the parents ask, each of them")
@@ -179,7 +179,7 @@ struct TwoSchools: Sendable {
         // The other parent takes it back, and asks himself.
         try await two.withdraw("P1", by: "G2")
         try await two.confirm(try await two.ask("P1", to: target, by: "G2"), by: "X3")
-        #expect(try await two.place("P1").classID == target)
+        try await expectEqual(two.place("P1").classID, target)
     }
 
     @Test("SC-01: a second request waits for the first; the same class, a class that is none and a pupil who has not come are no target")
@@ -196,8 +196,8 @@ struct TwoSchools: Sendable {
         let again = try await two.ask("P1", to: target, by: "G1")
         try await two.withdraw("P1", by: "G1")
         await #expect(throws: TransferRefused.isDecided) { try await two.confirm(again, by: "X1") }
-        #expect(try await two.place("P1").classID == own)
-        #expect(try await two.said().map(\.state) == [.asked, .refused, .asked, .withdrawn])
+        try await expectEqual(two.place("P1").classID, own)
+        try await expectEqual(two.said().map(\.state), [.asked, .refused, .asked, .withdrawn])
         try await two.school.database.execute("update pupil set ended = true, class_id = null where person_id = \(try await two.school.id("P1"))")
         await #expect(throws: TransferRefused.hasLeft) { try await two.ask("P1", to: target, by: "G1") }
     }
@@ -217,21 +217,21 @@ struct TwoSchools: Sendable {
     func checklist() async throws {
         try await two.open()
         let id = try await two.ask("P1", to: try await two.classOfOther(7), by: "G1")
-        #expect(try await two.record(id)?.missing == [.ledger, .access, .canteen, .journal])
+        try await expectEqual(two.record(id)?.missing, [.ledger, .access, .canteen, .journal])
         for partner in [TransferPartner.ledger, .canteen, .journal] { try await two.answer(id, partner, .ready) }
-        #expect(try await two.record(id)?.missing == [.access])
+        try await expectEqual(two.record(id)?.missing, [.access])
         // A missing service holds nobody up: the receiving side may confirm.
         try await two.confirm(id, by: "X1")
-        #expect(try await two.record(id)?.missing == TransferPartner.allCases)
+        try await expectEqual(two.record(id)?.missing, TransferPartner.allCases)
         for partner in TransferPartner.allCases.dropLast() { try await two.answer(id, partner, .done, version: 2, count: 3) }
         // What was said before the confirmation and comes late changes nothing.
         try await two.answer(id, .ledger, .ready, version: 1)
-        #expect(try await two.record(id)?.missing == [.journal])
-        #expect(try await two.record(id)?.state == .confirmed)
+        try await expectEqual(two.record(id)?.missing, [.journal])
+        try await expectEqual(two.record(id)?.state, .confirmed)
         try await two.answer(id, .journal, .done, version: 2)
         try await two.answer(id, .journal, .done, version: 2)
-        #expect(try await two.record(id)?.state == .done)
-        #expect(try await two.said().map(\.state) == [.asked, .confirmed, .done])
+        try await expectEqual(two.record(id)?.state, .done)
+        try await expectEqual(two.said().map(\.state), [.asked, .confirmed, .done])
         let stranger = UUID.v7()
         await #expect(throws: Unacceptable.self) { try await two.answer(stranger, .ledger, .done) }
         // Everything can be said again.
@@ -250,13 +250,13 @@ struct TwoSchools: Sendable {
         let second = try await two.ask("P1", to: back, by: "G1")
         await #expect(throws: TransferRefused.isOpen) { try await two.ask("P1", to: try await two.classOfOther(8), by: "G1") }
         try await two.confirm(second, by: "S1")
-        #expect(try await two.place("P1").classID == back)
+        try await expectEqual(two.place("P1").classID, back)
         try await two.answer(first, .canteen, .done, version: 2)
-        #expect(try await two.record(first)?.state == .done)
-        #expect(try await two.record(second)?.state == .confirmed)
-        #expect(try await two.record(second)?.missing == TransferPartner.allCases)
+        try await expectEqual(two.record(first)?.state, .done)
+        try await expectEqual(two.record(second)?.state, .confirmed)
+        try await expectEqual(two.record(second)?.missing, TransferPartner.allCases)
         for partner in TransferPartner.allCases { try await two.answer(second, partner, .done, version: 2) }
-        #expect(try await two.record(second)?.state == .done)
+        try await expectEqual(two.record(second)?.state, .done)
         // Each names the version of the pupil's place that it brought.
         let places = try await two.said().filter { $0.state == .confirmed }.compactMap(\.placeVersion)
         #expect(places.count == 2 && places[0] < places[1])
@@ -279,8 +279,8 @@ struct TwoSchools: Sendable {
         await #expect(throws: TransferRefused.tooSoon) { try await ask(after: 59) }
         try await ask(after: 61)
         await #expect(throws: TransferRefused.tooSoon) { try await ask(after: 90) }
-        #expect(try await two.said().map(\.version) == [1, 2, 3])
-        #expect(try await two.said().map(\.state) == [.asked, .confirmed, .confirmed])
+        try await expectEqual(two.said().map(\.version), [1, 2, 3])
+        try await expectEqual(two.said().map(\.state), [.asked, .confirmed, .confirmed])
         for stranger in ["S1", "X2", "G1"] {
             let by = try await two.school.id(stranger)
             await #expect(throws: TransferRefused.notYours, "\(stranger)") {
@@ -384,7 +384,7 @@ struct TwoSchools: Sendable {
             }
             models[child] = model
             for (child, model) in models {
-                #expect(try await two.place(child).classID == model.place, "seed \(seed), step \(step): the place of \(child)")
+                try await expectEqual(two.place(child).classID, model.place, "seed \(seed), step \(step): the place of \(child)")
             }
         }
         let open = models.values.count { $0.open != nil }

@@ -48,10 +48,11 @@ import Testing
         await #expect(throws: FoundSchool.CodeTaken.self) { try await found("river", asSchool: true) }
         try await school.forget()
         for _ in 0..<2 { try await place(["demo"], in: "river") }
-        #expect(try await registers() == [town])
-        #expect(try await school.said(SchoolChanged.name) == 1)
-        #expect(
-            try await school.database.read { try PlaceSchoolCommand.places(of: [], in: $0) } == [
+        try await expectEqual(registers(), [town])
+        try await expectEqual(school.said(SchoolChanged.name), 1)
+        try await expectEqual(
+            school.database.read { try PlaceSchoolCommand.places(of: [], in: $0) },
+            [
                 "Школа «Набережная» (demo): Речной район (river)"
             ])
 
@@ -60,17 +61,17 @@ import Testing
             ("classes.csv", "school,class\nriver,1А\n,2А\n"),
         ])
         #expect(report.badLines.count == 2 && report.classes.added == 1, "a line without a school is still the only school's")
-        #expect(try await registers() == [town])
-        #expect(try await school.database.read { try SchoolCurator.theOnlyOne(in: $0)?.surname } == "Савина")
+        try await expectEqual(registers(), [town])
+        try await expectEqual(school.database.read { try SchoolCurator.theOnlyOne(in: $0)?.surname }, "Савина")
 
         try await school.forget()
-        #expect(try await found() == (town, head))
-        #expect(try await [school.said(SchoolChanged.name), school.said(RightsChanged.name)] == [2, 1], "repeated, it says all again")
+        try await expect(found() == (town, head))
+        try await expectEqual([school.said(SchoolChanged.name), school.said(RightsChanged.name)], [2, 1], "repeated, it says all again")
         try await place(["demo"], in: nil)
-        #expect(try await registers() == alone)
+        try await expectEqual(registers(), alone)
 
         _ = try await found("second", asSchool: true)
-        #expect(try await school.database.read { try SchoolCurator.theOnlyOne(in: $0) } == nil, "two schools have no only curator")
+        try await expect(school.database.read { try SchoolCurator.theOnlyOne(in: $0) } == nil, "two schools have no only curator")
     }
 
     @Test("CE-1: founding again corrects the zone only where one is given, and never takes another municipality's code")
@@ -88,8 +89,8 @@ import Testing
         await #expect(throws: FoundSchool.OtherMunicipality(name: "Речной район")) {
             try await again("Горный район", head: "Скалова", correctsZone: true)
         }
-        #expect(try await again("Речной район", head: "Громова", correctsZone: false) == "Europe/Moscow")
-        #expect(try await again("Речной район", head: "Громова", correctsZone: true) == "Asia/Kamchatka")
+        try await expectEqual(again("Речной район", head: "Громова", correctsZone: false), "Europe/Moscow")
+        try await expectEqual(again("Речной район", head: "Громова", correctsZone: true), "Asia/Kamchatka")
     }
 
     @Test("CE-1: the authorised body enters, invites, appoints and dismisses; the keeper registers and begins at his desk")
@@ -99,20 +100,20 @@ import Testing
             try await school.give(try await number(of: head), login: "gromova")
             _ = try await story.signIn(browser, "gromova")
             let base = "/identity/municipalities/\(town.text)"
-            #expect(try await browser.get("/identity/municipal-staff").body.contains("\(base)/staff/new"))
+            try await expect(browser.get("/identity/municipal-staff").body.contains("\(base)/staff/new"))
             let form = ["surname": "Кедрова Юлия Олеговна", "role": "registerKeeper"]
             let wrong = try await browser.post("\(base)/staff/new", ["surname": "Кедрова Юлия Олеговна", "role": "director"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"role-wrong\""))
-            #expect(try await browser.post("\(base)/staff/new", form).status == .seeOther)
-            #expect(try await browser.post("\(base)/staff/new", form).body.contains("работает или работал"))
+            try await expectEqual(browser.post("\(base)/staff/new", form).status, .seeOther)
+            try await expect(browser.post("\(base)/staff/new", form).body.contains("работает или работал"))
             let keeper = try await value { try $0.first("select id from person where surname = 'Кедрова'", as: UUID.self) }
 
             let sheet = try await browser.post("\(base)/staff/\(keeper.text)/invitation")
             let code = try #require(sheet.body.firstMatch(of: /class="sheet-number">([^<]+)</)).1
-            #expect(try await browser.get("/identity/municipal-staff").body.contains("приглашение действует до"))
+            try await expect(browser.get("/identity/municipal-staff").body.contains("приглашение действует до"))
             _ = try await school.register(school.registration(code: String(code), login: "kedrova", at: Date()))
             let desk = Browser(await browser.sameClient)
-            #expect(try await story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates") == true)
+            try await expectEqual(story.signIn(desk, "kedrova").location?.hasSuffix("/identity/certificates"), true)
             let first = try await desk.get("/identity/profile/confirmation").body
             #expect(first.contains("администратор сервера") && !first.contains("куратор"))
             let profile = try await desk.get("/identity/profile").body
@@ -120,22 +121,22 @@ import Testing
             for absent in ["/notifier/messages", "/notifier/subscription", "/identity/municipal-staff", "/journal/"] {
                 #expect(!profile.contains(absent), "\(absent)")
             }
-            #expect(try await desk.post("/identity/profile/name", ["surname": "Кедрова", "given": "Юлиана"]).status == .seeOther)
-            #expect(try await desk.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status == .notFound)
+            try await expectEqual(desk.post("/identity/profile/name", ["surname": "Кедрова", "given": "Юлиана"]).status, .seeOther)
+            try await expectEqual(desk.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status, .notFound)
 
-            #expect(try await browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "curator"]).status == .badRequest)
-            #expect(try await browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status == .seeOther)
+            try await expectEqual(browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "curator"]).status, .badRequest)
+            try await expectEqual(browser.post("\(base)/staff/\(keeper.text)/roles", ["role": "authorisedBody"]).status, .seeOther)
             let curator = try await school.id("S1")
             for act in ["roles", "invitation"] {
-                #expect(try await browser.post("\(base)/staff/\(curator.text)/\(act)", ["role": "registerKeeper"]).status == .notFound)
+                try await expectEqual(browser.post("\(base)/staff/\(curator.text)/\(act)", ["role": "registerKeeper"]).status, .notFound)
             }
             let held = try await school.database.rows("select id, person_id from role_held order by id", as: UUID.self, UUID.self)
             for (role, person) in held {
                 let expected: HTTPResponse.Status = person == keeper ? .seeOther : person == head ? .forbidden : .notFound
-                #expect(try await browser.post("\(base)/roles/\(role.text)/end").status == expected)
+                try await expectEqual(browser.post("\(base)/roles/\(role.text)/end").status, expected)
             }
-            #expect(try await school.rights(try await number(of: keeper))?.roles == [])
-            #expect(try await !browser.get("/identity/municipal-staff").body.contains("Кедрова"))
+            try await expectEqual(school.rights(try await number(of: keeper))?.roles, [])
+            try await expect(!browser.get("/identity/municipal-staff").body.contains("Кедрова"))
         }
     }
 
@@ -150,13 +151,13 @@ import Testing
                 try await browser.post("/identity/schools/\(place.text)/appointment", ["number": number, "role": role.rawValue]).status
             }
             for role in Role.ofMunicipalities {
-                #expect(try await [appoint("S3", role, at: own), appoint("S3", role, at: town)] == [.unprocessableContent, .notFound])
+                try await expectEqual([appoint("S3", role, at: own), appoint("S3", role, at: town)], [.unprocessableContent, .notFound])
             }
             let official = try await number(of: head)
-            #expect(try await appoint(official, .librarian, at: own) == .seeOther)
-            #expect(try await school.database.read { try SchoolsOf.person(head, in: $0) } == [town])
+            try await expectEqual(appoint(official, .librarian, at: own), .seeOther)
+            try await expectEqual(school.database.read { try SchoolsOf.person(head, in: $0) }, [town])
             try await school.give(official, login: "gromova")
-            #expect(try await school.acceptOffers(of: head) == 1)
+            try await expectEqual(school.acceptOffers(of: head), 1)
             #expect(Appointment(own: [.authorisedBody], isOneself: false).roles == Role.ofMunicipalities)
             #expect(Appointment(own: [.registerKeeper], isOneself: false).roles == [])
 
@@ -169,7 +170,7 @@ import Testing
             }
             _ = try await browser.post("\(base)/staff/\(keeper.text)/invitation")
             _ = try await browser.post("\(base)/roles/\(role.text)/end")
-            #expect(try await school.database.rows("select revoked_at is not null from invitation", as: Bool.self) == [true])
+            try await expectEqual(school.database.rows("select revoked_at is not null from invitation", as: Bool.self), [true])
         }
     }
 
@@ -191,14 +192,14 @@ import Testing
             return (StaffSections.of(person).filter { $0.hasPrefix("certificate") }, StaffSections.start(of: person, at: []))
         }
         let all = ["certificate-desk", "certificate-money", "certificate-terms"]
-        #expect(try await seen(school.id("D1")) == ([], "/journal/applications"))
-        #expect(try await seen(school.id("S1")) == ([], "/identity/people"))
-        #expect(try await seen(founder) == ([], "/identity/people"))
-        #expect(try await seen(school.id("S5")) == (all, "/journal/my-class"))
-        #expect(try await seen(head) == (all, "/identity/certificates"))
+        try await expect(seen(school.id("D1")) == ([], "/journal/applications"))
+        try await expect(seen(school.id("S1")) == ([], "/identity/people"))
+        try await expect(seen(founder) == ([], "/identity/people"))
+        try await expect(seen(school.id("S5")) == (all, "/journal/my-class"))
+        try await expect(seen(head) == (all, "/identity/certificates"))
         try await school.database.execute("update role_held set ended = true where role = 'registerKeeper'")
-        #expect(try await seen(head) == (["certificate-money", "certificate-terms"], "/ledger/certificate-money"))
+        try await expect(seen(head) == (["certificate-money", "certificate-terms"], "/ledger/certificate-money"))
         try await place(["demo"], in: "river")
-        #expect(try await seen(school.id("S5")) == ([], "/journal/my-class"))
+        try await expect(seen(school.id("S5")) == ([], "/journal/my-class"))
     }
 }

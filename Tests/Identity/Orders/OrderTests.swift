@@ -28,14 +28,14 @@ import Testing
             let browser = office.browser
             let before = try await place("P1")
             let leaves = ["order": "№ 114-у", "reason": "familysWish", "elsewhere": "Тверь, <школа> № 12"]
-            #expect(try await office.order(.leaving, "P1", on: -3, ["order": "114-у"]).body.contains("id=\"reason-wrong\""))
+            try await expect(office.order(.leaving, "P1", on: -3, ["order": "114-у"]).body.contains("id=\"reason-wrong\""))
             let expelled = try await office.order(.leaving, "P2", ["reason": "expulsion"]).body
             #expect(expelled.contains("Ветров Пётр. Отчислить"))
             let order = try bare(try await office.order(.leaving, "P1", on: -3, leaves).location)
-            #expect(try bare(try await office.order(.leaving, "P1", on: -3, leaves).location) == order)
-            #expect(try await office.lines("P1") == ["leaving -3 114-у"])
-            #expect(try await place("P1").past.map(\.until) == [office.today - 4])
-            #expect(try await school.rights("P1")?.ended == true)
+            try expectEqual(bare(try await office.order(.leaving, "P1", on: -3, leaves).location), order)
+            try await expectEqual(office.lines("P1"), ["leaving -3 114-у"])
+            try await expectEqual(place("P1").past.map(\.until), [office.today - 4])
+            try await expectEqual(school.rights("P1")?.ended, true)
             let page = try await browser.get(order).body
             #expect(
                 page.contains("&lt;школа&gt;") && page.contains("вернётся в") && page.contains("не восстановятся")
@@ -46,18 +46,18 @@ import Testing
             let other = try await office.order(.otherClass, "P3", ["class": "3А", "order": "114-У", "signed": (office.today - 1).iso])
             // On the first day of a half-year the number of the day before is free.
             if office.today.day != 1 { #expect(other.body.contains("id=\"order-wrong\"")) }
-            #expect(try await browser.post(order, ["order": "115-у", "signed": office.today.iso]).status == .seeOther)
+            try await expectEqual(browser.post(order, ["order": "115-у", "signed": office.today.iso]).status, .seeOther)
             let line = "\(office.path)/order-lines/\(try #require(try await office.told().first).lineID.text)"
-            #expect(try await browser.get(line).body.contains("id=\"effective\""))
-            #expect(try await browser.post(line, ["effective": (office.today - 5).iso]).status == .seeOther)
-            #expect(try await office.lines("P1") == ["leaving -5 115-у"])
-            #expect(try await place("P1").past.map(\.until) == [office.today - 6])
+            try await expect(browser.get(line).body.contains("id=\"effective\""))
+            try await expectEqual(browser.post(line, ["effective": (office.today - 5).iso]).status, .seeOther)
+            try await expectEqual(office.lines("P1"), ["leaving -5 115-у"])
+            try await expectEqual(place("P1").past.map(\.until), [office.today - 6])
 
-            for _ in 1...2 { #expect(try await browser.post(order + "/cancellation", ["keep": ""]).status == .seeOther) }
-            #expect(try await place("P1") == before)
-            #expect(try await school.rights("P1")?.ended == false)
-            #expect(try await office.lines("P1").isEmpty)
-            #expect(try await browser.get("\(office.path)/orders").body.contains("отменён"))
+            for _ in 1...2 { try await expectEqual(browser.post(order + "/cancellation", ["keep": ""]).status, .seeOther) }
+            try await expectEqual(place("P1"), before)
+            try await expectEqual(school.rights("P1")?.ended, false)
+            try await expect(office.lines("P1").isEmpty)
+            try await expect(browser.get("\(office.path)/orders").body.contains("отменён"))
         }
     }
 
@@ -66,32 +66,32 @@ import Testing
         try await school.office { office in
             try await school.forget()
             let child = ["surname": "Ветрова Кира Олеговна", "birth": "03.02.2013", "number": "P9", "class": "7Б", "order": "1"]
-            #expect(try await office.order(.enrolment, on: 3, child).status == .seeOther)
-            #expect(
-                try await office.order(.promotion, "P2", on: 3, ["class": "7Б", "order": "2", "conditional": "yes"]).status == .seeOther)
-            #expect(try await office.order(.graduation, "P2", on: 4, [:]).body.contains("ждёт своего дня"))
+            try await expectEqual(office.order(.enrolment, on: 3, child).status, .seeOther)
+            try await expectEqual(
+                office.order(.promotion, "P2", on: 3, ["class": "7Б", "order": "2", "conditional": "yes"]).status, .seeOther)
+            try await expect(office.order(.graduation, "P2", on: 4, [:]).body.contains("ждёт своего дня"))
             let slip = try await office.order(.graduation, "P3", on: 9, ["order": "1"]).body
             #expect(slip.contains("другого вида") && slip.contains("name=\"joined\" value=\"1\""))
-            #expect(try await office.order(.graduation, "P3", on: 9, ["order": "1", "joined": "1"]).status == .seeOther)
-            #expect(try await office.order(.repeating, "P1", on: 3, ["class": "3А"]).body.contains("id=\"class-wrong\""))
-            #expect(try await school.said(PupilChanged.name) == 0)
-            #expect(try await !office.browser.get("\(office.path)/leavers").body.contains("Кира"))
+            try await expectEqual(office.order(.graduation, "P3", on: 9, ["order": "1", "joined": "1"]).status, .seeOther)
+            try await expect(office.order(.repeating, "P1", on: 3, ["class": "3А"]).body.contains("id=\"class-wrong\""))
+            try await expectEqual(school.said(PupilChanged.name), 0)
+            try await expect(!office.browser.get("\(office.path)/leavers").body.contains("Кира"))
 
             let round = DueOrders(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-            #expect(try await round.round(now: Date()) == 0)
-            #expect(try await round.round(now: Date() + 6 * 86_400) == 2)
-            #expect(try await round.round(now: Date() + 6 * 86_400) == 0)
-            for number in ["P9", "P2"] { #expect(try await place(number).since == office.today + 3) }
-            #expect(try await office.file("P9") == "В-3")
-            #expect(try await office.told().contains { $0.kind == .promotion && $0.isConditional })
+            try await expectEqual(round.round(now: Date()), 0)
+            try await expectEqual(round.round(now: Date() + 6 * 86_400), 2)
+            try await expectEqual(round.round(now: Date() + 6 * 86_400), 0)
+            for number in ["P9", "P2"] { try await expectEqual(place(number).since, office.today + 3) }
+            try await expectEqual(office.file("P9"), "В-3")
+            try await expect(office.told().contains { $0.kind == .promotion && $0.isConditional })
 
             // He is dismissed on his page before his order's day: the order is fulfilled, not doubled.
             _ = try await office.browser.post("/identity/people/\(try await school.id("P3").text)/leaving")
-            #expect(try await office.lines("P3") == ["graduation 0 1"])
+            try await expectEqual(office.lines("P3"), ["graduation 0 1"])
             let mixed = try #require(try await school.database.rows("select id from pupil_order where number = '1'", as: UUID.self).first)
             _ = try await office.browser.post("\(office.path)/orders/\(mixed.text)/cancellation", ["release": "graduation"])
-            #expect(try await office.lines("P3") == ["graduation 0 waits"])
-            #expect(try await office.lines("P9") == ["enrolment 3 1"])
+            try await expectEqual(office.lines("P3"), ["graduation 0 waits"])
+            try await expectEqual(office.lines("P9"), ["enrolment 3 1"])
         }
     }
 
@@ -99,7 +99,7 @@ import Testing
         try await school.office { office in
             let browser = office.browser
             let today = office.today
-            #expect(try await office.told().isEmpty, "a first list leaves no line")
+            try await expect(office.told().isEmpty, "a first list leaves no line")
             try await school.database.execute("update pupil set added_on = added_on - 1")
             let list = """
                 school,class,pupil_number,surname,given_name,patronymic,gender,birth_date
@@ -110,21 +110,21 @@ import Testing
                 """
             let trial = ImportRoster(roster: try Roster(files: [("pupils.csv", list)]))
             _ = try await TriedList.run(trial, of: office.id, school.database, school.outbox)
-            #expect(try await browser.get("\(office.path)/waiting-lines").body.contains("Ничего не ждёт"))
+            try await expect(browser.get("\(office.path)/waiting-lines").body.contains("Ничего не ждёт"))
             for _ in 1...2 { try await school.open([("pupils.csv", list)], complete: true) }
-            #expect(try await office.told().map(\.kind) == [.enrolment, .leaving, .otherClass])
+            try await expectEqual(office.told().map(\.kind), [.enrolment, .leaving, .otherClass])
 
             let anna = "/identity/people/\(try await school.id("P1").text)"
             _ = try await browser.post("\(anna)/data", ["surname": "Лосева Анна Михайловна", "since": (today - 8).iso])
-            #expect(try await office.lines("P1") == ["otherClass -8 waits"])
-            #expect(try await office.file("P1") == "В-2", "a new surname keeps the number")
-            #expect(try await browser.get(anna).body.contains("Оформить выбытие"))
+            try await expectEqual(office.lines("P1"), ["otherClass -8 waits"])
+            try await expectEqual(office.file("P1"), "В-2", "a new surname keeps the number")
+            try await expect(browser.get(anna).body.contains("Оформить выбытие"))
             // A slip that is put right on its day leaves nothing.
             _ = try await browser.post("/identity/people/\(try await school.id("P2").text)/leaving")
             _ = try await browser.post("\(office.path)/leavers/\(try await school.id("P2").text)/return")
-            #expect(try await office.lines("P2").isEmpty)
+            try await expect(office.lines("P2").isEmpty)
 
-            #expect(try await browser.get("\(office.path)/waiting-lines?all=yes").body.ranges(of: " checked").count == 3)
+            try await expectEqual(browser.get("\(office.path)/waiting-lines?all=yes").body.ranges(of: " checked").count, 3)
             let ids = try await office.told().filter { !$0.ended }.map(\.lineID)
             let orders = ChangeOrders(schoolID: office.id, by: try await school.id("S1"), now: Date(), today: today)
             func number(_ reason: LeavingReason?) async throws -> UUID {
@@ -134,14 +134,14 @@ import Testing
             }
             await #expect(throws: OrderRefused.reasonNeeded) { try await number(nil) }
             let order = try await number(.familyEducation)
-            #expect(try await number(.familyEducation) == order)
-            #expect(try await office.told().filter { !$0.ended }.map(\.order?.number) == ["7", "7", "7"])
+            try await expectEqual(number(.familyEducation), order)
+            try await expectEqual(office.told().filter { !$0.ended }.map(\.order?.number), ["7", "7", "7"])
 
             _ = try await browser.post("\(office.path)/orders/\(order.text)/cancellation", ["keep": "yes"])
-            #expect(try await office.lines("P3") == ["leaving 0 waits"])
+            try await expectEqual(office.lines("P3"), ["leaving 0 waits"])
             let leaver = try await school.id("P3")
             try await school.database.transaction { try ErasePerson(personID: leaver, now: Date()).run(in: $0, school.outbox) }
-            #expect(try await office.told().allSatisfy { $0.reason == nil })
+            try await expect(office.told().allSatisfy { $0.reason == nil })
         }
     }
 
@@ -156,17 +156,17 @@ import Testing
             #expect(theirs.kind == .enrolment && theirs.fromClassID == nil && theirs.fileNumber == "В-1" && ours.fileNumber == "В-2")
             let browser = office.browser
             let foreign = "\(office.path)/order-lines/\(theirs.lineID.text)"
-            #expect(try await browser.get(foreign).status == .notFound)
-            #expect(try await browser.post(foreign + "/cancellation", ["keep": ""]).status == .notFound)
+            try await expectEqual(browser.get(foreign).status, .notFound)
+            try await expectEqual(browser.post(foreign + "/cancellation", ["keep": ""]).status, .notFound)
             _ = try await browser.post(
                 "\(office.path)/waiting-lines", ["line": theirs.lineID.text, "order": "1", "signed": office.today.iso])
             _ = try await office.order(.leaving, "P1", ["reason": "familysWish"])
-            #expect(try await office.told() == told)
+            try await expectEqual(office.told(), told)
 
             let moved = try await place("P1")
-            #expect(try await browser.get("\(office.path)/order-lines/\(ours.lineID.text)").body.contains("место не изменится"))
+            try await expect(browser.get("\(office.path)/order-lines/\(ours.lineID.text)").body.contains("место не изменится"))
             _ = try await browser.post("\(office.path)/order-lines/\(ours.lineID.text)/cancellation", ["keep": ""])
-            #expect(try await place("P1") == moved)
+            try await expectEqual(place("P1"), moved)
         }
     }
 }

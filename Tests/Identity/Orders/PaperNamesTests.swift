@@ -27,7 +27,7 @@ import Testing
         try await school.office { office in
             try await school.store(.director, of: "S2", at: "demo")
             let wording = ["name": "МБОУ <Набережная>", "place": "г. Тверь", "move": "решение комиссии"]
-            #expect(try await office.browser.post("\(office.path)/letterhead", wording).status == .seeOther)
+            try await expectEqual(office.browser.post("\(office.path)/letterhead", wording).status, .seeOther)
             let text: String = try await office.printed(moved(office) + "/order.pdf")
             var rest: Substring = text[...]
             for part in [
@@ -39,7 +39,7 @@ import Testing
             }
             #expect(!text.contains("По состоянию на"))
             let tall = ["name": String(repeating: "Школа\n", count: 9)]
-            #expect(try await office.browser.post("\(office.path)/letterhead", tall).body.contains("id=\"name-wrong\""))
+            try await expect(office.browser.post("\(office.path)/letterhead", tall).body.contains("id=\"name-wrong\""))
         }
     }
 
@@ -54,8 +54,8 @@ import Testing
             try await rename("S2", to: "Соколов")
             _ = try await school.database.execute("update school set name = 'Лицей'")
             _ = try await office.browser.post("\(office.path)/letterhead", ["place": "г. Тверь"])
-            for (address, text) in zip(papers, before) { #expect(try await office.printed(address) == text) }
-            #expect(try await office.printed(office.issue(to: "P1")).contains("Громова"))
+            for (address, text) in zip(papers, before) { try await expectEqual(office.printed(address), text) }
+            try await expect(office.printed(office.issue(to: "P1")).contains("Громова"))
             for page in ["/identity/people", "\(office.path)/alphabetical-book", "\(office.path)/study-certificates"] {
                 let found: String = try await office.browser.get(
                     page + "?q=%D0%B2%D0%B5%D1%82%D1%80%D0%BE%D0%B2%D0%B0"
@@ -64,10 +64,10 @@ import Testing
             }
             for letter in ["%D0%92", "%D0%93"] {
                 let address: String = "\(office.path)/alphabetical-book?letter=\(letter)"
-                #expect(try await office.browser.get(address).body.contains("Громова Анна"), "\(letter)")
+                try await expect(office.browser.get(address).body.contains("Громова Анна"), "\(letter)")
             }
 
-            #expect(try await office.browser.post(order + "/names").status == .seeOther)
+            try await expectEqual(office.browser.post(order + "/names").status, .seeOther)
             let renewed: String = try await office.printed(papers[0])
             for part in ["Громова", "Соколов", "Лицей", "г. Тверь"] { #expect(renewed.contains(part), "\(part)") }
         }
@@ -83,10 +83,10 @@ import Testing
                 select cardinality(\(FormerNames.listed(at: [.v7()]))) from person p
                 where p.id = \(anna) and not \(FormerNames.isCalled("ветрова", at: [.v7()]))
                 """
-            #expect(try await school.database.rows(elsewhere, as: Int.self) == [0])
+            try await expectEqual(school.database.rows(elsewhere, as: Int.self), [0])
             let outbox = school.outbox
             try await school.database.transaction { try ErasePerson(personID: anna, now: Date()).run(in: $0, outbox) }
-            #expect(try await school.database.rows("select surname from former_name", as: String.self).isEmpty)
+            try await expect(school.database.rows("select surname from former_name", as: String.self).isEmpty)
             for address in papers {
                 let text: String = try await office.printed(address)
                 #expect(!text.contains("Ветрова") && !text.contains("Громова") && !text.contains("2013"))
@@ -102,13 +102,13 @@ import Testing
             try await school.give("P1", login: "anna-v")
             let deputy: Browser = try await school.signedIn("S3", at: client)
             let card: String = "/identity/people/\(try await school.id("P1").text)"
-            #expect(try await deputy.get(card).body.contains("Выдать справку об обучении"))
-            #expect(try await !deputy.get(card + ".json").body.contains("anna-v"))
-            #expect(try await deputy.get(card + "/data").status == .notFound)
-            #expect(try await deputy.post(card + "/password").status == .notFound)
-            #expect(try await deputy.get("/identity/people/\(try await school.id("G1").text)").status == .notFound)
+            try await expect(deputy.get(card).body.contains("Выдать справку об обучении"))
+            try await expect(!deputy.get(card + ".json").body.contains("anna-v"))
+            try await expectEqual(deputy.get(card + "/data").status, .notFound)
+            try await expectEqual(deputy.post(card + "/password").status, .notFound)
+            try await expectEqual(deputy.get("/identity/people/\(try await school.id("G1").text)").status, .notFound)
             let leavers: String = try #require(try await deputy.get("/identity/leavers").location)
-            #expect(try await deputy.get(leavers).body.contains("href=\"/journal/movement\""))
+            try await expect(deputy.get(leavers).body.contains("href=\"/journal/movement\""))
         }
     }
 }

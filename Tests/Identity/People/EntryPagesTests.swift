@@ -24,7 +24,7 @@ import Testing
     @Test("From the page of people a pupil is entered in one form, and the next one finds the class chosen")
     func pupil() async throws {
         try await story { browser, school, place in
-            #expect(try await browser.get("/identity/people").body.contains("\(place)/pupils/new"))
+            try await expect(browser.get("/identity/people").body.contains("\(place)/pupils/new"))
             let classID = try await school.classID("7Б").text
             let form = ["class": classID, "surname": "Лосев Фёдор Ильич", "birth": "03.02.2013"]
             let done = try await browser.post("\(place)/pupils/new", form)
@@ -39,7 +39,7 @@ import Testing
             for text in ["Это он?", "7\u{a0}«Б»", "3\u{a0}февраля 2013", "value=\"other\"", "value=\"Лосев Фёдор Ильич\""] {
                 #expect(again.body.contains(text), "\(text)")
             }
-            #expect(try await browser.post("\(place)/pupils/new", form.merging(["namesake": "other"]) { $1 }).status == .seeOther)
+            try await expectEqual(browser.post("\(place)/pupils/new", form.merging(["namesake": "other"]) { $1 }).status, .seeOther)
         }
     }
 
@@ -81,9 +81,9 @@ import Testing
             let data = "/identity/people/\(curator.text)/data"
             let wrong = try await browser.post(data, ["surname": "Савина Инна Петровна", "birth": "вчера"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"birth-wrong\""))
-            #expect(try await browser.post(data, ["surname": "Савина Инна Петровна", "birth": "14.05.49"]).status == .seeOther)
-            #expect(
-                try await school.database.rows("select birth_on::text from person where id = \(curator)", as: String.self) == ["1949-05-14"]
+            try await expectEqual(browser.post(data, ["surname": "Савина Инна Петровна", "birth": "14.05.49"]).status, .seeOther)
+            try await expectEqual(
+                school.database.rows("select birth_on::text from person where id = \(curator)", as: String.self), ["1949-05-14"]
             )
         }
     }
@@ -92,20 +92,20 @@ import Testing
     func whole() async throws {
         try await story { browser, school, place in
             let anna = "/identity/people/\(try await school.id("P1").text)"
-            #expect(try await browser.get("\(anna)/data").body.contains("value=\"Михайловна\""))
+            try await expect(browser.get("\(anna)/data").body.contains("value=\"Михайловна\""))
             let moved = try await browser.post(
                 "\(anna)/data",
                 [
                     "surname": "Ветрова", "given": "Анна", "patronymic": "Михайловна", "birth": "2013-03-07",
                     "class": try await school.classID("3А").text,
                 ])
-            #expect(try await browser.visit(moved.location ?? "").body.contains("Сохранено"))
-            #expect(try await browser.get(anna).body.contains("3\u{a0}«А»"))
+            try await expect(browser.visit(moved.location ?? "").body.contains("Сохранено"))
+            try await expect(browser.get(anna).body.contains("3\u{a0}«А»"))
             let left = try await browser.visit(try await browser.post("\(anna)/leaving").location ?? "")
             #expect(left.body.contains("Выбывшие") && left.body.contains("Ветрова Анна"))
-            #expect(try await browser.get(anna).status == .notFound)
+            try await expectEqual(browser.get(anna).status, .notFound)
             let back = try await browser.post("\(place)/leavers/\(try await school.id("P1").text)/return")
-            #expect(try await browser.visit(back.location ?? "").body.contains("Ветрова Анна"))
+            try await expect(browser.visit(back.location ?? "").body.contains("Ветрова Анна"))
             let opened = try await browser.visit(try await browser.post("\(place)/classes", ["class": "5 в"]).location ?? "")
             #expect(opened.body.contains("5\u{a0}«В»") && opened.body.contains("Орлов Глеб Ильич"))
             let hired = try await browser.post(

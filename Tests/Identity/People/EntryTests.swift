@@ -70,19 +70,21 @@ import Testing
         #expect(person.name == Self.semyon && person.rosterNumber?.hasPrefix("0-") == true)
         let seventh = try await school.classID("7Б")
         #expect(place.classID == seventh && AccountNumber(place.accountNumber) != nil)
-        for event in [PersonChanged.name, PupilChanged.name, RightsChanged.name] { #expect(try await school.said(event) == 1, "\(event)") }
+        for event in [PersonChanged.name, PupilChanged.name, RightsChanged.name] {
+            try await expectEqual(school.said(event), 1, "\(event)")
+        }
 
         // A complete list that does not know him yet cannot miss him.
         try await school.open(complete: true)
-        #expect(try await pupil(id).place.ended == false)
+        try await expectEqual(pupil(id).place.ended, false)
         var files = School.files
         files[2].text += "demo,7Б,P8,Лосев,Федор,Ильич,m,2013-02-03\n"
         let report = try await school.open(files, complete: true)
         #expect(report.pupils == .init(changed: 1, unchanged: 3))
-        #expect(try await school.id("P8") == id)
+        try await expectEqual(school.id("P8"), id)
         let listed = try await pupil(id)
         #expect(listed.place.rosterNumber == "P8" && listed.place.accountNumber == place.accountNumber)
-        #expect(try await pupils(of: "Лосев") == 1)
+        try await expectEqual(pupils(of: "Лосев"), 1)
         // From now on he is one of the list's.
         let without = try await school.open(complete: true)
         #expect(without.pupils.ended == 1)
@@ -95,8 +97,8 @@ import Testing
         _ = try await enter(namesake: .somebodyElse)
         var files = School.files
         files[2].text += "demo,7Б,P8,Лосев,Фёдор,Ильич,m,2013-02-03\n"
-        #expect(try await school.open(files).pupils.added == 1)
-        #expect(try await pupils(of: "Лосев") == 3)
+        try await expectEqual(school.open(files).pupils.added, 1)
+        try await expectEqual(pupils(of: "Лосев"), 3)
     }
 
     @Test("Somebody of the same name is asked about: another one is entered beside him, one who had left comes back with his account")
@@ -105,7 +107,7 @@ import Testing
         let anna = PersonName(surname: "Ветрова", given: "Анна")
         await #expect(throws: EntryRefused.namesakes) { _ = try await enter(anna) }
         let other = try await enter(anna, namesake: .somebodyElse)
-        #expect(other != (try await school.id("P1")))
+        expect(other != (try await school.id("P1")))
         let first = try await pupil(try await school.id("P1"))
         await #expect(throws: EntryRefused.notOfThisSchool) {
             _ = try await enter(anna, namesake: .returns(first.person.personID))
@@ -114,7 +116,7 @@ import Testing
         let back = try await enter(anna, into: "3А", born: "2013-03-07", namesake: .returns(first.person.personID))
         let now = try await pupil(back)
         #expect(back == first.person.personID && now.place.accountNumber == first.place.accountNumber && !now.place.ended)
-        #expect(now.place.classID == (try await school.classID("3А")))
+        expectEqual(now.place.classID, try await school.classID("3А"))
         await #expect(throws: EntryRefused.numberTaken) { _ = try await enter(number: "P2") }
     }
 
@@ -124,8 +126,8 @@ import Testing
         try await school.forget()
         let id = try await school.id("P1")
         try await correct("P1", name: PersonName(surname: "Ветрова", given: "Анна-Мария", patronymic: "Михайловна"), className: "3А")
-        #expect(try await school.said(PersonChanged.name) == 1)
-        #expect(try await school.said(PupilChanged.name) == 1)
+        try await expectEqual(school.said(PersonChanged.name), 1)
+        try await expectEqual(school.said(PupilChanged.name), 1)
         try await school.open(complete: true)
         let kept = try await pupil(id)
         let third = try await school.classID("3А")
@@ -133,15 +135,15 @@ import Testing
         var files = School.files
         files[2].text = files[2].text.replacing("P1,Ветрова,Анна,", with: "P1,Ветрова,Анна-Мария,")
         try await school.open(files)
-        #expect(try await pupil(id).place.classID == (try await school.classID("7Б")))
+        try await expectEqual(pupil(id).place.classID, try await school.classID("7Б"))
         // The same again changes nothing and says nothing.
         try await school.forget()
         try await correct("P1", className: "7Б")
-        #expect(try await school.said(PersonChanged.name) == 0)
+        try await expectEqual(school.said(PersonChanged.name), 0)
         // A new number is said where money is kept, too.
         try await correct("P1", newNumber: "P100")
-        #expect(try await pupil(id).place.rosterNumber == "P100")
-        #expect(try await school.said(PupilChanged.name) == 1)
+        try await expectEqual(pupil(id).place.rosterNumber, "P100")
+        try await expectEqual(school.said(PupilChanged.name), 1)
     }
 
     @Test("A pupil who has left on a page stays away until the list says something new of him; by mistake, he is taken back")
@@ -152,16 +154,16 @@ import Testing
         let id = try await school.id("P3")
         let account = try await pupil(id).place.accountNumber
         try await dismiss("P3")
-        #expect(try await school.said(SessionEnded.name) == 1)
+        try await expectEqual(school.said(SessionEnded.name), 1)
         guard case .wrong = try await school.signIn("s.elkin") else { Issue.record("he who has left signs in"); return }
         // The family goes on answering for him: what is left on the account is theirs.
-        #expect(try await school.rights("G3")?.children.map(\.childID) == [id])
-        #expect(try await school.open().pupils == .init(unchanged: 3))
-        #expect(try await pupil(id).place.ended)
+        try await expectEqual(school.rights("G3")?.children.map(\.childID), [id])
+        try await expectEqual(school.open().pupils, .init(unchanged: 3))
+        try await expect(pupil(id).place.ended)
         let outbox = school.outbox
         let back = TakePupilBack(personID: id, schoolID: try await schoolID(), by: try await school.id("S1"), now: school.now)
         try await school.database.transaction { try back.run(in: $0, outbox) }
-        #expect(try await pupil(id).place.ended == false)
+        try await expectEqual(pupil(id).place.ended, false)
         try await dismiss("P3")
         var files = School.files
         files[2].text = files[2].text.replacing("demo,7Б,P3", with: "demo,3А,P3")
@@ -187,7 +189,7 @@ import Testing
         }
         try await school.forget()
         try await open("7 «В»")
-        #expect(try await school.said(ClassChanged.name) == 1)
+        try await expectEqual(school.said(ClassChanged.name), 1)
         await #expect(throws: EntryRefused.classKnown) { try await open("7в") }
         await #expect(throws: EntryRefused.gradeUnknown) { try await open("0А") }
         _ = try await enter(into: "7В")
@@ -214,7 +216,7 @@ import Testing
         let id = try await enter()
         try await school.open(complete: true)
         let number = try #require(try await school.database.read { try PersonCard.read(id, in: $0)?.rosterNumber })
-        #expect(Set(try await school.rights(number)?.roles.map(\.role) ?? []) == [.classTeacher, .subjectTeacher])
+        expectEqual(Set(try await school.rights(number)?.roles.map(\.role) ?? []), [.classTeacher, .subjectTeacher])
         await #expect(throws: EntryRefused.namesakes) { _ = try await enter() }
 
         var files = School.files
@@ -222,7 +224,7 @@ import Testing
         let report = try await school.open(files)
         #expect(report.badLines.count == 1 && report.badLines.first?.reason.contains(number) == true)
         try await correct(number, newNumber: "S8")
-        #expect(try await school.open(files).badLines == [])
-        #expect(try await school.rights("S8")?.roles.count == 3)
+        try await expectEqual(school.open(files).badLines, [])
+        try await expectEqual(school.rights("S8")?.roles.count, 3)
     }
 }

@@ -208,25 +208,25 @@ import Testing
             try await database.transaction { try RequestDeletion(personID: id, by: index == 0 ? ids[1] : id, now: now).run(in: $0) }
         }
         // Not a day too early.
-        #expect(try await CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term - 1)).run(database, outbox) == 0)
+        try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term - 1)).run(database, outbox), 0)
         // What was said before has left by then.
         try await school.forget()
         _ = try await database.execute("delete from guess")
-        #expect(try await CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term)).run(database, outbox) == 3)
-        #expect(try await CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term)).run(database, outbox) == 0)
+        try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term)).run(database, outbox), 3)
+        try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(DeletionRule.term)).run(database, outbox), 0)
         for person in gone {
-            for text in person.all { #expect(try await places(of: text) == [], "seed \(seed): \(text)") }
+            for text in person.all { try await expectEqual(places(of: text), [], "seed \(seed): \(text)") }
         }
         // And it does find what is there.
-        for text in [stays.surname, stays.login, stays.phone, stays.newEmail] { #expect(try await !places(of: text).isEmpty, "\(text)") }
+        for text in [stays.surname, stays.login, stays.phone, stays.newEmail] { try await expect(!places(of: text).isEmpty, "\(text)") }
         // Everybody is told that they have ended, without a name; the account number stays for the books.
         let said = try await database.read { try PeopleFacts.people(.ids(ids), in: $0) }
         #expect(said.count == 3 && said.allSatisfy { $0.ended && $0.name.surname == ErasedName.surname && $0.rosterNumber == nil })
-        #expect(try await database.read { try PeopleFacts.rights(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.roles.isEmpty && $0.children.isEmpty })
-        #expect(try await database.read { try PeopleFacts.contacts(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.email == nil && $0.phone == nil && $0.newEmail == nil })
-        #expect(try await school.said(PersonChanged.name) == 3)
-        #expect(try await school.said(PupilChanged.name) == 1)
-        #expect(try await database.read { try PeopleFacts.pupils(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.accountNumber.count == 10 })
+        try await expect(database.read { try PeopleFacts.rights(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.roles.isEmpty && $0.children.isEmpty })
+        try await expect(database.read { try PeopleFacts.contacts(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.email == nil && $0.phone == nil && $0.newEmail == nil })
+        try await expectEqual(school.said(PersonChanged.name), 3)
+        try await expectEqual(school.said(PupilChanged.name), 1)
+        try await expect(database.read { try PeopleFacts.pupils(.ids(ids), in: $0) }.allSatisfy { $0.ended && $0.accountNumber.count == 10 })
         guard case .wrong = try await school.signIn(guardian.login) else { Issue.record("came in"); return }
     }
 
@@ -244,9 +244,9 @@ import Testing
         await #expect(throws: DeletionRefused.alreadyAsked) {
             try await database.transaction { try RequestDeletion(personID: olga, by: olga, now: now).run(in: $0) }
         }
-        #expect(try await database.read { try DeletionState.read(olga, in: $0) }.open?.dueAt == now.addingTimeInterval(30 * 86_400))
+        try await expectEqual(database.read { try DeletionState.read(olga, in: $0) }.open?.dueAt, now.addingTimeInterval(30 * 86_400))
         try await database.transaction { try CancelDeletion(personID: olga, by: olga, now: now.addingTimeInterval(86_400)).run(in: $0) }
-        #expect(try await CarryOutDeletions(now: now.addingTimeInterval(90 * 86_400)).run(database, outbox) == 0)
+        try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(90 * 86_400)).run(database, outbox), 0)
         guard case .signedIn = try await school.signIn("olga") else { Issue.record("not in"); return }
         try await database.transaction { try RequestDeletion(personID: olga, by: olga, now: now.addingTimeInterval(100 * 86_400)).run(in: $0) }
     }
@@ -260,8 +260,8 @@ import Testing
             guard let id = try transaction.first("select id from school", as: UUID.self) else { return }
             try GiveRole(personID: irina, school: id, role: .nurse, className: "", subject: "", by: curator, now: now).run(in: transaction, outbox)
         }
-        #expect(try await CarryOutDeletions(now: now.addingTimeInterval(31 * 86_400)).run(database, outbox) == 0)
-        #expect(try await database.read { try $0.rows("select coalesce(refused, '') from deletion_request", as: String.self) } == ["works"])
-        #expect(try await school.id("G3") == irina)
+        try await expectEqual(CarryOutDeletions(now: now.addingTimeInterval(31 * 86_400)).run(database, outbox), 0)
+        try await expectEqual(database.read { try $0.rows("select coalesce(refused, '') from deletion_request", as: String.self) }, ["works"])
+        try await expectEqual(school.id("G3"), irina)
     }
 }

@@ -38,12 +38,12 @@ import Testing
         #expect(patronymics == ["", ""])
         var registration = school.registration(code: try await school.code(for: "G1", child: "P1", in: "7Б"))
         registration.patronymic = "=NOW()"
-        #expect(try await school.register(registration) == .refused(["patronymic": FieldMessage(NameRule.Fault.signs.text)]))
+        try await expectEqual(school.register(registration), .refused(["patronymic": FieldMessage(NameRule.Fault.signs.text)]))
         var files = School.files
         files[2].text += "demo,7Б,P9,=NOW(),Иван,,m,2013-06-15\n"
         files[3].text += "P1,G9,отец,Ли,=NOW(),,m,,\n"
         files[4].text += "demo,S9,Ли,Ян,=NOW(),m,cashier,,,,\n"
-        #expect(try await school.open(files).badLines.map(\.why.text) == Array(repeating: NameRule.Fault.signs.text, count: 3))
+        try await expectEqual(school.open(files).badLines.map(\.why.text), Array(repeating: NameRule.Fault.signs.text, count: 3))
     }
 
     @Test("neither does OneRoster, nor the command that founds a school") func otherDoors() throws {

@@ -42,46 +42,46 @@ import Testing
             func send(_ path: String, _ home: String, since: Int?) async throws -> Browser.Seen {
                 try await browser.post(path, pupil.merging(["class": home, "since": since.map { (today + $0).iso } ?? ""]) { $1 })
             }
-            #expect(try await send("\(place)/pupils/new", seventh, since: 1).body.contains("id=\"since-wrong\""))
-            #expect(try await send("\(place)/pupils/new", seventh, since: -30).status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…"])
+            try await expect(send("\(place)/pupils/new", seventh, since: 1).body.contains("id=\"since-wrong\""))
+            try await expectEqual(send("\(place)/pupils/new", seventh, since: -30).status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…"])
 
             let person = "/identity/people/\(try await school.id("P9").text)"
-            #expect(try await send("\(person)/data", third, since: -31).body.contains("id=\"since-wrong\""))
-            #expect(try await send("\(person)/data", third, since: -20).status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…-21", "3А -20…"])
-            #expect(try await send("\(person)/data", third, since: -15).status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…-16", "3А -15…"])
-            #expect(try await send("\(person)/data", third, since: nil).body.contains("id=\"since-wrong\""))
+            try await expect(send("\(person)/data", third, since: -31).body.contains("id=\"since-wrong\""))
+            try await expectEqual(send("\(person)/data", third, since: -20).status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…-21", "3А -20…"])
+            try await expectEqual(send("\(person)/data", third, since: -15).status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…-16", "3А -15…"])
+            try await expect(send("\(person)/data", third, since: nil).body.contains("id=\"since-wrong\""))
 
             let early = try await browser.post("\(person)/leaving", ["left": (today - 15).iso])
             #expect(early.body.contains("id=\"left-wrong\"") && early.body.contains("value=\"Фёдор\""))
-            #expect(try await browser.post("\(person)/leaving", ["left": (today - 5).iso]).status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…-16", "3А -15…-6"])
-            #expect(try await browser.post("\(place)/leavers/\(try await school.id("P9").text)/return").status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…-16", "3А -15…-6", "3А 0…"])
+            try await expectEqual(browser.post("\(person)/leaving", ["left": (today - 5).iso]).status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…-16", "3А -15…-6"])
+            try await expectEqual(browser.post("\(place)/leavers/\(try await school.id("P9").text)/return").status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…-16", "3А -15…-6", "3А 0…"])
             // It was a mistake: he has never been away.
-            #expect(try await send("\(person)/data", third, since: -5).status == .seeOther)
-            #expect(try await stays("P9") == ["7Б -30…-16", "3А -15…"])
+            try await expectEqual(send("\(person)/data", third, since: -5).status, .seeOther)
+            try await expectEqual(stays("P9"), ["7Б -30…-16", "3А -15…"])
         }
     }
 
     @Test("Without a date a change counts from today, but a class that is only being entered was always there") func undated() async throws
     {
         try await story { browser, place in
-            #expect(try await stays("P1") == ["7Б …"])
+            try await expectEqual(stays("P1"), ["7Б …"])
             let anna = try await school.id("P1").text
-            #expect(try await browser.post("/identity/people/\(anna)/leaving").status == .seeOther)
-            #expect(try await stays("P1") == ["7Б …-1"])
-            #expect(try await browser.post("\(place)/leavers/\(anna)/return").status == .seeOther)
-            #expect(try await stays("P1") == ["7Б …"])
+            try await expectEqual(browser.post("/identity/people/\(anna)/leaving").status, .seeOther)
+            try await expectEqual(stays("P1"), ["7Б …-1"])
+            try await expectEqual(browser.post("\(place)/leavers/\(anna)/return").status, .seeOther)
+            try await expectEqual(stays("P1"), ["7Б …"])
 
             try await school.database.execute("update pupil set added_on = added_on - 1")
             let header = "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\n"
             let lines = "demo,7Б,P7,Лосев,Фёдор,,m,2013-02-03\ndemo,3А,P3,Ёлкин,Семён,,m,2013-06-15\n"
             _ = try await school.open([("pupils.csv", header + lines)])
-            #expect(try await stays("P7") == ["7Б 0…"])
-            #expect(try await stays("P3") == ["7Б …-1", "3А 0…"])
+            try await expectEqual(stays("P7"), ["7Б 0…"])
+            try await expectEqual(stays("P3"), ["7Б …-1", "3А 0…"])
         }
     }
 
@@ -90,28 +90,28 @@ import Testing
         try await story { browser, _ in
             let semyon = try await school.id("P3")
             let parents = "/identity/people/\(semyon.text)/parents"
-            #expect(try await browser.get("/identity/people/\(semyon.text)").body.contains(parents))
+            try await expect(browser.get("/identity/people/\(semyon.text)").body.contains(parents))
             let father = ["surname": "Ёлкин Павел Ильич", "relation": "отец", "phone": "8 916 000-00-09", "number": "G9"]
             let page = try await browser.visit(try await browser.post(parents, father).location ?? "")
             #expect(page.body.contains("Ёлкин Павел Ильич") && !page.body.contains("[["))
             let rights = try #require(try await school.rights("G9")?.children.first)
             #expect(rights.childID == semyon && !rights.isPrimary)
             _ = try await school.open(complete: true)
-            #expect(try await school.rights("G9")?.children.count == 1)
+            try await expectEqual(school.rights("G9")?.children.count, 1)
 
             let invitations = "/identity/classes/\(try await school.classID("7Б").text)/invitations"
             #expect(page.body.contains("\(invitations)?family=\(semyon.text)"))
             let family = try await browser.get("\(invitations)?family=\(semyon.text)").body
             #expect(family.contains("Ёлкин Павел") && !family.contains("Ветрова"))
-            #expect(try await browser.get(invitations).body.contains("form=\"single\" name=\"only\" value=\"\(semyon.text)\""))
+            try await expect(browser.get(invitations).body.contains("form=\"single\" name=\"only\" value=\"\(semyon.text)\""))
             let sheets = try await browser.post(invitations, ["only": semyon.text]).body
             #expect(sheets.contains("Ёлкин Павел") && !sheets.contains("Ветрова"))
 
             let added = try await school.id("G9")
             let listed = try await school.id("G3")
-            #expect(try await browser.post("\(parents)/\(listed.text)/end").status == .notFound)
-            #expect(try await browser.post("\(parents)/\(added.text)/end").status == .seeOther)
-            #expect(try await school.rights("G9")?.children.isEmpty == true)
+            try await expectEqual(browser.post("\(parents)/\(listed.text)/end").status, .notFound)
+            try await expectEqual(browser.post("\(parents)/\(added.text)/end").status, .seeOther)
+            try await expectEqual(school.rights("G9")?.children.isEmpty, true)
             let codes = try await school.database.rows(
                 "select revoked_at is null from invitation where person_id = \(added)", as: Bool.self)
             #expect(codes == [false])
@@ -126,9 +126,9 @@ import Testing
             #expect(question.status == .unprocessableContent && question.body.contains("Ветрова Анна"))
             let known = try await school.id("G2").text
             let other = try await school.id("G3").text
-            #expect(try await browser.post(parents, father.merging(["namesake": other]) { $1 }).status == .unprocessableContent)
-            #expect(try await browser.post(parents, father.merging(["namesake": known]) { $1 }).status == .seeOther)
-            #expect(try await school.rights("G2")?.children.count == 2)
+            try await expectEqual(browser.post(parents, father.merging(["namesake": other]) { $1 }).status, .unprocessableContent)
+            try await expectEqual(browser.post(parents, father.merging(["namesake": known]) { $1 }).status, .seeOther)
+            try await expectEqual(school.rights("G2")?.children.count, 2)
         }
     }
 
@@ -140,13 +140,13 @@ import Testing
             let roles = try #require(try await browser.post("/identity/roles/\(role.text)/end").location)
             let page = try await browser.get(roles)
             #expect(page.status == .ok && page.body.contains("Зуева Вера Львовна") && page.body.contains("name=\"subject-asked\""))
-            #expect(try await browser.get("/identity/people/\(cashier.text)/data").status == .notFound)
+            try await expectEqual(browser.get("/identity/people/\(cashier.text)/data").status, .notFound)
             var form = ["school": String(place.suffix(36)), "role": "subjectTeacher", "subject": "матиматика", "subject-asked": "-"]
-            #expect(try await browser.post(roles, form).body.contains("«Математика»?"))
+            try await expect(browser.post(roles, form).body.contains("«Математика»?"))
             form["subject-asked"] = "матиматика"
-            #expect(try await browser.post(roles, form).status == .seeOther)
+            try await expectEqual(browser.post(roles, form).status, .seeOther)
             let hired = ["surname": "Кедрова Юлия Олеговна", "role": "subjectTeacher", "subject": "Химия, Биалогия", "subject-asked": "-"]
-            #expect(try await browser.post("\(place)/staff/new", hired).body.contains("«Биология»?"))
+            try await expect(browser.post("\(place)/staff/new", hired).body.contains("«Биология»?"))
         }
     }
 

@@ -23,14 +23,14 @@ import Testing
             let here = Browser(client)
             _ = try await there.post("/identity/sign-in", ["login": "gornaya", "password": "gz7mtk4q"])
             _ = try await here.post("/identity/sign-in", ["login": "savina", "password": "gz7mtk4q"])
-            #expect(
-                try await there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"]).status == .seeOther)
+            try await expectEqual(
+                there.post("/identity/schools/\(other.text)/appointment", ["number": "G1", "role": "nurse"]).status, .seeOther)
             try await school.acceptOffers(of: olga)
             let person = "/identity/people/\(olga.text)"
             for path in [person, "/identity/people?q=olga"] {
                 let page = try await there.get(path)
                 #expect(page.body.contains("Ольга") && !page.body.contains("Анна"), "\(path)")
-                #expect(try await here.get(path).body.contains("Анна"), "\(path)")
+                try await expect(here.get(path).body.contains("Анна"), "\(path)")
             }
             let own = try await there.get(person + "/roles").body
             let others = try await here.get(person + "/roles").body
@@ -40,13 +40,13 @@ import Testing
                 let page = try await here.get(path).body
                 #expect(!page.contains("Гимназия на горе"), "\(path)")
             }
-            #expect(try await !there.get(person).body.contains(person + "/password"))
+            try await expect(!there.get(person).body.contains(person + "/password"))
             let refused = try await there.post(person + "/password")
             #expect(refused.status == .forbidden)
             for page in [refused.body, try await there.get(person).body, try await here.get(person).body] {
                 #expect(page.contains("связан и с другой школой") && page.contains("Забыли пароль?") && page.contains("у оператора"))
             }
-            #expect(try await !here.get("/identity/people/\(try await school.id("S1").text)").body.contains("с другой школой"))
+            try await expect(!here.get("/identity/people/\(try await school.id("S1").text)").body.contains("с другой школой"))
 
             let list = """
                 school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email
@@ -90,8 +90,8 @@ import Testing
                 "/identity/schools/\(own.text)/lists", [:], file: "file", named: "parents.csv", Data(list.utf8))
             let address = try #require(brought.location)
             let sentence = "из списка не берутся: Ветрова Ольга Игоревна. Они связаны и с другой школой"
-            #expect(try await here.get(address).body.contains(sentence))
-            #expect(try await here.post(address).status == .seeOther)
+            try await expect(here.get(address).body.contains(sentence))
+            try await expectEqual(here.post(address).status, .seeOther)
             let loaded = try await here.get(address).body
             #expect(loaded.contains("Список загружен") && loaded.contains(sentence))
             let addresses = try await school.database.rows(

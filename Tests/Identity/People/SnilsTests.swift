@@ -35,7 +35,7 @@ import Testing
     func needsSnils() throws {
         for nothing in [nil, "", "  "] { #expect(throws: PortalRefusal.noSnils) { try PortalAdmission.snils(of: person(snils: nothing)) } }
         #expect(throws: PortalRefusal.wrongSnils) { try PortalAdmission.snils(of: person(snils: "112-233-445 96")) }
-        #expect(try PortalAdmission.snils(of: person()).digits == "11223344595")
+        try expectEqual(PortalAdmission.snils(of: person()).digits, "11223344595")
     }
 
     @Test("ID-21: under 14 the e-mail or the phone must be confirmed; on the birthday the rule ends")
@@ -89,7 +89,7 @@ import Testing
         for nothing in [nil, "", ".", "a.b", "a.b.c", String(repeating: "A", count: 43)] { #expect(PortalVisit(cookie: nothing) == nil) }
         // A path that somebody wrote into a cookie is looked at once more.
         let evil = one.cookieValue.split(separator: ".")[0] + "." + Data("//evil.example".utf8).base64URL
-        #expect(try #require(PortalVisit(cookie: String(evil))).to == nil)
+        try expect(#require(PortalVisit(cookie: String(evil))).to == nil)
     }
 }
 
@@ -111,9 +111,9 @@ import Testing
     func unreadable() async throws {
         try await school.open()
         try await enter("112-233-445 95", "G1")
-        #expect(try await find("11223344595") == (try await school.id("G1")))
-        #expect(try await find("123-456-789 64") == nil)
-        #expect(try await find("112-233-445 95", SnilsBook(secret: "another-secret-of-the-tests")) == nil)
+        try await expectEqual(find("11223344595"), try await school.id("G1"))
+        try await expect(find("123-456-789 64") == nil)
+        try await expect(find("112-233-445 95", SnilsBook(secret: "another-secret-of-the-tests")) == nil)
         let rows = try await school.database.read { try $0.rows("select s::text from snils s", as: String.self) }
         #expect(rows.count == 1)
         #expect(rows.allSatisfy { !$0.contains("112") || !$0.contains("33445") })
@@ -126,12 +126,12 @@ import Testing
         try await enter("112-233-445 95", "G1")
         await #expect(throws: SnilsBook.Refused.isTaken) { try await enter("112-233-445 95", "G2") }
         try await enter("123-456-789 64", "G1")
-        #expect(try await find("112-233-445 95") == nil)
+        try await expect(find("112-233-445 95") == nil)
         try await enter("112-233-445 95", "G2")
         try await school.database.transaction { _ = try $0.execute("update person set ended = true where roster_number = 'G2'") }
-        #expect(try await find("112-233-445 95") == nil)
+        try await expect(find("112-233-445 95") == nil)
         try await enter("112-233-445 95", "G3")
-        #expect(try await find("112-233-445 95") == (try await school.id("G3")))
+        try await expectEqual(find("112-233-445 95"), try await school.id("G3"))
     }
 
     @Test("A file of numbers is taken line by line")

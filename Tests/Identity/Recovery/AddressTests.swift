@@ -50,7 +50,7 @@ import Testing
         #expect(letters[0].greeting == "Ольга Игоревна" && letters[1].about == "o…v@example.org")
         var profile = try await school.profile("G1")
         #expect(profile?.email == "olga@example.org" && profile?.newEmail == "olga.v@example.org" && profile?.isEmailConfirmed == false)
-        #expect(try await confirm(try await school.link(.confirmAddress)) == "olga.v@example.org")
+        try await expectEqual(confirm(try await school.link(.confirmAddress)), "olga.v@example.org")
         profile = try await school.profile("G1")
         #expect(profile?.email == "olga.v@example.org" && profile?.newEmail == nil && profile?.isEmailConfirmed == true)
     }
@@ -63,10 +63,10 @@ import Testing
         let link = try await school.link(.confirmAddress)
         let stored = try await school.database.rows("select encode(token_hash, 'escape') from letter_token", as: String.self)
         #expect(stored.count == 1 && !link.contains(stored[0]))
-        #expect(try await confirm(link, at: school.now.addingTimeInterval(8 * 86_400)) == nil)
-        #expect(try await confirm(link) != nil)
-        #expect(try await confirm(link) == nil)
-        #expect(try await confirm("/identity/confirmation/nonsense") == nil)
+        try await expect(confirm(link, at: school.now.addingTimeInterval(8 * 86_400)) == nil)
+        try await expect(confirm(link) != nil)
+        try await expect(confirm(link) == nil)
+        try await expect(confirm("/identity/confirmation/nonsense") == nil)
     }
 
     @Test("AX-07: an address of the school's list may have letters unconfirmed; one that was typed may not")
@@ -95,13 +95,13 @@ import Testing
         try await change("G1", email: "olga.v@example.org", password: "")
         try await school.forget()
         try await change("G1", email: "third@example.org")
-        #expect(try await school.askedLetters().map { "\($0.kind) \($0.email)" } == ["confirmAddress third@example.org", "addressChanged olga.v@example.org"])
-        #expect(try await school.profile("G1")?.email == "olga.v@example.org")
+        try await expectEqual(school.askedLetters().map { "\($0.kind) \($0.email)" }, ["confirmAddress third@example.org", "addressChanged olga.v@example.org"])
+        try await expectEqual(school.profile("G1")?.email, "olga.v@example.org")
         // Back to the one that counts: the link to the other is good no more.
         let link = try await school.link(.confirmAddress)
         try await change("G1", email: "olga.v@example.org")
-        #expect(try await confirm(link) == nil)
-        #expect(try await school.profile("G1")?.newEmail == nil)
+        try await expect(confirm(link) == nil)
+        try await expect(school.profile("G1")?.newEmail == nil)
     }
 
     @Test("ID-16: the letter comes again when asked for, three times an hour")
@@ -115,28 +115,28 @@ import Testing
             let outcome = try await school.database.transaction { try AskToConfirmAgain(personID: id, now: now).run(in: $0, letters) }
             if number < 4 { #expect(outcome == .sent("olga.v@example.org")) } else { #expect(outcome != .sent("olga.v@example.org")) }
         }
-        #expect(try await confirm(first) == nil)
-        #expect(try await confirm(try await school.link(.confirmAddress)) != nil)
+        try await expect(confirm(first) == nil)
+        try await expect(confirm(try await school.link(.confirmAddress)) != nil)
     }
 
     @Test("ID-15, ID-17: a confirmed address gets the way to a new password, once; every session ends")
     func recovery() async throws {
         try await registered()
         guard case .signedIn(let session, let device) = try await school.signIn("o.vetrova") else { Issue.record("not signed in"); return }
-        #expect(try await ask(" Olga.V@example.org ") == .answered)
+        try await expectEqual(ask(" Olga.V@example.org "), .answered)
         let letter = try #require(try await school.askedLetters().last { $0.kind == .recoverAccess })
         #expect(letter.email == "olga.v@example.org" && letter.about == "o.vetrova")
         let link = try await school.link(.recoverAccess)
-        #expect(try await recover(link, "kurz") == .refused(["password": PasswordRefused.tooShort.text]))
-        #expect(try await recover(link, at: school.now.addingTimeInterval(3 * 3600)) == .over)
-        #expect(try await recover(link) == .changed(login: "o.vetrova"))
-        #expect(try await recover(link, "n4vwq8sd") == .over)
-        #expect(try await school.askedLetters().last?.kind == .accessChanged)
+        try await expectEqual(recover(link, "kurz"), .refused(["password": PasswordRefused.tooShort.text]))
+        try await expectEqual(recover(link, at: school.now.addingTimeInterval(3 * 3600)), .over)
+        try await expectEqual(recover(link), .changed(login: "o.vetrova"))
+        try await expectEqual(recover(link, "n4vwq8sd"), .over)
+        try await expectEqual(school.askedLetters().last?.kind, .accessChanged)
         guard case .wrong = try await school.signIn("o.vetrova") else { Issue.record("the old password still works"); return }
         guard case .signedIn = try await school.signIn("o.vetrova", "w8kz3hpf", device: device.text) else { Issue.record("the new one does not"); return }
         let ended = try await school.database.rows("select end_reason from session where id = \(session.id)", as: String?.self)
         #expect(ended == ["recovery"])
-        #expect(try await school.said(SessionEnded.name) == 1)
+        try await expectEqual(school.said(SessionEnded.name), 1)
     }
 
     @Test("ID-18: an unconfirmed address, an unknown one and a login without any get the same answer and no letter", arguments: [
@@ -146,8 +146,8 @@ import Testing
         try await school.open()
         try await school.give("G3", login: "irina")
         try await school.give("P1", login: "anna")
-        #expect(try await ask(text) == .answered)
-        #expect(try await school.askedLetters().isEmpty)
+        try await expectEqual(ask(text), .answered)
+        try await expect(school.askedLetters().isEmpty)
     }
 
     @Test("Asking for recovery is throttled alike for who exists and who does not; by address it has to wait")
@@ -155,15 +155,15 @@ import Testing
         try await registered()
         try await school.forget()
         for _ in 0..<5 {
-            #expect(try await ask("o.vetrova") == .answered)
-            #expect(try await ask("nobody") == .answered)
+            try await expectEqual(ask("o.vetrova"), .answered)
+            try await expectEqual(ask("nobody"), .answered)
         }
-        #expect(try await school.askedLetters().count == 3)
+        try await expectEqual(school.askedLetters().count, 3)
         for number in 0..<50 { _ = try await ask("other\(number)") }
         guard case .wait = try await ask("other") else { Issue.record("goes on"); return }
-        #expect(try await ask("other", from: "10.9.9.9") == .answered)
-        #expect(try await ask("o.vetrova", at: school.now.addingTimeInterval(3700)) == .answered)
-        #expect(try await school.askedLetters().count == 4)
+        try await expectEqual(ask("other", from: "10.9.9.9"), .answered)
+        try await expectEqual(ask("o.vetrova", at: school.now.addingTimeInterval(3700)), .answered)
+        try await expectEqual(school.askedLetters().count, 4)
     }
 
     @Test("An address is told to others only as far as its owner needs to know it again", arguments: [

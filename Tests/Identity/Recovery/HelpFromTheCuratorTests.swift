@@ -38,18 +38,18 @@ import Web
             let olga = try await school.id("G1")
             let path = "/identity/people/\(olga.text)/password"
             for stranger in ["irina", "orlov", "zueva", "gornaya", "olga"] {
-                #expect(try await browser(client, stranger).post(path).status == .notFound, "\(stranger)")
+                try await expectEqual(browser(client, stranger).post(path).status, .notFound, "\(stranger)")
             }
             let own = try await browser(client, "olga")
-            #expect(try await own.get("/identity/profile").status == .ok)
+            try await expectEqual(own.get("/identity/profile").status, .ok)
             let curator = try await browser(client, "savina")
             let given = try await curator.post(path)
             #expect(given.status == .ok && given.body.contains("olga"))
             let password = String(try #require(given.body.firstMatch(of: /[2-9a-z]{10}(?=<)/)).output)
             // Her sessions are over, her old password too; nobody reads the new one a second time.
-            #expect(try await own.post("/identity/session/renewal").status == .unauthorized)
-            #expect(try await browser(client, "olga").get("/identity/profile", accept: "application/json").status == .unauthorized)
-            #expect(try await !curator.get("/identity/people/\(olga.text)").body.contains(password))
+            try await expectEqual(own.post("/identity/session/renewal").status, .unauthorized)
+            try await expectEqual(browser(client, "olga").get("/identity/profile", accept: "application/json").status, .unauthorized)
+            try await expect(!curator.get("/identity/people/\(olga.text)").body.contains(password))
             let first = Browser(client)
             let led = try await first.post("/identity/sign-in", ["login": "olga", "password": password])
             let cookies = await first.cookies
@@ -67,11 +67,11 @@ import Web
             #expect(waits.status == .tooManyRequests)
             let path = "/identity/people/\(olga.text)/guesses/end"
             for stranger in ["irina", "orlov", "gornaya"] {
-                #expect(try await browser(client, stranger).post(path).status == .notFound, "\(stranger)")
+                try await expectEqual(browser(client, stranger).post(path).status, .notFound, "\(stranger)")
             }
-            #expect(try await kept.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status == .tooManyRequests)
-            #expect(try await browser(client, "savina").post(path).status == .seeOther)
-            #expect(try await kept.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status == .seeOther)
+            try await expectEqual(kept.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status, .tooManyRequests)
+            try await expectEqual(browser(client, "savina").post(path).status, .seeOther)
+            try await expectEqual(kept.post("/identity/sign-in", ["login": "olga", "password": "gz7mtk4q"]).status, .seeOther)
         }
     }
 
@@ -81,7 +81,7 @@ import Web
             let (olga, curator, now) = (try await school.id("G1"), try await school.id("S1"), Date())
             let number = try #require(Snils("112-233-445 95"))
             let mother = try await browser(client, "olga")
-            #expect(try await !mother.get("/identity/profile").body.contains("СНИЛС для Госуслуг"))
+            try await expect(!mother.get("/identity/profile").body.contains("СНИЛС для Госуслуг"))
             let book = book
             try await school.database.transaction { try book.enter(number, for: olga, by: curator, now: now, in: $0) }
             let profile = try await mother.get("/identity/profile")
@@ -101,12 +101,12 @@ import Web
         try await school.database.transaction { try book.enter(one, for: extra, by: curator, now: now, in: $0) }
         let merge = MergeAccounts(keptID: kept, extraID: extra, by: curator, now: now)
         let merging = try await school.database.transaction { try merge.run(in: $0, outbox) }
-        #expect(try await owner(one) == kept)
+        try await expectEqual(owner(one), kept)
         try await school.database.transaction { try UndoMerging(id: merging, by: curator, now: now.addingTimeInterval(60)).run(in: $0, outbox) }
-        #expect(try await owner(one) == extra)
+        try await expectEqual(owner(one), extra)
         try await school.database.transaction { try book.enter(other, for: kept, by: curator, now: now, in: $0) }
         _ = try await school.database.transaction { try merge.run(in: $0, outbox) }
-        #expect(try await owner(other) == kept)
+        try await expectEqual(owner(other), kept)
     }
 
     @Test("A guardian who was forgotten is said to everybody, and the lists that name him still make nobody of him")
@@ -115,15 +115,15 @@ import Web
         let (irina, outbox, now) = (try await school.id("G3"), school.outbox, school.now)
         try await school.forget()
         try await school.database.transaction { try ErasePerson(personID: irina, now: now).run(in: $0, outbox) }
-        #expect(try await school.said(PersonErased.name) == 1)
+        try await expectEqual(school.said(PersonErased.name), 1)
         for complete in [false, true] {
             let report = try await school.open(complete: complete)
             #expect(report.badLines.contains { $0.reason.contains("forgotten") })
             let known = try await school.database.rows("select count(*) from person where surname = 'Ёлкина' or roster_number = 'G3'", as: Int.self)
             #expect(known == [0])
         }
-        #expect(try await school.database.rows("select count(*) from guardianship where guardian_id = \(irina) and not ended", as: Int.self) == [0])
+        try await expectEqual(school.database.rows("select count(*) from guardianship where guardian_id = \(irina) and not ended", as: Int.self), [0])
         // Everybody else is as before.
-        #expect(try await school.rights("G1")?.children.count == 2)
+        try await expectEqual(school.rights("G1")?.children.count, 2)
     }
 }

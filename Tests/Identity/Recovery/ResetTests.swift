@@ -28,15 +28,15 @@ import Testing
             for number in ["S3", "S4", "S1"] {
                 let page = "/identity/people/\(try await school.id(number).text)"
                 for act in ["/password", "/second-factor/end"] {
-                    #expect(try await !curator.get(page).body.contains(page + act))
-                    #expect(try await curator.post(page + act).status == .forbidden)
+                    try await expect(!curator.get(page).body.contains(page + act))
+                    try await expectEqual(curator.post(page + act).status, .forbidden)
                 }
             }
             let page = "/identity/people/\(director.text)"
-            #expect(try await curator.get(page).body.contains("администратор сервера"))
+            try await expect(curator.get(page).body.contains("администратор сервера"))
             try await school.store(.operatorOfSystem, of: "S1", at: "demo")
             _ = try await Story(school: school).signIn(curator, "user-S1")
-            #expect(try await curator.post(page + "/password").status == .ok)
+            try await expectEqual(curator.post(page + "/password").status, .ok)
         }
     }
 
@@ -51,7 +51,7 @@ import Testing
         let scope = try await ImportScope(school: school.place(coded: "other"), by: school.id("X1"))
         let report = try await ImportRoster(roster: Roster(files: [("staff.csv", list)]), scope: scope).run(school.database, school.outbox)
         #expect(report.skippedContacts == ["Холмов Иван"])
-        #expect(try await school.database.rows("select person_id from contact where email like 'curator@%'", as: UUID.self).isEmpty)
+        try await expect(school.database.rows("select person_id from contact where email like 'curator@%'", as: UUID.self).isEmpty)
     }
 
     @Test("D-04: a child who has left another school keeps his mother out of this curator's reach")
@@ -62,7 +62,7 @@ import Testing
         let (sister, mother, curator) = try await (school.id("P1"), school.id("G1"), school.id("X1"))
         let leaving = DismissPupil(personID: sister, by: try await school.id("S1"), now: Date())
         try await school.database.transaction { try leaving.run(in: $0, school.outbox) }
-        #expect(try await school.database.read { try OutOfReach.of(mother, for: curator, in: $0) } == .shared)
+        try await expectEqual(school.database.read { try OutOfReach.of(mother, for: curator, in: $0) }, .shared)
     }
 
     @Test("D-04: every reset is told by letter and in the profile, the operator's too")
@@ -70,7 +70,7 @@ import Testing
         try await school.open()
         try await school.withPages { client in
             let (curator, mother) = try await (school.signedIn("S1", at: client), school.signedIn("G1", at: client))
-            #expect(try await !mother.get("/identity/profile").body.contains("был сброшен"))
+            try await expect(!mother.get("/identity/profile").body.contains("был сброшен"))
             let id = try await school.id("G1")
             try await giveSecondStep(id)
             for act in ["password", "second-factor/end"] { _ = try await curator.post("/identity/people/\(id.text)/\(act)") }
@@ -78,7 +78,7 @@ import Testing
             var command = GiveLogin(number: "G1", login: nil, password: "gz7mtk4q", now: Date())
             command.resetsSecondStep = true
             _ = try await command.run(school.database, school.outbox, school.bench, nil)
-            #expect(try await curator.get("/identity/audit").body.contains("Пароль сброшен оператором"))
+            try await expect(curator.get("/identity/audit").body.contains("Пароль сброшен оператором"))
             let letters = try await school.askedLetters().filter { $0.email == "olga@example.org" }
             #expect(letters.map(\.about) == ["password", "secondStep", "secondStep", "password"])
             _ = try await Story(school: school).signIn(mother, "user-G1")

@@ -37,7 +37,7 @@ import Testing
         let person = try #require(try await school.database.read { try SignedInPerson.read(olga, in: $0) })
         #expect(person.children.map(\.name) == ["Анна", "Пётр"])
         #expect(Set(person.children.map(\.accent)).count == 2)
-        #expect(try await school.said(ContactChanged.name) == 1)
+        try await expectEqual(school.said(ContactChanged.name), 1)
         let profile = try #require(try await school.database.read { try OwnProfile.read(olga, now: Date(), in: $0) })
         #expect(profile.phone == "+79160000009")
         // ID-14: nobody has confirmed the address yet, and nothing pretends so.
@@ -58,18 +58,18 @@ import Testing
         try await school.open()
         let code = try await school.code(for: "G1", child: "P1", in: "7Б")
         let late = school.now.addingTimeInterval(IssueInvitations.goodFor + 1)
-        #expect(try await school.register(school.registration(code: code, at: late)) == .refused(["code": FieldMessage(InvitationRefused.expired.text)]))
+        try await expectEqual(school.register(school.registration(code: code, at: late)), .refused(["code": FieldMessage(InvitationRefused.expired.text)]))
         // New sheets take the old ones' place.
         let next = try await school.code(for: "G1", child: "P1", in: "7Б")
-        #expect(try await school.register(school.registration(code: code)) == .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
+        try await expectEqual(school.register(school.registration(code: code)), .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
         let now = school.now
         try await school.database.transaction { transaction in
             let ids = try transaction.rows("select id from invitation where revoked_at is null", as: UUID.self)
             for id in ids { try RevokeInvitation(id: id, by: nil, now: now).run(in: transaction) }
         }
-        #expect(try await school.register(school.registration(code: next)) == .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
+        try await expectEqual(school.register(school.registration(code: next)), .refused(["code": FieldMessage(InvitationRefused.revoked.text)]))
         for code in ["AAAA-AAAA", "так не бывает", ""] {
-            #expect(try await school.register(school.registration(code: code)) == .refused(["code": FieldMessage(InvitationRefused.unknown.text)]))
+            try await expectEqual(school.register(school.registration(code: code)), .refused(["code": FieldMessage(InvitationRefused.unknown.text)]))
         }
     }
 
@@ -80,7 +80,7 @@ import Testing
         try await school.open(files)
         let first = try await school.code(for: "G1", child: "P1", in: "7Б")
         let second = try await school.code(for: "G9", child: "P2", in: "3А")
-        #expect(try await school.rights("G1")?.children.count == 1)
+        try await expectEqual(school.rights("G1")?.children.count, 1)
         var registration = school.registration(code: first)
         registration.otherCodes = "\(second)\n\(first)"
         guard case .registered = try await school.register(registration) else { Issue.record("refused"); return }
@@ -98,11 +98,11 @@ import Testing
         let pupil = try #require(codes.first { $0.personNumber == "P3" }).code.text
         var registration = school.registration(code: first)
         registration.otherCodes = pupil
-        #expect(try await school.register(registration)
-            == .refused(["children": FieldMessage("This code is for the pupil, not for the parent.", about: pupil)]))
+        try await expectEqual(school.register(registration),
+            .refused(["children": FieldMessage("This code is for the pupil, not for the parent.", about: pupil)]))
         registration.otherCodes = "AAAA-AAAA"
-        #expect(try await school.register(registration)
-            == .refused(["children": FieldMessage(InvitationRefused.unknown.text, about: "AAAA-AAAA")]))
+        try await expectEqual(school.register(registration),
+            .refused(["children": FieldMessage(InvitationRefused.unknown.text, about: "AAAA-AAAA")]))
         registration.otherCodes = ""
         guard case .registered = try await school.register(registration) else { Issue.record("refused"); return }
     }
@@ -113,7 +113,7 @@ import Testing
         let codes = try await school.codes("7Б")
         var registration = school.registration(code: try #require(codes.first { $0.personNumber == "P1" }).code.text)
         registration.otherCodes = try #require(codes.first { $0.personNumber == "G3" }).code.text
-        #expect(try await school.register(registration) == .refused(["children": "Only parents can see several diaries."]))
+        try await expectEqual(school.register(registration), .refused(["children": "Only parents can see several diaries."]))
     }
 
     @Test("ID-10: phone and e-mail are a parent's duty and a pupil's choice")
@@ -129,7 +129,7 @@ import Testing
         pupil.phone = ""
         pupil.email = ""
         guard case .registered(let id, _) = try await school.register(pupil) else { Issue.record("refused"); return }
-        #expect(try await school.id("P1") == id)
+        try await expectEqual(school.id("P1"), id)
         // ID-22: whatever name a pupil sends, the school's stays.
         let name = try await school.database.read { try SignedInPerson.read(id, in: $0)?.name.full }
         #expect(name == "Ветрова Анна Михайловна")
@@ -145,11 +145,11 @@ import Testing
         ] {
             let registration = RegisterByCode(
                 code: code, login: "anna.vetrova", password: password, repeated: password, address: "10.0.0.1", now: school.now)
-            #expect(try await school.register(registration) == .refused(["password": FieldMessage(refused.text)]), "\(password)")
+            try await expectEqual(school.register(registration), .refused(["password": FieldMessage(refused.text)]), "\(password)")
         }
         let differing = RegisterByCode(
             code: code, login: "anna.vetrova", password: "gz7mtk4q", repeated: "gz7mtk4x", address: "10.0.0.1", now: school.now)
-        #expect(try await school.register(differing) == .refused(["repeated": "The two passwords differ."]))
+        try await expectEqual(school.register(differing), .refused(["repeated": "The two passwords differ."]))
     }
 
     @Test("D-03: a new school takes what a password manager proposes; one that forbids signs goes on doing so when its list says nothing of them")
@@ -167,15 +167,15 @@ import Testing
         var files = School.files
         files[0].text = list(nil)
         try await school.open(files)
-        #expect(try await isTaken("P1"))
+        try await expect(isTaken("P1"))
         for rule in ["no", nil] {
             files[0].text = list(rule)
             try await school.open(files)
-            #expect(try await !isTaken("P3"), "\(rule ?? "nothing said")")
+            try await expect(!isTaken("P3"), "\(rule ?? "nothing said")")
         }
         files[0].text = list("yes")
         try await school.open(files)
-        #expect(try await isTaken("P3"))
+        try await expect(isTaken("P3"))
     }
 
     @Test("A login is one person's, however it is written")
@@ -183,8 +183,8 @@ import Testing
         try await school.open()
         try await school.give("G3", login: "Ёлка")
         let code = try await school.code(for: "G1", child: "P1", in: "7Б")
-        #expect(try await school.register(school.registration(code: code, login: "елка"))
-            == .refused(["login": FieldMessage(LoginRefused.isTaken.text)]))
+        try await expectEqual(school.register(school.registration(code: code, login: "елка")),
+            .refused(["login": FieldMessage(LoginRefused.isTaken.text)]))
     }
 
     @Test("A child without listed guardians has a code for whoever the school hands it to")
@@ -216,12 +216,12 @@ import Testing
             try await AddChild(guardianID: olga, code: code, address: "10.0.0.1", now: school.now)
                 .run(school.database, school.outbox, school.bench)
         }
-        #expect(try await add(pupil) == .refused("This code is for the pupil, not for the parent."))
-        #expect(try await add("AAAA-AAAA") == .refused(InvitationRefused.unknown.text))
-        #expect(try await add(irina) == .added(PersonName(surname: "Ёлкин", given: "Семён")))
-        #expect(try await school.rights("G1")?.children.count == 3)
-        #expect(try await school.rights("G1")?.version == 2)
-        #expect(try await add(irina) == .refused(InvitationRefused.used.text))
+        try await expectEqual(add(pupil), .refused("This code is for the pupil, not for the parent."))
+        try await expectEqual(add("AAAA-AAAA"), .refused(InvitationRefused.unknown.text))
+        try await expectEqual(add(irina), .added(PersonName(surname: "Ёлкин", given: "Семён")))
+        try await expectEqual(school.rights("G1")?.children.count, 3)
+        try await expectEqual(school.rights("G1")?.version, 2)
+        try await expectEqual(add(irina), .refused(InvitationRefused.used.text))
     }
 
     @Test("ID-29: who is registered does not register again with the next child's code")
@@ -241,7 +241,7 @@ import Testing
     func codeGuessing() async throws {
         try await school.open()
         for _ in 0..<Guessing.Scope.codeAddress.limit.attempts {
-            #expect(try await school.register(school.registration(code: "AAAA-AAAA")) == .refused(["code": FieldMessage(InvitationRefused.unknown.text)]))
+            try await expectEqual(school.register(school.registration(code: "AAAA-AAAA")), .refused(["code": FieldMessage(InvitationRefused.unknown.text)]))
         }
         guard case .wait(let until) = try await school.register(school.registration(code: "AAAA-AAAA")) else {
             Issue.record("goes on guessing")

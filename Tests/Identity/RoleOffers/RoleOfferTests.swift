@@ -32,7 +32,7 @@ import Testing
                 let sent = try await curator.post(path + "/appointment", ["number": "s3", "role": "classTeacher", "class": "8А"])
                 #expect(sent.location == "/identity/staff")
             }
-            #expect(try await curator.get("/identity/staff").body.ranges(of: "предложение действует").count == 1)
+            try await expectEqual(curator.get("/identity/staff").body.ranges(of: "предложение действует").count, 1)
             for page in ["/identity/staff", "/identity/staff.json", "/identity/audit", "/identity/people?q=S3", path + "/invitations"] {
                 let seen = try await curator.get(page)
                 #expect(
@@ -41,16 +41,16 @@ import Testing
             }
             let data = "/identity/people/\(id)/data"
             let name = ["surname": "Иная", "given": "Вера", "gender": "female"]
-            #expect(try await curator.post(data, name).status == .notFound)
+            try await expectEqual(curator.post(data, name).status, .notFound)
             let acceptance = "/identity/profile/role-offers/\(try await offer())/acceptance"
-            #expect(try await curator.post(acceptance).status == .notFound)
-            #expect(try await roles() == [.cashier])
+            try await expectEqual(curator.post(acceptance).status, .notFound)
+            try await expectEqual(roles(), [.cashier])
 
-            #expect(try await Story(school: school).signIn(vera, "user-S3").location == "/identity/profile")
+            try await expectEqual(Story(school: school).signIn(vera, "user-S3").location, "/identity/profile")
             let profile = try await vera.get("/identity/profile").body
             #expect(profile.contains("Гимназия на горе") && profile.contains(acceptance))
-            #expect(try await vera.visit(#require(vera.post(acceptance).location)).body.contains("Роль принята"))
-            #expect(try await roles() == [.cashier, .classTeacher])
+            try await expect(vera.visit(#require(vera.post(acceptance).location)).body.contains("Роль принята"))
+            try await expectEqual(roles(), [.cashier, .classTeacher])
             let staff = try await curator.get("/identity/staff").body
             #expect(staff.contains("Зуева") && !staff.contains("предложение действует"))
             let renamed = try await curator.post(data, name)
@@ -66,14 +66,14 @@ import Testing
             for (browser, place, act) in [(vera, "/identity/profile", "refusal"), (curator, path, "end")] {
                 _ = try await curator.post(path + "/appointment", form)
                 let offer = try await offer()
-                #expect(try await browser.post("\(place)/role-offers/\(offer)/\(act)").status == .seeOther)
-                #expect(try await vera.post("/identity/profile/role-offers/\(offer)/acceptance").status == .notFound)
+                try await expectEqual(browser.post("\(place)/role-offers/\(offer)/\(act)").status, .seeOther)
+                try await expectEqual(vera.post("/identity/profile/role-offers/\(offer)/acceptance").status, .notFound)
             }
-            #expect(try await curator.post(path + "/appointment", form).status == .seeOther)
-            #expect(try await school.acceptOffers(of: id, at: Date() + RoleOffer.goodFor + 1) == 0)
+            try await expectEqual(curator.post(path + "/appointment", form).status, .seeOther)
+            try await expectEqual(school.acceptOffers(of: id, at: Date() + RoleOffer.goodFor + 1), 0)
             try await school.database.execute("update role_held set ended = true where role = 'curator'")
-            #expect(try await school.acceptOffers(of: id) == 0)
-            #expect(try await roles() == [.cashier])
+            try await expectEqual(school.acceptOffers(of: id), 0)
+            try await expectEqual(roles(), [.cashier])
         }
     }
 
@@ -85,12 +85,12 @@ import Testing
             try await school.database.execute("update role_held set ended = true where person_id = \(id)")
             try await school.store(.deputyHead, of: "X2", at: "demo")
             let page = "/identity/people/\(id.text)/roles"
-            #expect(try await curator.post(page, ["school": place.text, "role": "nurse"]).status == .seeOther)
-            #expect(try await curator.get(page).body.contains("предложение действует"))
+            try await expectEqual(curator.post(page, ["school": place.text, "role": "nurse"]).status, .seeOther)
+            try await expect(curator.get(page).body.contains("предложение действует"))
             let list = Data("staff_number,surname,given_name,gender,role\nX2,Лугов,Пётр,m,librarian\n".utf8)
             let brought = try await curator.post(path + "/lists", [:], file: "file", named: "staff.csv", list)
             _ = try await curator.post(#require(brought.location))
-            #expect(try await school.database.read { try HeldRole.of(id, in: $0) }.map(\.role) == [.deputyHead])
+            try await expectEqual(school.database.read { try HeldRole.of(id, in: $0) }.map(\.role), [.deputyHead])
         }
     }
 
@@ -100,7 +100,7 @@ import Testing
             let vera = try await school.id("S3")
             try await school.open([("school.csv", "school,name,time_zone,modules\nthird,Школа № 71,Europe/Moscow,\n")])
             try await school.open([("staff.csv", "school,staff_number,surname,given_name,gender,role\nthird,S3,Котов,Лев,m,nurse\n")])
-            #expect(try await curator.post(path + "/appointment", ["number": "S3", "role": "nurse"]).body.contains("в нескольких школах"))
+            try await expect(curator.post(path + "/appointment", ["number": "S3", "role": "nurse"]).body.contains("в нескольких школах"))
             for (number, from, words) in [
                 ("S2", "", "укажите школу"), ("S3", "Колледж", "с таким названием нет"), ("S3", "школа 7", "с таким названием нет"),
                 ("S3", "школа", "Подходит несколько школ"),
@@ -111,9 +111,10 @@ import Testing
             let pupil = FindAppointee(number: "P1", from: nil, school: try await school.place(coded: "other"))
             await #expect(throws: AppointmentRefused.nobody) { try await school.database.read { try pupil.run(in: $0) } }
             _ = try await curator.post(path + "/appointment", ["number": "S3", "from": "набережная", "role": "nurse"])
-            #expect(try await school.database.rows("select person_id from role_offer", as: UUID.self) == [vera])
+            try await expectEqual(school.database.rows("select person_id from role_offer", as: UUID.self), [vera])
             for from in ["71", "школа 71", "Школа №71"] {
-                #expect(try await curator.post(path + "/appointment", ["number": "S3", "from": from, "role": "nurse"]).status == .seeOther)
+                try await expectEqual(
+                    curator.post(path + "/appointment", ["number": "S3", "from": from, "role": "nurse"]).status, .seeOther)
             }
             let shown = try await school.database.rows("select known_as from role_offer where person_id <> \(vera)", as: String.self)
             #expect(shown == ["№\u{a0}S3, Школа № 71"])

@@ -40,8 +40,8 @@ import Testing
             "Список обучающихся, 2026/27 учебный год;;;;;;;\n;;;;;;;\nschool;class;pupil_number;surname;given_name;patronymic;gender;birth_date\n"
             + "demo;7Б;Q0101;Журавлёва;Майя;;f;2013-05-14\n"
         let data = try #require(text.data(using: .windowsCP1251))
-        #expect(try await bring(data).pupils.added == 1)
-        #expect(try await pupils("surname").contains("Журавлёва"))
+        try await expectEqual(bring(data).pupils.added, 1)
+        try await expect(pupils("surname").contains("Журавлёва"))
     }
 
     @Test("Days and genders are read as people write them")
@@ -67,8 +67,8 @@ import Testing
             + "demo;7Б;412;Ершов;Платон;Игоревич;m;2015-03-08\ndemo;7Б;1200;Котов;Илья;;m;2013-01-01\ndemo;7Б;777;Лосев;Фёдор;;m;2013-02-02\n"
         let report = try await school.open(files, complete: true)
         #expect(report.pupils == .init(added: 1, unchanged: 2))
-        #expect(try await school.id("000412") == platon)
-        #expect(try await pupils("roster_number") == ["000412", "001200", "000777"])
+        try await expectEqual(school.id("000412"), platon)
+        try await expectEqual(pupils("roster_number"), ["000412", "001200", "000777"])
         files[2].text = header + "demo;7Б;412;Щукин;Олег;;m;2012-02-02\n"
         let other = try await school.open(files)
         #expect(other.badLines.map(\.why.values) == [["412", "000412"]] && other.pupils == .init())
@@ -91,7 +91,7 @@ import Testing
         #expect(roster.bad == [] && roster.guardians.map(\.content.pupilNumber) == ["Q0501", "Q0502"])
         let turned = text.replacing("8 (900) 000-05-00;tikhonova@example.org", with: ";").replacing(
             "Марковна;f;;\n", with: "Марковна;f;+79000000500;\n")
-        #expect(try Roster(files: [("guardians.csv", turned)]).guardians.first?.content.contact.phone == "+79000000500")
+        try expectEqual(Roster(files: [("guardians.csv", turned)]).guardians.first?.content.contact.phone, "+79000000500")
     }
 
     @Test("Lists without numbers: pupils, parents and staff are known by what schools write, and the same lists again change nothing")
@@ -115,19 +115,19 @@ import Testing
             Лосев Фёдор;5А;отец;Лосев Илья Петрович;
 
             """
-        #expect(try await bring(parents).guardians == .init(added: 2))
+        try await expectEqual(bring(parents).guardians, .init(added: 2))
         let inna = try #require(
             try await school.database.read {
                 try $0.first("select roster_number from person where given_name = 'Инна' and surname = 'Лосева'", as: String.self)
             })
-        #expect(try await school.rights(inna)?.children.count == 2)
+        try await expectEqual(school.rights(inna)?.children.count, 2)
         let staff =
             "ФИО;Должность;Предмет;Классное руководство\nКедрова Юлия Олеговна;Учитель химии;Химия;5А\nЗуева Вера Львовна;Кассир;;\n"
-        #expect(try await bring(staff).staff == .init(added: 1, unchanged: 1))
+        try await expectEqual(bring(staff).staff, .init(added: 1, unchanged: 1))
         try await school.forget()
-        #expect(try await bring(pupils).pupils == .init(unchanged: 3))
-        #expect(try await bring(parents).guardians == .init(unchanged: 2))
-        #expect(try await bring(staff).staff == .init(unchanged: 2))
+        try await expectEqual(bring(pupils).pupils, .init(unchanged: 3))
+        try await expectEqual(bring(parents).guardians, .init(unchanged: 2))
+        try await expectEqual(bring(staff).staff, .init(unchanged: 2))
         let said = try await school.database.read { try $0.first("select count(*) from outbox", as: Int.self) }
         #expect(said == 0)
         // Complete, it knows who is missing by name.
@@ -151,15 +151,15 @@ import Testing
         let list = "Номер;Фамилия;Имя;Отчество;Дата рождения;Класс;Пол\nN77;Ветрова;Анна;Михайловна;07.03.2013;7Б;ж\n"
         let asked = try await bring(list)
         #expect(asked.badLines.map(\.why.text) == [WhoIsMeant.otherNumber] && asked.pupils == .init())
-        #expect(try await bring(list, renumbers: true).pupils == .init(changed: 1))
-        #expect(try await school.id("N77") == anna)
+        try await expectEqual(bring(list, renumbers: true).pupils, .init(changed: 1))
+        try await expectEqual(school.id("N77"), anna)
     }
 
     @Test("A complete list whose numbers were changed ends everybody and makes him anew: the command says so")
     func cameAnew() async throws {
         let header = "school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\n"
         try await school.open()
-        #expect(try await school.database.read { try CameAnew.all(in: $0) } == [])
+        try await expectEqual(school.database.read { try CameAnew.all(in: $0) }, [])
         let report = try await school.open([("pupils.csv", header + "demo,7Б,N1,Ветрова,Анна,Михайловна,f,2013-03-07\n")], complete: true)
         #expect(report.pupils.added == 1 && report.pupils.ended == 3)
         let anew = try await school.database.read { try CameAnew.all(in: $0) }
@@ -182,15 +182,15 @@ import Testing
         let place = try await school.database.rows(
             "select s.code from pupil u join school s on s.id = u.school_id where u.person_id = \(far)", as: String.self)
         #expect(place == ["other"])
-        #expect(try await bring("Школа;Класс\nДругая школа;9Я\n").badLines.count == 1)
+        try await expectEqual(bring("Школа;Класс\nДругая школа;9Я\n").badLines.count, 1)
         let above = try await bring(
             "ФИО;Должность\nЗуева Вера Львовна;Директор\nСавина Инна Петровна;Бухгалтер\nЗуева Вера Львовна;Повар\n")
         #expect(above.badLines.map(\.why.text) == [AppointmentRefused.above.text, AppointmentRefused.oneself.text])
-        #expect(Set(try await school.rights("S3")?.roles.map(\.role) ?? []) == [.cashier, .kitchen])
+        expectEqual(Set(try await school.rights("S3")?.roles.map(\.role) ?? []), [.cashier, .kitchen])
         // What he could not take by hand he does not take by leaving it out.
         _ = try await bring("ФИО;Должность\nЗуева Вера Львовна;Кассир\n", complete: true)
-        #expect(try await school.rights("S4")?.roles.map(\.role) == [.operatorOfSystem])
-        #expect(try await school.rights("S1")?.roles.map(\.role).contains(.curator) == true)
+        try await expectEqual(school.rights("S4")?.roles.map(\.role), [.operatorOfSystem])
+        try await expectEqual(school.rights("S1")?.roles.map(\.role).contains(.curator), true)
     }
 
     @Test(

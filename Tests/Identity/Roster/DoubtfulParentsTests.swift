@@ -19,7 +19,7 @@ import Testing
         let address = try #require(
             try await office.browser.post("\(office.path)/lists\(query)", [:], file: "file", named: "a.csv", file).location)
         let preview = try await office.browser.get(address).body
-        #expect(try await office.browser.post(address, form).status == .seeOther)
+        try await expectEqual(office.browser.post(address, form).status, .seeOther)
         return preview
     }
 
@@ -62,10 +62,10 @@ import Testing
             #expect(preview.contains("в школе числится \(surnames[0]) Ян Ильич") && preview.contains("name=\"trust-numbers\""))
             // Pupils whose numbers were free have come in, and their mothers with them.
             let tied = Array(known) + (isCounting ? [] : second.dropFirst(first.count))
-            #expect(try await ties().isSubset(of: tied.map { "\($0)а \($0)" }), "seed \(seed)")
+            try await expect(ties().isSubset(of: tied.map { "\($0)а \($0)" }), "seed \(seed)")
             guard isCounting else { return }
             try await load(mothers(second, naming: true), office)
-            #expect(try await ties() == Set((known + second).map { "\($0)а \($0)" }), "seed \(seed)")
+            try await expectEqual(ties(), Set((known + second).map { "\($0)а \($0)" }), "seed \(seed)")
         }
     }
 
@@ -75,12 +75,12 @@ import Testing
             let list = [
                 "Номер ученика;ФИО родителя", "1;Носова Зоя Львовна", "2;Белая Зоя Ильинична", "3;Зуева Зоя Юрьевна", "1;Котов Илья Ильич",
             ]
-            #expect(try await !load(list, office).contains("trust-numbers"))
+            try await expect(!load(list, office).contains("trust-numbers"))
             let longer = list + ["2;Гусева Зоя Петровна", "2;Белый Илья Ильич", "3;Лосев Илья Ильич"]
-            #expect(try await load(longer, office).contains("В 1 строке ребёнок указан только номером"))
-            #expect(try await ties() == ["Носова Котов", "Белая Белый", "Зуева Лосев-Зуев"])
+            try await expect(load(longer, office).contains("В 1 строке ребёнок указан только номером"))
+            try await expectEqual(ties(), ["Носова Котов", "Белая Белый", "Зуева Лосев-Зуев"])
             try await load(longer, office, ["trust-numbers": "yes"])
-            #expect(try await ties().contains("Гусева Белый"))
+            try await expect(ties().contains("Гусева Белый"))
         }
     }
 
@@ -92,9 +92,9 @@ import Testing
             try await load(["Номер;ФИО;Класс;Дата рождения", "1;Котов Лев Юрьевич;3А;03.03.2017"], office)
             let rows = ["1;7Б;Котова", "2;3А;Носова", "3;7Б;Зуева", "4;7Б;Гусева"].map { $0 + " Зоя Львовна" }
             try await load(["Номер ученика;Класс;ФИО родителя"] + rows, office)
-            #expect(try await ties() == [])
+            try await expectEqual(ties(), [])
             try await load(["Номер ученика;Класс;ФИО родителя"] + rows, office, ["trust-numbers": "yes"])
-            #expect(try await ties() == ["Котова Котов", "Зуева Зуев", "Гусева Гусев"])
+            try await expectEqual(ties(), ["Котова Котов", "Зуева Зуев", "Гусева Гусев"])
         }
     }
 
@@ -105,9 +105,9 @@ import Testing
             }
             try await load(pupils(["Котов", "Носов"]), office, query: "?newcomers=yes")
             try await load(mothers(["Агеев", "Гусев"]), office, query: "?newcomers=yes")
-            #expect(try await count() == [0])
+            try await expectEqual(count(), [0])
             try await load(mothers(["Агеев", "Гусев"]), office, query: "?newcomers=yes", ["trust-numbers": "yes"])
-            #expect(try await count() == [2])
+            try await expectEqual(count(), [2])
         }
     }
 }

@@ -166,7 +166,7 @@ import Testing
         defer { try? FileManager.default.removeItem(at: file) }
         try Data().write(to: file)
         try FileHandle(forWritingTo: file).truncate(atOffset: 300 << 20)
-        #expect(#expect(throws: RosterUnreadable.self) { try Roster(paths: [file.path]) }?.reason == "\(TableLimits.tooLarge)")
+        expectEqual(#expect(throws: RosterUnreadable.self) { try Roster(paths: [file.path]) }?.reason, "\(TableLimits.tooLarge)")
     }
 }
 
@@ -198,7 +198,7 @@ import Testing
             """
         let report = try await school.open([("list.csv", list)])
         let expected = ["Инна: Ян 2013-02-01, Лев 2013-02-03", "Инна: Ян 2013-02-02", "Инна: Гог 2013-02-04"]
-        #expect(try await links() == expected && report.badLines.map(\.line) == [6])
+        try await expect(links() == expected && report.badLines.map(\.line) == [6])
         let said = report.account?.lines.joined(separator: "\n") ?? ""
         for words in ["of row 4 is taken for the parent of another child", "rows 2 and 3 is kept as two people", "stands beside both"] {
             #expect(said.contains(words), "\(words)")
@@ -210,7 +210,7 @@ import Testing
         let again = try await school.open([("list.csv", "Школа;" + list.replacing("\n", with: "\ndemo;"))])
         #expect(again.guardians == .init(unchanged: 3))
         let wrong = try await school.open([("list.csv", "Номер ученика;ФИО ребёнка;ФИО родителя\nP1;Ёлкин Семён;Ёлкина Ада Львовна\n")])
-        #expect(try await links() == expected && wrong.badLines.map(\.why.values) == [["P1", "Ёлкин Семён"]])
+        try await expect(links() == expected && wrong.badLines.map(\.why.values) == [["P1", "Ёлкин Семён"]])
     }
 
     @Test("The page asks whose a phone is, and shows sex, phones, unused columns and whom a refused row is about")
@@ -226,7 +226,7 @@ import Testing
                 """
             let place = "/identity/schools/\(id.text)/lists"
             let asked = try #require(try await browser.post(place, [:], file: "file", named: "list.csv", Data(list.utf8)).location)
-            #expect(try await browser.get(asked).body.contains("Непонятно, чей столбец «Телефон»"))
+            try await expect(browser.get(asked).body.contains("Непонятно, чей столбец «Телефон»"))
             let keys = ["class", "full_name", "birth_date", "mother_name", "father_name", "mother_phone", ""]
             let answer = Dictionary(uniqueKeysWithValues: keys.enumerated().map { ("column-\($0)", $1) } + [("kind", "families")])
             let seen = try await browser.get(try #require(try await browser.post(asked, answer).location)).body

@@ -17,10 +17,10 @@ import Testing
         #expect(report.pupils == .init(added: 3))
         #expect(report.guardians == .init(added: 3))
         #expect(report.staff == .init(added: 4))
-        #expect(try await school.said(SchoolChanged.name) == 1)
-        #expect(try await school.said(ClassChanged.name) == 2)
-        #expect(try await school.said(PupilChanged.name) == 3)
-        #expect(try await school.said(ContactChanged.name) == 3)
+        try await expectEqual(school.said(SchoolChanged.name), 1)
+        try await expectEqual(school.said(ClassChanged.name), 2)
+        try await expectEqual(school.said(PupilChanged.name), 3)
+        try await expectEqual(school.said(ContactChanged.name), 3)
         let people = try await school.said(PersonChanged.name)
         // Ten people; a brother may have been painted a second time.
         #expect((10...11).contains(people))
@@ -49,7 +49,7 @@ import Testing
         #expect(report.pupils == .init(unchanged: 3))
         #expect(report.guardians == .init(unchanged: 3))
         #expect(report.staff == .init(unchanged: 4))
-        #expect(try await everything() == before)
+        try await expectEqual(everything(), before)
         let said = try await school.database.read { try $0.first("select count(*) from outbox", as: Int64.self) }
         #expect(said == 0)
     }
@@ -65,16 +65,16 @@ import Testing
         let report = try await school.open(files)
         #expect(report.pupils == .init(changed: 1, unchanged: 2))
         #expect(report.guardians == .init(changed: 1, unchanged: 2))
-        #expect(try await school.id("P1") == anna)
+        try await expectEqual(school.id("P1"), anna)
         let facts = try await school.database.read { transaction in
             (try PeopleFacts.people(.ids([anna]), in: transaction), try PeopleFacts.pupils(.ids([anna]), in: transaction))
         }
         #expect(facts.0.first?.name.given == "Аня")
-        #expect(facts.1.first?.classID == (try await school.classID("3А")))
+        expectEqual(facts.1.first?.classID, try await school.classID("3А"))
         #expect(facts.1.first?.version == 2)
-        #expect(try await school.said(PersonChanged.name) == 1)
-        #expect(try await school.said(PupilChanged.name) == 1)
-        #expect(try await school.said(ContactChanged.name) == 1)
+        try await expectEqual(school.said(PersonChanged.name), 1)
+        try await expectEqual(school.said(PupilChanged.name), 1)
+        try await expectEqual(school.said(ContactChanged.name), 1)
     }
 
     @Test("ID-22, ID-24: what a guardian changed himself is not undone by the next import")
@@ -90,7 +90,7 @@ import Testing
         try await change.run(school.database, school.letters, school.bench)
         let token = String(try await school.link(.confirmAddress).split(separator: "/").last ?? "")
         let now = school.now
-        #expect(try await school.database.transaction { try ConfirmAddress(token: token, now: now).run(in: $0, outbox) } == "new@example.org")
+        try await expectEqual(school.database.transaction { try ConfirmAddress(token: token, now: now).run(in: $0, outbox) }, "new@example.org")
         try await school.open()
         let profile = try await school.database.read { try OwnProfile.read(olga, now: Date(), in: $0) }
         #expect(profile?.name.surname == "Ветрова-Лис")
@@ -124,7 +124,7 @@ import Testing
         files[3].text = files[3].text.split(separator: "\n").filter { !$0.hasPrefix("P3") && !$0.hasPrefix("P1,G2") }.joined(separator: "\n")
         files[4].text = files[4].text.replacing("demo,S2,Орлов,Глеб,Ильич,m,classTeacher,7Б,,,\n", with: "")
         try await school.open(files)
-        #expect(try await school.rights("G2")?.children.count == 1)
+        try await expectEqual(school.rights("G2")?.children.count, 1)
         try await school.give("P3", login: "s.elkin")
         _ = try await school.signIn("s.elkin")
 
@@ -132,11 +132,11 @@ import Testing
         #expect(report.pupils.ended == 1)
         #expect(report.guardians.ended == 1)
         #expect(report.staff.ended == 1)
-        #expect(try await school.rights("G2")?.children == [])
-        #expect(try await school.rights("S2")?.roles.map(\.role) == [.subjectTeacher])
+        try await expectEqual(school.rights("G2")?.children, [])
+        try await expectEqual(school.rights("S2")?.roles.map(\.role), [.subjectTeacher])
         let facts = try await school.database.read { try PeopleFacts.pupils(.ids([semyon]), in: $0) }
         #expect(facts.first?.ended == true)
-        #expect(try await school.said(SessionEnded.name) == 1)
+        try await expectEqual(school.said(SessionEnded.name), 1)
         guard case .wrong = try await school.signIn("s.elkin") else { Issue.record("he who has left signs in"); return }
 
         // Back in the lists, back in the school, with the same account number.
@@ -145,7 +145,7 @@ import Testing
         let again = try await school.database.read { try PeopleFacts.pupils(.ids([semyon]), in: $0) }
         #expect(again.first?.ended == false)
         #expect(again.first?.accountNumber == number)
-        #expect(try await school.rights("G2")?.children.count == 1)
+        try await expectEqual(school.rights("G2")?.children.count, 1)
     }
 
     @Test("A damaged list ends nobody")
@@ -193,7 +193,7 @@ import Testing
         let fact = try await school.database.read { try PeopleFacts.pupils(.ids([anna]), in: $0).first }
         let text = String(decoding: try EventCoding.encoder.encode(try #require(fact)), as: UTF8.self)
         #expect(!text.contains("Ветров") && !text.contains("Анна"))
-        #expect(AccountNumber(try #require(fact).accountNumber) != nil)
+        expect(AccountNumber(try #require(fact).accountNumber) != nil)
     }
 
     @Test("Republishing pages through everybody exactly once")

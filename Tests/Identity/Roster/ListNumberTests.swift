@@ -75,22 +75,22 @@ import Testing
         #expect([report.pupils, report.guardians, report.staff] == [.init(added: 2), .init(added: 2), .init(added: 1)])
         let after = try await rows()
         #expect(after.isSuperset(of: before))
-        #expect(try await children(of: owner("G3", at: "other")) == ["Ян"])
+        try await expectEqual(children(of: owner("G3", at: "other")), ["Ян"])
         try await bring(Array(Self.alike.prefix(2)), page: page, complete: true)
-        #expect(try await rows() == after)
+        try await expectEqual(rows(), after)
     }
 
     @Test("A unique number finds its person, and an ambiguous one asks for the school") func commands() async throws {
         try await bring(Self.alike)
-        #expect(try await owner("P2", at: nil) == school.id("P2"))
+        try await expectEqual(owner("P2", at: nil), school.id("P2"))
         await #expect(throws: NumberedPerson.Ambiguous(number: "S3", schools: ["demo", "other"])) {
             try await school.give("S3", login: "vera")
         }
         let unsaid = try await bring([Self.parents + "P1,G8,Лосева,Нина,,f\nP2,G9,Котова,Зоя,,f\n"])
         #expect(unsaid.guardians.added == 1 && unsaid.badLines.map { $0.reason.contains("several schools") } == [true])
         try await bring(["school," + Self.parents + "other,P1,G8,Лосева,Нина,,f\ndemo,P1,G8,Белова,Ада,,f\n"])
-        #expect(try await children(of: owner("G8", at: "other")) == ["Мария"])
-        #expect(try await children(of: owner("G8", at: "demo")) == ["Анна"])
+        try await expectEqual(children(of: owner("G8", at: "other")), ["Мария"])
+        try await expectEqual(children(of: owner("G8", at: "demo")), ["Анна"])
         let refused = try await bring([Self.pupils + "other,7А,P2,Котов,Лев,,m,never\n", Self.parents + "P2,G7,Котова,Ия,,f\n"])
         #expect(refused.badLines.count == 2 && refused.guardians == .init())
     }
@@ -99,7 +99,7 @@ import Testing
         try await bring(Self.alike)
         let report = try await bring([School.files[2].text + "other,7А,P1,Новикова,Мария,Олеговна,f,2013-09-09\n"], complete: true)
         #expect(report.badLines == [] && report.pupils == .init(unchanged: 4, ended: 1))
-        #expect(try await owner("P3", at: "other") == nil)
+        try await expect(owner("P3", at: "other") == nil)
     }
 
     @Test("The operator moves a pupil whose number, name and birthday agree, and is told so") func move() async throws {
@@ -111,8 +111,8 @@ import Testing
         ])
         #expect(report.pupils == .init(added: 1, changed: 1) && report.staff == .init(changed: 1))
         #expect(report.moves == ["Ветрова Анна Михайловна (P1) moves from demo to other: number, name and birthday agree"])
-        #expect(try await [owner("P1", at: "other"), owner("G1", at: "other")] == [anna, olga])
-        #expect(try await bring([School.files[2].text], page: "demo").badLines.map(\.line) == [2])
+        try await expectEqual([owner("P1", at: "other"), owner("G1", at: "other")], [anna, olga])
+        try await expectEqual(bring([School.files[2].text], page: "demo").badLines.map(\.line), [2])
     }
 
     @Test("A family that moves takes nobody's numbers, and gets the new school's from its lists", arguments: [true, false])
@@ -122,20 +122,20 @@ import Testing
         let other = try await id(of: "other")
         if numbersAreTaken { try await bring(Self.alike, page: "other") }
         try await transfer(anna, askedBy: olga)
-        #expect(try await bring(Self.alike, page: "other").badLines == [])
-        #expect(try await children(of: olga) == ["Анна", "Пётр"])
+        try await expectEqual(bring(Self.alike, page: "other").badLines, [])
+        try await expectEqual(children(of: olga), ["Анна", "Пётр"])
         let report = try await bring(
             [Self.pupils + "other,7А,50,Ветрова,Анна,Михайловна,f,2013-03-07\n", Self.parents + "50,51,Ветрова,Ольга,Игоревна,f\n"],
             page: "other")
         #expect(report.badLines == [])
-        #expect(try await [owner("50", at: "other"), owner("51", at: "other"), owner("G1", at: "demo")] == [anna, olga, olga])
+        try await expectEqual([owner("50", at: "other"), owner("51", at: "other"), owner("G1", at: "demo")], [anna, olga, olga])
         let heard = try await school.database.read { try Directory.people(rosterNumbers: ["50", "51", "G1"], school: other, in: $0) }
-        #expect(try await [heard["50"], heard["51"], heard["G1"]] == [anna, olga, owner("G1", at: "other")])
+        try await expectEqual([heard["50"], heard["51"], heard["G1"]], [anna, olga, owner("G1", at: "other")])
         // The former school's old file neither brings her back nor makes her anew.
         let old = try await bring([School.files[2].text])
         #expect(old.pupils == .init(unchanged: 2) && old.badLines.count == 1)
         try await bring([Self.parents + "50,51,Чужая,Зоя,,f\n"], page: "other")
-        #expect(try await school.database.rows("select surname from person where id = \(olga)", as: String.self) == ["Ветрова"])
+        try await expectEqual(school.database.rows("select surname from person where id = \(olga)", as: String.self), ["Ветрова"])
     }
 
     @Test("A school gives its own leaver's number to a new child, whom the leaver's mother does not get") func reused() async throws {
@@ -144,7 +144,7 @@ import Testing
         let report = try await bring(
             [Self.pupils + "demo,7Б,P3,Носов,Ян,,m,2013-10-10\n", Self.parents + "P3,G3,Носова,Ада,,f\n"], page: "demo")
         #expect(report.pupils == .init(added: 1) && report.guardians == .init(added: 1))
-        #expect(try await children(of: mother) == ["Семён"])
+        try await expectEqual(children(of: mother), ["Семён"])
     }
 
     @Test(
@@ -153,9 +153,9 @@ import Testing
     func nearNamesake(child: String, phone: String, isSame: Bool) async throws {
         let mother = try await school.id("G3")
         try await dismiss("P3")
-        #expect(try await bring(["phone," + Self.parents + "\(phone),\(child),G3,Носова,Ирина,,f\n"], page: "demo").badLines == [])
-        #expect(try await (owner("G3", at: "demo") == mother) == isSame)
-        #expect(try await children(of: mother).contains("Пётр") == (isSame && child == "P2"))
+        try await expectEqual(bring(["phone," + Self.parents + "\(phone),\(child),G3,Носова,Ирина,,f\n"], page: "demo").badLines, [])
+        try await expectEqual(owner("G3", at: "demo") == mother, isSame)
+        try await expectEqual(children(of: mother).contains("Пётр"), isSame && child == "P2")
     }
 
     @Test("A leaver's namesake of another birthday, and staff of another surname, are new people") func namesakes() async throws {
@@ -182,7 +182,7 @@ import Testing
         ]
         let report = try await bring(lists, page: seed.isMultiple(of: 2) ? "demo" : nil, complete: true)
         #expect(report.badLines.contains { $0.reason.contains("belongs to") })
-        #expect(try await rows().isSuperset(of: before))
+        try await expect(rows().isSuperset(of: before))
         let strangers = try await school.database.rows(
             """
             select p.surname from guardianship g join person p on p.id = g.guardian_id join person c on c.id = g.child_id
@@ -197,9 +197,9 @@ import Testing
         let line = "P2,G3,Носова,Ирина,,f\n"
         let refused = try await bring([Self.parents + line], page: "demo")
         #expect(refused.badLines.map(\.why.values) == [["G3", "Ёлкина Ирина"]])
-        #expect(try await children(of: mother) == ["Семён"])
-        #expect(try await bring([Self.parents + line + "P3,G3,Носова,Ирина,,f\n"], page: "demo").badLines == [])
-        #expect(try await children(of: mother) == ["Пётр", "Семён"])
+        try await expectEqual(children(of: mother), ["Семён"])
+        try await expectEqual(bring([Self.parents + line + "P3,G3,Носова,Ирина,,f\n"], page: "demo").badLines, [])
+        try await expectEqual(children(of: mother), ["Пётр", "Семён"])
     }
 
     @Test("A slip, an adoption and a marriage are corrections") func corrections() async throws {
@@ -217,14 +217,15 @@ import Testing
         let twins = "demo,7Б,P1,Ветрова,Алла,Михайловна,f,2013-03-07\ndemo,7Б,P9,Ветрова,Анна,Михайловна,f,2013-03-07\n"
         let nurse = "email," + Self.staff + "zueva@example.org,demo,S9,Зуева,Елена,Сергеевна,f,nurse\n"
         let others = "subject," + Self.staff + "История,demo,S2,Котов,Глеб,Ильич,m,subjectTeacher\n,demo,S3,Котова,Вера,Львовна,f,cashier\n"
-        #expect(try await bring([Self.pupils + twins, nurse, others], page: "demo").badLines.count == 5)
-        #expect(try await rows() == before)
+        try await expectEqual(bring([Self.pupils + twins, nurse, others], page: "demo").badLines.count, 5)
+        try await expectEqual(rows(), before)
     }
 
     @Test("A line of staff without a phone leaves a mother hers") func phone() async throws {
         try await school.store(.nurse, of: "G3", at: "demo")
         try await school.give("G3", login: "irina")
-        #expect(try await bring(["email," + Self.staff + "work@example.org,demo,G3,Ёлкина,Ирина,,f,nurse\n"], page: "demo").badLines == [])
+        try await expectEqual(
+            bring(["email," + Self.staff + "work@example.org,demo,G3,Ёлкина,Ирина,,f,nurse\n"], page: "demo").badLines, [])
         let contact = try await school.database.rows(
             "select concat(phone, ' ', email) from contact where person_id = \(try await school.id("G3"))", as: String.self)
         #expect(contact == ["+79160000003 work@example.org"])
@@ -233,7 +234,7 @@ import Testing
     @Test("A forgotten parent's number is barred at her own school only") func forgotten() async throws {
         let erase = ErasePerson(personID: try await school.id("G3"), now: school.now)
         try await school.database.transaction { try erase.run(in: $0, school.outbox) }
-        #expect(try await bring(Self.alike, page: "other").badLines == [])
-        #expect(try await bring([School.files[3].text], page: "demo").badLines.map(\.line) == [5])
+        try await expectEqual(bring(Self.alike, page: "other").badLines, [])
+        try await expectEqual(bring([School.files[3].text], page: "demo").badLines.map(\.line), [5])
     }
 }

@@ -127,12 +127,12 @@ import Testing
             let preview = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
             let shown = try await curator.get(preview).body
             #expect(shown.contains("Цой Саша") && shown.contains("demographics.csv") && !shown.contains("The ZIP"))
-            #expect(try await count() == [0])
-            #expect(try await curator.get(preview + "/columns").status == .notFound)
-            #expect(try await curator.get(preview + "/refused").status == .ok)
-            #expect(try await curator.post(preview).status == .seeOther)
-            #expect(try await count() == [7])
-            #expect(try await curator.get(preview).body.contains("/journal/schools/\(id.text)/group-lists"))
+            try await expectEqual(count(), [0])
+            try await expectEqual(curator.get(preview + "/columns").status, .notFound)
+            try await expectEqual(curator.get(preview + "/refused").status, .ok)
+            try await expectEqual(curator.post(preview).status, .seeOther)
+            try await expectEqual(count(), [7])
+            try await expect(curator.get(preview).body.contains("/journal/schools/\(id.text)/group-lists"))
             let again = try #require(try await curator.post(lists, [:], file: "file", named: "school.zip", zip).location)
             let counts = try await curator.get(again + ".json", accept: "application/json").body
             let values = counts.matches(of: /"value":(\d+)/).prefix(3).map { String($0.output.1) }
@@ -154,13 +154,13 @@ import Testing
             // What the standard lets a ZIP leave out is typed into the preview.
             #expect(refused.contains("name=\"class-2\"") && refused.contains("name=\"born-3\""))
             let typed: [String: String] = ["class-2": "7 б", "born-2": "2013-05-14"]
-            #expect(try await curator.post(address + "/missing", typed).location == address)
-            #expect(try await curator.post(address).status == .seeOther)
+            try await expectEqual(curator.post(address + "/missing", typed).location, address)
+            try await expectEqual(curator.post(address).status, .seeOther)
             func people(_ surname: String) async throws -> [String] {
                 try await school.database.rows(
                     "select given_name from person where surname = \(surname)", as: String.self)
             }
-            #expect(try await people("Дубов") == ["Ян"])
+            try await expectEqual(people("Дубов"), ["Ян"])
 
             let district: Data = try await ZipWriter.zip([
                 ("orgs.csv", Data("sourcedId,name\nA,Первая\nB,Вторая\n".utf8)),
@@ -175,8 +175,8 @@ import Testing
             }
             let sent = try await curator.post(lists, ["zip-school": "B"], file: "file", named: "all.zip", district)
             let chosen: String = try #require(sent.location)
-            #expect(try await curator.post(chosen).status == .seeOther)
-            #expect(try await people("Районов") == ["Фома"])
+            try await expectEqual(curator.post(chosen).status, .seeOther)
+            try await expectEqual(people("Районов"), ["Фома"])
         }
     }
 }

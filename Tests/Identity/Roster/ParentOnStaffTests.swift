@@ -29,11 +29,11 @@ import Testing
         try await school.database.transaction { try Directory.apply([Told(group)], in: $0) }
         let rights = try #require(try await school.rights("S2"))
         #expect(Set(rights.roles.map(\.role)) == [.classTeacher, .subjectTeacher])
-        #expect(try await rights.children.map(\.childID) == [school.id("P2")])
-        #expect(try await school.decide(teacher, .setLimit, about: "P2") == .allowed)
-        #expect(try await school.decide(teacher, .enterLessons, about: "P2") != .allowed)
-        #expect(try await school.decide(teacher, .seeDiary, about: "P3") == .allowed)
-        #expect(try await school.decide(teacher, .setLimit, about: "P3") != .allowed)
+        try await expectEqual(rights.children.map(\.childID), [school.id("P2")])
+        try await expectEqual(school.decide(teacher, .setLimit, about: "P2"), .allowed)
+        try await expect(school.decide(teacher, .enterLessons, about: "P2") != .allowed)
+        try await expectEqual(school.decide(teacher, .seeDiary, about: "P3"), .allowed)
+        try await expect(school.decide(teacher, .setLimit, about: "P3") != .allowed)
         let contacts = try await school.database.rows(
             "select concat(email, phone) from contact where person_id = \(teacher)", as: String.self)
         #expect(contacts.joined().isEmpty)
@@ -42,11 +42,11 @@ import Testing
     @Test("ID-26: one number and name in both lists are one account, whichever list comes first", arguments: [true, false])
     func byList(staffFirst: Bool) async throws {
         if staffFirst { try await school.open() }
-        #expect(try await school.open(lists()).badLines.isEmpty)
+        try await expect(school.open(lists()).badLines.isEmpty)
         try await expectBothSides()
         try await school.forget()
-        #expect(try await school.open(lists(), complete: true).badLines.isEmpty)
-        #expect(try await school.database.rows("select routing_key from outbox", as: String.self).isEmpty)
+        try await expect(school.open(lists(), complete: true).badLines.isEmpty)
+        try await expect(school.database.rows("select routing_key from outbox", as: String.self).isEmpty)
         // A parent's sheet goes home in a schoolbag.
         let code = try await school.code(for: "S2", child: "P2", in: "3А")
         let outcome = try await school.register(school.registration(code: code))
@@ -71,11 +71,11 @@ import Testing
         try await school.give("G3", login: "irina")
         var files = lists(name: "Орлов,Иван,Ильич")
         files[4].text += "demo,G3,Ёлкина,Ирина,,f,director,,,,\ndemo,G2,Холмов,Михаил,,m,director,,,,\n"
-        #expect(try await school.open(files).badLines.count == 3)
-        #expect(try await school.rights("S2")?.children.isEmpty == true)
-        for number in ["G2", "G3"] { #expect(try await school.rights(number)?.roles.isEmpty == true) }
+        try await expectEqual(school.open(files).badLines.count, 3)
+        try await expectEqual(school.rights("S2")?.children.isEmpty, true)
+        for number in ["G2", "G3"] { try await expectEqual(school.rights(number)?.roles.isEmpty, true) }
         try await school.store(.director, of: "G3", at: "demo")
-        #expect(try await school.open(files).badLines.count == 2)
+        try await expectEqual(school.open(files).badLines.count, 2)
     }
 
     @Test("ID-25: he enters a parent's code in his profile, and his name stays the school's") func byCode() async throws {
@@ -83,17 +83,17 @@ import Testing
         let code = try #require(try await school.codesNow("3А").first { $0.personNumber == "G7" }).code.text
         try await school.withPages { client in
             let teacher = try await school.signedIn("S2", at: client)
-            #expect(try await teacher.get("/identity/profile").body.contains("action=\"/identity/profile/children\""))
-            #expect(try await teacher.post("/identity/profile/children", ["code": code]).status == .seeOther)
+            try await expect(teacher.get("/identity/profile").body.contains("action=\"/identity/profile/children\""))
+            try await expectEqual(teacher.post("/identity/profile/children", ["code": code]).status, .seeOther)
             let profile = try await teacher.visit("/identity/profile").body
             #expect(profile.contains("Ветров Пётр") && !profile.contains("action=\"/identity/profile/name\""))
             let curator = try await school.signedIn("S1", at: client)
             let invitations = "/identity/classes/\(try await school.classID("3А").text)/invitations"
-            #expect(try await curator.get(invitations).body.contains("куратор объединит две записи"))
+            try await expect(curator.get(invitations).body.contains("куратор объединит две записи"))
             try await expectBothSides()
             let (kept, listed) = try await (school.id("S2"), school.id("G7"))
-            #expect(try await curator.post("/identity/people/\(kept.text)/merging/\(listed.text)").status == .seeOther)
-            #expect(try await !curator.get(invitations).body.contains("куратор объединит две записи"))
+            try await expectEqual(curator.post("/identity/people/\(kept.text)/merging/\(listed.text)").status, .seeOther)
+            try await expect(!curator.get(invitations).body.contains("куратор объединит две записи"))
         }
         try await expectBothSides()
     }
@@ -121,22 +121,22 @@ import Testing
             let curator = try await school.signedIn("S1", at: client)
             let merging = "/identity/people/\(teacher.text)/merging/\(father.text)"
             for person in [teacher, father] {
-                #expect(try await curator.get("/identity/people/\(person.text)/merging").body.contains(merging))
+                try await expect(curator.get("/identity/people/\(person.text)/merging").body.contains(merging))
             }
-            #expect(try await curator.get(merging).body.contains("Нет контактов, которые можно сравнить"))
-            #expect(try await curator.post(merging).body.contains("У сотрудника ещё нет логина"))
+            try await expect(curator.get(merging).body.contains("Нет контактов, которые можно сравнить"))
+            try await expect(curator.post(merging).body.contains("У сотрудника ещё нет логина"))
             try await school.give("S2", login: "teacher")
-            #expect(try await curator.post("/identity/people/\(father.text)/merging/\(teacher.text)").status == .conflict)
-            #expect(try await curator.post(merging).status == .seeOther)
-            #expect(try await school.open(lists(number: "G7"), complete: true).badLines.isEmpty)
+            try await expectEqual(curator.post("/identity/people/\(father.text)/merging/\(teacher.text)").status, .conflict)
+            try await expectEqual(curator.post(merging).status, .seeOther)
+            try await expect(school.open(lists(number: "G7"), complete: true).badLines.isEmpty)
             try await expectBothSides()
-            #expect(try await school.database.rows("select person_id from snils", as: UUID.self) == [father])
-            #expect(try await Story(school: school).signIn(Browser(client), "father").status != .seeOther)
+            try await expectEqual(school.database.rows("select person_id from snils", as: UUID.self), [father])
+            try await expect(Story(school: school).signIn(Browser(client), "father").status != .seeOther)
             let id = try #require(try await school.database.rows("select id from merging", as: UUID.self).first)
-            #expect(try await curator.post("/identity/mergings/\(id.text)/undo").status == .seeOther)
+            try await expectEqual(curator.post("/identity/mergings/\(id.text)/undo").status, .seeOther)
         }
-        #expect(try await school.rights("S2")?.children.isEmpty == true)
-        #expect(try await school.rights("G7")?.children.count == 1)
+        try await expectEqual(school.rights("S2")?.children.isEmpty, true)
+        try await expectEqual(school.rights("G7")?.children.count, 1)
     }
 
     @Test("ID-26: a user of OneRoster with both roles gets one number") func oneRoster() throws {

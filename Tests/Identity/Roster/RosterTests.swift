@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Identity
@@ -53,7 +54,7 @@ import Testing
     func roles(_ role: Role) throws {
         let text = "school,staff_number,surname,given_name,patronymic,gender,role,class,subject,phone,email\n"
             + "demo,S1,Савина,Инна,Петровна,f,\(role.rawValue.uppercased()),7Б,,,\n"
-        #expect(try Roster(files: [("staff.csv", text)]).staff.map(\.content.role) == [role])
+        try expectEqual(Roster(files: [("staff.csv", text)]).staff.map(\.content.role), [role])
     }
 
     @Test("A file that belongs to no roster is refused as a whole")
@@ -146,7 +147,7 @@ import Testing
     func argon() throws {
         let hash = try PasswordHash.make("gz7mtk4q")
         #expect(hash.hasPrefix("$argon2id$v=19$m=19456,t=2,p=1$"))
-        #expect(try PasswordHash.make("gz7mtk4q") != hash)
+        try expect(PasswordHash.make("gz7mtk4q") != hash)
         #expect(PasswordHash.verify("gz7mtk4q", against: hash))
         #expect(!PasswordHash.verify("gz7mtk4Q", against: hash))
         #expect(!PasswordHash.verify("gz7mtk4q", against: "not a hash"))

@@ -50,16 +50,16 @@ import Testing
         var minute = 0
         func expectBothWork(_ box: SecretBox) async throws {
             minute += 1
-            #expect(try await signsIn(authenticator.code(step: TimeCode.step(at: moment(minute))), box, minute: minute))
-            #expect(try await signsIn(printed[minute].text, box, minute: minute))
+            try await expect(signsIn(authenticator.code(step: TimeCode.step(at: moment(minute))), box, minute: minute))
+            try await expect(signsIn(printed[minute].text, box, minute: minute))
         }
         for (old, new) in [("first", "second"), ("second", "third")] {
             let both = SecretBox(key: new, previousKey: old)
             try await expectBothWork(both)
-            #expect(try await ResealSecrets(box: both).run(school.database) == .init(resealed: 1))
-            #expect(try await ResealSecrets(box: both).run(school.database) == .init(current: 1))
+            try await expectEqual(ResealSecrets(box: both).run(school.database), .init(resealed: 1))
+            try await expectEqual(ResealSecrets(box: both).run(school.database), .init(current: 1))
             try await expectBothWork(SecretBox(key: new))
-            #expect(try await ResealSecrets(box: SecretBox(key: old)).run(school.database).unreadable.count == 1)
+            try await expectEqual(ResealSecrets(box: SecretBox(key: old)).run(school.database).unreadable.count, 1)
         }
     }
 
@@ -70,18 +70,18 @@ import Testing
         let new = SecretBox(key: "second")
         let during = try await renew(both)
         _ = try await ResealSecrets(box: both).run(school.database)
-        #expect(try await signsIn(during[0].text, new, minute: 1))
+        try await expect(signsIn(during[0].text, new, minute: 1))
         let after = try await renew(new)
-        #expect(try await signsIn(after[0].text, new, minute: 2))
-        #expect(try await !signsIn(during[1].text, new, minute: 3))
-        #expect(try await school.database.rows("select count(codes_key) from second_factor", as: Int.self) == [0])
+        try await expect(signsIn(after[0].text, new, minute: 2))
+        try await expect(!signsIn(during[1].text, new, minute: 3))
+        try await expectEqual(school.database.rows("select count(codes_key) from second_factor", as: Int.self), [0])
     }
 
     @Test("with a wrong previous key the person is named and nothing is changed")
     func wrongKey() async throws {
         let (_, printed) = try await setUp()
         let report = try await ResealSecrets(box: SecretBox(key: "second", previousKey: "mistyped")).run(school.database)
-        #expect(report == .init(unreadable: [try await school.id("G1")]))
-        #expect(try await signsIn(printed[0].text, SecretBox(key: "first"), minute: 1))
+        expectEqual(report, .init(unreadable: [try await school.id("G1")]))
+        try await expect(signsIn(printed[0].text, SecretBox(key: "first"), minute: 1))
     }
 }

@@ -48,14 +48,14 @@ import Testing
         // The step in which it was set up has been used.
         let later = school.now.addingTimeInterval(60)
         let first = try await ticket("olga", at: later)
-        #expect(try await school.said(SessionEnded.name) == 0)
-        #expect(isWrong(try await prove(first, "000000", at: later)))
+        try await expectEqual(school.said(SessionEnded.name), 0)
+        expect(isWrong(try await prove(first, "000000", at: later)))
         let right = code.code(step: TimeCode.step(at: later))
-        #expect(isIn(try await prove(first, right, at: later)))
+        expect(isIn(try await prove(first, right, at: later)))
         guard case .over = try await prove(first, right, at: later) else { Issue.record("a ticket is good once"); return }
-        #expect(isWrong(try await prove(try await ticket("olga", at: later), right, at: later)))
+        expect(isWrong(try await prove(try await ticket("olga", at: later), right, at: later)))
         let next = later.addingTimeInterval(30)
-        #expect(isIn(try await prove(try await ticket("olga", at: next), code.code(step: TimeCode.step(at: next)), at: next)))
+        expect(isIn(try await prove(try await ticket("olga", at: next), code.code(step: TimeCode.step(at: next)), at: next)))
     }
 
     @Test("Of many who bring the same code at once one comes in")
@@ -88,11 +88,11 @@ import Testing
             Issue.record("refused"); return
         }
         #expect(left == 9)
-        #expect(isWrong(try await prove(try await ticket("olga", at: now), codes[3].text, at: now)))
+        expect(isWrong(try await prove(try await ticket("olga", at: now), codes[3].text, at: now)))
         let olga = try await school.id("G1")
         let fresh = try await RenewRecoveryCodes(personID: olga, password: "gz7mtk4q", now: now).run(school.database, school.box, school.bench)
-        #expect(isWrong(try await prove(try await ticket("olga", at: now), codes[4].text, at: now)))
-        #expect(isIn(try await prove(try await ticket("olga", at: now), fresh[0].text, at: now)))
+        expect(isWrong(try await prove(try await ticket("olga", at: now), codes[4].text, at: now)))
+        expect(isIn(try await prove(try await ticket("olga", at: now), fresh[0].text, at: now)))
         await #expect(throws: ProfileRefused(fields: ["codes-password": "This is not your password."])) {
             _ = try await RenewRecoveryCodes(personID: olga, password: "wrongpass", now: now).run(school.database, school.box, school.bench)
         }
@@ -182,11 +182,11 @@ import Testing
     func fromTheLists() async throws {
         try await school.open([("school.csv", "school,name,time_zone,modules,second_factor\ndemo,Школа,Europe/Moscow,canteen,yes\n")])
         func rule() async throws -> [Bool] { try await school.database.read { try $0.rows("select second_factor from school", as: Bool.self) } }
-        #expect(try await rule() == [true])
+        try await expectEqual(rule(), [true])
         try await school.open([("school.csv", "school,name,time_zone,modules\ndemo,Школа № 1,Europe/Moscow,canteen\n")])
-        #expect(try await rule() == [true])
+        try await expectEqual(rule(), [true])
         try await school.open([("school.csv", "school,name,time_zone,modules,second_factor\ndemo,Школа,Europe/Moscow,canteen,no\n")])
-        #expect(try await rule() == [false])
+        try await expectEqual(rule(), [false])
         let report = try await school.open([("school.csv", "school,name,time_zone,modules,second_factor\ndemo,Школа,Europe/Moscow,canteen,maybe\n")])
         #expect(report.badLines.count == 1)
     }
@@ -256,6 +256,6 @@ import Testing
         #expect(looked == Guessing.Scope.factor.limit.attempts)
         let right = code.code(step: TimeCode.step(at: now))
         let own = try await ticket("olga", at: now, device: device.text)
-        #expect(isIn(try await prove(own, right, at: now, device: device.text)))
+        expect(isIn(try await prove(own, right, at: now, device: device.text)))
     }
 }

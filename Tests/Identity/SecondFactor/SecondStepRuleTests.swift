@@ -34,7 +34,7 @@ import Testing
         let code = try #require(
             try await school.database.transaction { try SetUpSecondFactor(personID: id, now: Date()).waiting(box, in: $0) })
         _ = try await browser.post("/identity/sign-in/set-up", hidden(led, adding: ["code": code.code(step: TimeCode.step(at: Date()))]))
-        #expect(try await browser.get("/identity/schools/\(schoolID().text)/export.zip").status == .ok)
+        try await expectEqual(browser.get("/identity/schools/\(schoolID().text)/export.zip").status, .ok)
         try await waitSixMinutes(browser)
         return code
     }
@@ -42,7 +42,7 @@ import Testing
     private func waitSixMinutes(_ browser: Browser) async throws {
         try await school.database.execute(
             "update session set started_at = started_at - interval '6 min', proved_at = proved_at - interval '6 min'")
-        #expect(try await browser.post("/identity/session/renewal").status == .noContent)
+        try await expectEqual(browser.post("/identity/session/renewal").status, .noContent)
     }
 
     private func hidden(_ page: Browser.Seen, adding typed: [String: String] = [:]) -> [String: String] {
@@ -69,8 +69,8 @@ import Testing
             }
         }
         let six: Set<Role> = [.director, .curator, .secretary, .accountant, .cashier, .operatorOfSystem]
-        #expect(try await covered(isNarrow: true) == six)
-        #expect(try await covered(isNarrow: false) == six.union([.deputyHead, .socialPedagogue, .psychologist, .nurse]))
+        try await expectEqual(covered(isNarrow: true), six)
+        try await expectEqual(covered(isNarrow: false), six.union([.deputyHead, .socialPedagogue, .psychologist, .nurse]))
     }
 
     @Test("The director's first page proposes it until the whole rule is chosen") func proposal() async throws {
@@ -86,22 +86,22 @@ import Testing
                 on conflict (person_id) do update set email = excluded.email, email_confirmed = true
                 """)
             for (asking, silent) in [("/needs", "/warnings"), ("/warnings", "/needs")] {
-                #expect(try await browser.get(root + asking).body.contains(root + "/rules"))
-                #expect(try await !browser.get(root + silent).body.contains(root + "/rules"))
+                try await expect(browser.get(root + asking).body.contains(root + "/rules"))
+                try await expect(!browser.get(root + silent).body.contains(root + "/rules"))
                 _ = try await browser.post(root + "/rules", ["second_factor": "no"])
             }
             try await school.database.execute("update school set second_factor = true, second_factor_narrow = true")
             for (chosen, isProposed) in [("yes", true), ("whole", false)] {
-                #expect(try await browser.post(root + "/rules", ["second_factor": chosen]).location == root + "/rules?done=yes")
-                #expect(try await browser.get(root + "/warnings").body.contains(root + "/rules") == isProposed)
-                #expect(try await browser.get(root + "/rules").body.contains("value=\"whole\"") == isProposed)
+                try await expectEqual(browser.post(root + "/rules", ["second_factor": chosen]).location, root + "/rules?done=yes")
+                try await expectEqual(browser.get(root + "/warnings").body.contains(root + "/rules"), isProposed)
+                try await expectEqual(browser.get(root + "/rules").body.contains("value=\"whole\""), isProposed)
             }
         }
     }
 
     @Test("The installation's choice holds for new schools, unless their line says otherwise") func newSchools() async throws {
         try await school.open()
-        #expect(!SecondStepRule.isForNewSchools(try await IdentityService.parts(database: school.database)))
+        expect(!SecondStepRule.isForNewSchools(try await IdentityService.parts(database: school.database)))
         let parts = try await IdentityService.parts(database: school.database, settings: ["newSchools.requireSecondStep": "true"])
         let isRequired = SecondStepRule.isForNewSchools(parts)
         let list =
@@ -112,8 +112,9 @@ import Testing
             code: "founded", name: "Г", zone: .moscow, curator: PersonName(surname: "Громова", given: "Нина"), gender: .female, now: Date(),
             requiresSecondStep: isRequired)
         _ = try await school.database.transaction { try founding.run(in: $0, school.outbox) }
-        #expect(
-            try await school.database.rows("select code from school where second_factor order by 1", as: String.self) == [
+        try await expectEqual(
+            school.database.rows("select code from school where second_factor order by 1", as: String.self),
+            [
                 "founded", "listed",
             ])
     }
@@ -127,12 +128,12 @@ import Testing
             let (town, head) = try await school.database.transaction { try founding.run(in: $0, school.outbox) }
             let numbers = try await school.database.rows("select roster_number from person where id = \(head)", as: String.self)
             try await school.give(try #require(numbers.first), login: "nina")
-            #expect(try await story.signIn(browser, "nina").status == .seeOther)
+            try await expectEqual(story.signIn(browser, "nina").status, .seeOther)
             let rules = "/identity/municipalities/\(town.text)/rules"
-            #expect(try await browser.get("/identity/municipal-staff").body.lowercased().contains(rules))
-            #expect(try await browser.get(rules).body.contains("action=\"\(rules)\""))
-            #expect(try await browser.post(rules, ["second_factor": "yes"]).status == .seeOther)
-            #expect(try await story.signIn(browser, "nina").body.contains("/identity/sign-in/set-up"))
+            try await expect(browser.get("/identity/municipal-staff").body.lowercased().contains(rules))
+            try await expect(browser.get(rules).body.contains("action=\"\(rules)\""))
+            try await expectEqual(browser.post(rules, ["second_factor": "yes"]).status, .seeOther)
+            try await expect(story.signIn(browser, "nina").body.contains("/identity/sign-in/set-up"))
         }
     }
 
@@ -142,16 +143,16 @@ import Testing
             let zip = "/identity/schools/\(try await schoolID().text)/export.zip"
             let (question, told) = try await (browser.get(zip), browser.get(zip, accept: "application/json"))
             #expect(question.status == .forbidden && told.status == .forbidden && told.body.contains("/identity/session/proof"))
-            #expect(
-                try await browser.post("/identity/session/proof", hidden(question, adding: ["proof": code])).body.contains(
+            try await expect(
+                browser.post("/identity/session/proof", hidden(question, adding: ["proof": code])).body.contains(
                     "href=\"\(zip)\""))
-            #expect(try await browser.get(zip).status == .ok)
+            try await expectEqual(browser.get(zip).status, .ok)
             try await waitSixMinutes(browser)
             for attempt in 1...6 {
                 let refused = try await browser.post("/identity/session/proof", ["proof": code])
                 #expect(refused.body.contains(attempt <= 5 ? "Код не подошёл" : "Слишком много неверных кодов"))
             }
-            #expect(try await browser.get(zip).status == .forbidden)
+            try await expectEqual(browser.get(zip).status, .forbidden)
             let elsewhere = try await browser.post(
                 "/identity/session/proof", ["proof": "gz7mtk4q", "to": "//other.test", "back": "//other.test"])
             #expect(elsewhere.status == .ok && !elsewhere.body.contains("other.test"))
@@ -163,17 +164,17 @@ import Testing
             _ = try await director(at: browser, story)
             let rules = "/identity/schools/\(try await schoolID().text)/rules"
             let form = ["second_factor": "no", "password_signs": "yes", "note": "ООО \"Щи & каша\"  +5%"]
-            #expect(try await browser.post(rules, ["second_factor": "yes"]).status == .seeOther)
+            try await expectEqual(browser.post(rules, ["second_factor": "yes"]).status, .seeOther)
             let question = try await browser.post(rules, form)
             let refused = try await browser.post("/identity/session/proof", hidden(question, adding: ["proof": "wrongpass"]))
             #expect(refused.status == .unprocessableContent && refused.body.contains("proof-wrong"))
-            #expect(try await browser.post(rules, form).status == .forbidden)
+            try await expectEqual(browser.post(rules, form).status, .forbidden)
             let proved = try await browser.post("/identity/session/proof", hidden(refused, adding: ["proof": "gz7mtk4q"]))
             #expect(proved.body.contains("Не требовать второй шаг</button>"))
             #expect(hidden(proved) == form && proved.body.contains("action=\"\(rules)\""))
-            #expect(try await school.database.rows("select second_factor from school", as: Bool.self) == [true])
-            #expect(try await browser.post(rules, hidden(proved)).status == .seeOther)
-            #expect(try await school.database.rows("select second_factor from school", as: Bool.self) == [false])
+            try await expectEqual(school.database.rows("select second_factor from school", as: Bool.self), [true])
+            try await expectEqual(browser.post(rules, hidden(proved)).status, .seeOther)
+            try await expectEqual(school.database.rows("select second_factor from school", as: Bool.self), [false])
         }
     }
 
@@ -190,9 +191,9 @@ import Testing
             }
             return .max
         }
-        #expect(try await lastHour(of: "teacher") == .max)
+        try await expectEqual(lastHour(of: "teacher"), .max)
         try await school.database.execute("update school set second_factor = true")
-        #expect(try await lastHour(of: "teacher") == 12)
-        #expect(try await lastHour(of: "olga") == .max)
+        try await expectEqual(lastHour(of: "teacher"), 12)
+        try await expectEqual(lastHour(of: "olga"), .max)
     }
 }

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Identity
@@ -78,10 +79,10 @@ import Testing
         let (box, other, owner) = (SecretBox(key: "a"), SecretBox(key: "b"), UUID.v7())
         let secret = Data("secret".utf8)
         let sealed = try box.seal(secret, for: owner)
-        #expect(try box.open(sealed, of: owner) == secret)
+        try expectEqual(box.open(sealed, of: owner), secret)
         #expect(throws: (any Error).self) { try box.open(sealed, of: UUID.v7()) }
         #expect(throws: (any Error).self) { try other.open(sealed, of: owner) }
-        #expect(try box.seal(secret, for: owner) != sealed)
+        try expect(box.seal(secret, for: owner) != sealed)
         #expect(box.mark("K7", of: owner) != other.mark("K7", of: owner) && box.mark("K7", of: owner) != box.mark("K7", of: UUID.v7()))
         #expect(box.mark("K7", of: owner) == SecretBox(key: "a").mark("K7", of: owner))
     }

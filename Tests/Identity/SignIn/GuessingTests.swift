@@ -62,9 +62,9 @@ import Testing
                     // He mistypes, as people do, and then remembers.
                     guard ownWrong.count < 8 else { continue }
                     ownWrong.append(now)
-                    #expect(try await count(door, "olga", "10.0.0.1", own, now), "seed \(seed): the owner's own mistake is not listened to")
+                    try await expect(count(door, "olga", "10.0.0.1", own, now), "seed \(seed): the owner's own mistake is not listened to")
                 case 3, 4:
-                    #expect(try await count(door, "olga", "10.0.0.\(chance.below(3))", own, now), "seed \(seed): the owner is kept out")
+                    try await expect(count(door, "olga", "10.0.0.\(chance.below(3))", own, now), "seed \(seed): the owner is kept out")
                     try await forgive(door, "olga", "10.0.0.1", own)
                     ownWrong = []
                     cameIn += 1
@@ -139,9 +139,9 @@ import Testing
         #expect(found.map(\.id) == [olga] && found[0].passwords > 40 && found[0].waitsUntil != nil && found[0].codes == 0)
         let strange = try await database.read { try GuessedAccount.read([UUID.v7()], now: now, in: $0) }
         #expect(strange.isEmpty)
-        #expect(try await count(.password, "olga", "10.9.9.9", nil, now) == false)
+        try await expectEqual(count(.password, "olga", "10.9.9.9", nil, now), false)
         try await database.transaction { try ForgetGuesses(personID: olga, by: curator, now: now).run(in: $0) }
-        #expect(try await count(.password, "olga", "10.9.9.8", nil, now))
+        try await expect(count(.password, "olga", "10.9.9.8", nil, now))
     }
 
     @Test("However many sign in at once, two hash and the rest wait in a queue that ends", arguments: [1, 2, 4])
@@ -166,7 +166,7 @@ import Testing
         #expect(gauge.most <= width && gauge.most >= 1)
         #expect(gauge.count + refused == 60)
         #expect(gauge.count >= 40)
-        #expect(await bench.isIdle)
+        await expect(bench.isIdle)
     }
 }
 

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Identity
@@ -99,7 +100,7 @@ import Testing
 @Suite("LoginName") struct LoginNameTests {
     @Test("Capitals and «ё» make no other login")
     func key() throws {
-        #expect(try LoginName("Semyon.Ёлкин").key == "semyon.елкин")
+        try expectEqual(LoginName("Semyon.Ёлкин").key, "semyon.елкин")
         #expect(LoginName.key("  A.Vetrova ") == "a.vetrova")
     }
 

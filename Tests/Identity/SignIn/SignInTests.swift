@@ -24,7 +24,7 @@ import Testing
         try await school.open()
         try await school.give("S1", login: "i.savina")
         let (session, _) = try signedIn(try await school.signIn("I.Savina"))
-        #expect(session.personID == (try await school.id("S1")))
+        expectEqual(session.personID, try await school.id("S1"))
         guard case .wrong(let left) = try await school.signIn("i.savina", "wrongpass") else { Issue.record("came in"); return }
         #expect(left == 4)
         guard case .wrong = try await school.signIn("nobody", "gz7mtk4q") else { Issue.record("came in"); return }
@@ -35,9 +35,9 @@ import Testing
         try await school.open()
         try await school.give("G1", login: "olga")
         for _ in 0..<5 { _ = try await school.signIn("olga", "wrongpass", address: "6.6.6.6") }
-        #expect(isWaiting(try await school.signIn("olga", "wrongpass", address: "6.6.6.6")))
+        expect(isWaiting(try await school.signIn("olga", "wrongpass", address: "6.6.6.6")))
         // Even the right password is not looked at from there.
-        #expect(isWaiting(try await school.signIn("olga", address: "6.6.6.6")))
+        expect(isWaiting(try await school.signIn("olga", address: "6.6.6.6")))
         _ = try signedIn(try await school.signIn("olga", address: "10.0.0.1"))
         let later = school.now.addingTimeInterval(16 * 60)
         _ = try signedIn(try await school.signIn("olga", address: "6.6.6.6", at: later))
@@ -51,13 +51,13 @@ import Testing
         for address in 0..<10 {
             for _ in 0..<5 { _ = try await school.signIn("olga", "wrongpass", address: "6.6.6.\(address)") }
         }
-        #expect(isWaiting(try await school.signIn("olga", address: "10.0.0.77")))
+        expect(isWaiting(try await school.signIn("olga", address: "10.0.0.77")))
         let (_, same) = try signedIn(try await school.signIn("olga", address: "10.0.0.1", device: device.text))
         #expect(same == device)
         // Another person's browser is no key to this account.
         try await school.give("G3", login: "irina")
         let (_, irinas) = try signedIn(try await school.signIn("irina", address: "10.0.0.3"))
-        #expect(isWaiting(try await school.signIn("olga", address: "10.0.0.78", device: irinas.text)))
+        expect(isWaiting(try await school.signIn("olga", address: "10.0.0.78", device: irinas.text)))
     }
 
     @Test("A known browser may guess no more than others do")
@@ -66,7 +66,7 @@ import Testing
         try await school.give("G1", login: "olga")
         let (_, device) = try signedIn(try await school.signIn("olga"))
         for _ in 0..<10 { _ = try await school.signIn("olga", "wrongpass", device: device.text) }
-        #expect(isWaiting(try await school.signIn("olga", device: device.text)))
+        expect(isWaiting(try await school.signIn("olga", device: device.text)))
     }
 
     @Test("Many guesses at once are counted before any is answered")
@@ -91,7 +91,7 @@ import Testing
             .run(school.database, school.outbox, school.bench)
         #expect(given.login == "olga")
         // All sessions of before are over.
-        #expect(try await renew(old.renewal.text) == .over)
+        try await expectEqual(renew(old.renewal.text), .over)
         guard case .wrong = try await school.signIn("olga") else { Issue.record("the old password works"); return }
         guard case .mustChange(let ticket, _) = try await school.signIn("olga", given.password) else { Issue.record("signed in at once"); return }
         func choose(_ password: String) async throws -> ChooseNewPassword.Outcome {
@@ -144,7 +144,7 @@ import Testing
         #expect(second.id == session.id)
         #expect(second.renewal != session.renewal)
         guard case .renewed = try await renew(second.renewal.text, after: 600) else { Issue.record("over"); return }
-        #expect(try await renew("invented") == .over)
+        try await expectEqual(renew("invented"), .over)
         let stored = try await school.database.read { try $0.rows("select r::text from renewal r", as: String.self) }
         #expect(!stored.contains { $0.contains(second.renewal.text) })
     }
@@ -155,9 +155,9 @@ import Testing
         try await school.give("G1", login: "olga")
         let (session, _) = try signedIn(try await school.signIn("olga"))
         guard case .renewed(let second) = try await renew(session.renewal.text, after: 300) else { Issue.record("over"); return }
-        #expect(try await renew(session.renewal.text, after: 400) == .reused)
-        #expect(try await renew(second.renewal.text, after: 401) == .over)
-        #expect(try await school.said(SessionEnded.name) == 1)
+        try await expectEqual(renew(session.renewal.text, after: 400), .reused)
+        try await expectEqual(renew(second.renewal.text, after: 401), .over)
+        try await expectEqual(school.said(SessionEnded.name), 1)
     }
 
     @Test("Two tabs that wake together both stay signed in")
@@ -170,7 +170,7 @@ import Testing
             return try await group.reduce(into: []) { $0.append($1) }
         }
         #expect(outcomes.allSatisfy { if case .renewed = $0 { true } else { false } })
-        #expect(try await school.said(SessionEnded.name) == 0)
+        try await expectEqual(school.said(SessionEnded.name), 0)
     }
 
     @Test("A session that nobody uses ends: staff's after a working day, a family's after a month")
@@ -180,7 +180,7 @@ import Testing
         try await school.give("S1", login: "i.savina")
         let (family, _) = try signedIn(try await school.signIn("olga"))
         let (staff, _) = try signedIn(try await school.signIn("i.savina"))
-        #expect(try await renew(staff.renewal.text, after: SessionLife.staff + 1) == .over)
+        try await expectEqual(renew(staff.renewal.text, after: SessionLife.staff + 1), .over)
         guard case .renewed = try await renew(family.renewal.text, after: SessionLife.staff + 1) else { Issue.record("over"); return }
     }
 
@@ -197,7 +197,7 @@ import Testing
             try EndSessions.one(irinas.id, of: olgas.personID, because: "out", now: now, in: transaction, outbox)
             try EndSessions.one(olgas.id, of: olgas.personID, because: "out", now: now, in: transaction, outbox)
         }
-        #expect(try await renew(olgas.renewal.text, after: 10) == .over)
+        try await expectEqual(renew(olgas.renewal.text, after: 10), .over)
         guard case .renewed = try await renew(irinas.renewal.text, after: 10) else { Issue.record("over"); return }
     }
 
@@ -216,7 +216,7 @@ import Testing
         await #expect(throws: ProfileRefused(fields: ["password": FieldMessage(PasswordRefused.hasSigns.text)])) { try await change("gz7mtk4q", "kw3.xtp9r") }
         try await change("gz7mtk4q", "kw3xtp9r")
         guard case .renewed = try await renew(here.renewal.text, after: 10) else { Issue.record("this one ended"); return }
-        #expect(try await renew(there.renewal.text, after: 10) == .over)
+        try await expectEqual(renew(there.renewal.text, after: 10), .over)
     }
 
     @Test("ID-24: another login, by the password; the old one is free again")
@@ -247,15 +247,15 @@ import Testing
                 return try FindPeople(text: text, schools: schools).run(in: transaction).map { $0.rosterNumber ?? "-" }
             }
         }
-        #expect(try await find("елкин") == ["P3", "G3"])
-        #expect(try await find("Ёлкин семен") == ["P3"])
-        #expect(try await find("7б") == ["P1", "P3"])
-        #expect(try await find("OLGA") == ["G1"])
-        #expect(try await find("s2") == ["S2"])
-        #expect(try await find("ветр анна") == ["P1"])
-        #expect(try await find("Ёлкин, Сем.") == ["P3"])
-        #expect(try await find("%") == [])
-        #expect(try await find("") == [])
+        try await expectEqual(find("елкин"), ["P3", "G3"])
+        try await expectEqual(find("Ёлкин семен"), ["P3"])
+        try await expectEqual(find("7б"), ["P1", "P3"])
+        try await expectEqual(find("OLGA"), ["G1"])
+        try await expectEqual(find("s2"), ["S2"])
+        try await expectEqual(find("ветр анна"), ["P1"])
+        try await expectEqual(find("Ёлкин, Сем."), ["P3"])
+        try await expectEqual(find("%"), [])
+        try await expectEqual(find(""), [])
         let none = try await school.database.read { try FindPeople(text: "ветрова", schools: []).run(in: $0) }
         #expect(none.isEmpty)
     }
@@ -266,8 +266,8 @@ import Testing
         let now = school.now
         async let first = one.current(now: now)
         async let second = two.current(now: now)
-        #expect(try await first.id == second.id)
-        #expect(try await school.said(SigningKeyChanged.name) == 1)
+        try await expectEqual(first.id, second.id)
+        try await expectEqual(school.said(SigningKeyChanged.name), 1)
         let facts = try await school.database.read { try SigningKeys.facts(nil, after: nil, limit: 10, in: $0) }
         #expect(facts.count == 1)
         #expect(facts.first?.publicKey.contains("BEGIN PUBLIC KEY") == true)
@@ -276,10 +276,10 @@ import Testing
         // A day before its end there is a second one, said and not signing yet.
         let eve = now.addingTimeInterval(KeySchedule.signs - 86_400)
         let still = try await one.renew(now: eve)
-        #expect(try await still.id == first.id)
-        #expect(try await school.said(SigningKeyChanged.name) == 2)
+        try await expectEqual(still.id, first.id)
+        try await expectEqual(school.said(SigningKeyChanged.name), 2)
         let after = try await one.renew(now: now.addingTimeInterval(KeySchedule.signs + 1))
-        #expect(try await after.id != first.id)
+        try await expect(after.id != first.id)
         // The old one is withdrawn when the last token signed with it is over, and its secret is gone.
         try await one.renew(now: now.addingTimeInterval(KeySchedule.signs + KeySchedule.validAfter + 1))
         let secrets = try await school.database.read { try $0.rows("select private_key from signing_key where ended", as: String.self) }

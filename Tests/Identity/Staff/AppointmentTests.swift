@@ -71,14 +71,14 @@ import Testing
         let before = try await school.rights("S3")?.version ?? 0
         try await school.forget()
         try await give(.kitchen, to: "S3", by: "S1")
-        #expect(try await roles("S3") == [.cashier, .kitchen])
-        #expect(try await school.rights("S3")?.version == before + 1)
-        #expect(try await school.said(RightsChanged.name) == 1)
+        try await expectEqual(roles("S3"), [.cashier, .kitchen])
+        try await expectEqual(school.rights("S3")?.version, before + 1)
+        try await expectEqual(school.said(RightsChanged.name), 1)
         // The same again changes nothing.
         try await give(.kitchen, to: "S3", by: "S1")
-        #expect(try await school.said(RightsChanged.name) == 1)
+        try await expectEqual(school.said(RightsChanged.name), 1)
         try await take(.kitchen, from: "S3", by: "S1")
-        #expect(try await roles("S3") == [.cashier])
+        try await expectEqual(roles("S3"), [.cashier])
         let id = try await school.id("S3")
         let log = try await school.database.read { try $0.rows("select action from audit where about_person_id = \(id) order by at, id", as: String.self) }
         #expect(log.suffix(2) == ["role-given", "role-taken"])
@@ -103,7 +103,7 @@ import Testing
         await #expect(throws: AppointmentRefused.above) { try await take(.operatorOfSystem, from: "S4", by: "S1") }
         try await give(.classTeacher, to: "S3", by: "S1", className: "3А")
         try await give(.operatorOfSystem, to: "S3", by: "S4")
-        #expect(try await roles("S3") == [.cashier, .classTeacher, .operatorOfSystem])
+        try await expectEqual(roles("S3"), [.cashier, .classTeacher, .operatorOfSystem])
     }
 
     @Test("One person works at two schools: each gives its own roles, the card shows both")
@@ -131,20 +131,20 @@ import Testing
         try await give(.kitchen, to: "S3", by: "S1")
         try await take(.cashier, from: "S3", by: "S1")
         try await school.open(complete: true)
-        #expect(try await roles("S3") == [.kitchen])
+        try await expectEqual(roles("S3"), [.kitchen])
         try await give(.cashier, to: "S3", by: "S1")
-        #expect(try await roles("S3") == [.kitchen, .cashier])
+        try await expectEqual(roles("S3"), [.kitchen, .cashier])
         // A role that the lists had given ends with them, as before.
         let without = School.files.map { $0.name == "staff.csv" ? ($0.name, $0.text.replacing("demo,S2,Орлов,Глеб,Ильич,m,subjectTeacher,,Физика,,\n", with: "")) : $0 }
         try await school.open(without, complete: true)
-        #expect(try await roles("S2") == [.classTeacher])
+        try await expectEqual(roles("S2"), [.classTeacher])
     }
 
     @Test("The last who administers a school cannot be left without a successor")
     func lastOne() async throws {
         try await school.open()
         try await take(.curator, from: "S1", by: "S4")
-        #expect(try await roles("S1").isEmpty)
+        try await expect(roles("S1").isEmpty)
         await #expect(throws: AppointmentRefused.oneself) { try await take(.operatorOfSystem, from: "S4", by: "S4") }
     }
 }
@@ -158,10 +158,10 @@ import Testing
         let found = FoundSchool(code: "s5", name: "Школа № 5", zone: .moscow, curator: name, gender: .female, now: Date())
         let outbox = school.outbox
         let (id, curator) = try await school.database.transaction { try found.run(in: $0, outbox) }
-        #expect(try await school.said(SchoolChanged.name) == 1)
+        try await expectEqual(school.said(SchoolChanged.name), 1)
         let again = try await school.database.transaction { try found.run(in: $0, outbox) }
         #expect(again == (id, curator))
-        #expect(try await school.said(SchoolChanged.name) == 1)
+        try await expectEqual(school.said(SchoolChanged.name), 1)
         let roles = try await school.database.read { try Appointment.of(curator, at: id, about: nil, in: $0).roles }
         #expect(Set(roles) == Set(Role.ofSchools))
         var invitations = IssueInvitations(circle: .staff(school: id), kinds: [.staff], issuedBy: nil, now: Date())

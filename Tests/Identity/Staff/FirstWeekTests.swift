@@ -34,7 +34,7 @@ import Testing
         let code: String = try #require(try await invitations.run(school.database, school.bench).first?.code.text)
         try await school.withPages { client in
             let browser: Browser = Browser(client)
-            #expect(try await browser.get("/identity/registration?code=\(code)").body.contains("сбросить ваш пароль"))
+            try await expect(browser.get("/identity/registration?code=\(code)").body.contains("сбросить ваш пароль"))
             let form: [String: String] = [
                 "code": code, "login": "belova", "password": "gz7mtk4q", "repeated": "gz7mtk4q",
                 "own-consent": School.words?.text ?? "",
@@ -52,7 +52,7 @@ import Testing
 
     private static func load(_ text: String, _ browser: Browser, _ root: String) async throws {
         let address: String = try await upload(text, browser, root)
-        #expect(try await browser.post(address).status == .seeOther)
+        try await expectEqual(browser.post(address).status, .seeOther)
     }
 
     private func sections(of person: UUID) async throws -> Set<String> {
@@ -65,7 +65,7 @@ import Testing
         try await story { browser, root, _ in
             let first: String = try await browser.get("/identity/profile/confirmation").body
             #expect(first.contains("Укажите электронную почту") && !first.contains("куратор школы"))
-            #expect(try await browser.get(root + "/needs").body.contains("/identity/profile/confirmation"))
+            try await expect(browser.get(root + "/needs").body.contains("/identity/profile/confirmation"))
             let teacher: UUID = try await school.id("S2")
             let isAlone: Bool = try await school.database.read { try OutOfReach.isOfEveryCurator(teacher, in: $0) }
             #expect(!isAlone)
@@ -74,32 +74,32 @@ import Testing
 
     @Test("Each line says what is missing, until the lists and the invitations are there") func needs() async throws {
         try await story { browser, root, _ in
-            #expect(try await browser.get("/identity/people").body.contains(root + "/needs"))
-            #expect(try await browser.get(root + "/needs").body.contains("Загрузите список учеников"))
+            try await expect(browser.get("/identity/people").body.contains(root + "/needs"))
+            try await expect(browser.get(root + "/needs").body.contains("Загрузите список учеников"))
             try await Self.load(Self.pupils, browser, root)
-            #expect(try await browser.get(root + "/needs").body.contains("Загрузите список сотрудников"))
+            try await expect(browser.get(root + "/needs").body.contains("Загрузите список сотрудников"))
             try await Self.load("ФИО;Должность\nОрлов Глеб Ильич;Учитель\nЗуева Вера Львовна;Уборщица\n", browser, root)
             let loaded: String = try await browser.get(root + "/needs").body
             #expect(loaded.contains("data-need=\"people\" data-place=\"0\" data-done"))
             #expect(loaded.contains("Сотрудников без приглашения: 1."))
-            #expect(try await browser.postJSON(root + "/invitations", "{}").status == .ok)
+            try await expectEqual(browser.postJSON(root + "/invitations", "{}").status, .ok)
             let invited: String = try await browser.get(root + "/needs").body
             #expect(invited.contains("Классов, где семьи не приглашены: 1."))
             #expect(invited.contains("/identity/classes/"))
             try await school.database.execute("update invitation set revoked_at = now() where used_at is null")
-            #expect(try await browser.get(root + "/needs").body.contains("Сотрудников без приглашения: 1."))
+            try await expect(browser.get(root + "/needs").body.contains("Сотрудников без приглашения: 1."))
         }
     }
 
     @Test("Sections appear when the school has what they need, whatever another school has") func menu() async throws {
         try await story { browser, root, curator in
-            #expect(try await sections(of: curator).isDisjoint(with: ["year-change", "orders", "visitors"]))
-            #expect(try await !browser.get("/identity/people").body.contains("/identity/mergings"))
+            try await expect(sections(of: curator).isDisjoint(with: ["year-change", "orders", "visitors"]))
+            try await expect(!browser.get("/identity/people").body.contains("/identity/mergings"))
             try await Self.load(Self.pupils, browser, root)
-            #expect(try await sections(of: curator).intersection(["year-change", "visitors"]) == ["year-change"])
-            #expect(try await browser.get("/identity/people").body.contains("data-renew"))
+            try await expectEqual(sections(of: curator).intersection(["year-change", "visitors"]), ["year-change"])
+            try await expect(browser.get("/identity/people").body.contains("data-renew"))
             try await Self.load("ФИО;Должность\nОрлов Глеб Ильич;Охранник\n", browser, root)
-            #expect(try await sections(of: curator).contains("visitors"))
+            try await expect(sections(of: curator).contains("visitors"))
         }
     }
 
@@ -111,9 +111,9 @@ import Testing
             let names: [String] = preview.matches(of: /name="(role-[0-9a-f-]{36})"/).map { String($0.output.1) }
             try #require(names.count == 2)
             #expect(preview.contains(">Садовник</label>") && preview.contains("id=\"bad\""))
-            #expect(try await browser.post(address + "/posts", [names[0]: "director"]).status == .unprocessableContent)
+            try await expectEqual(browser.post(address + "/posts", [names[0]: "director"]).status, .unprocessableContent)
             let chosen: [String: String] = [names[0]: "employee", names[1]: "cashier"]
-            #expect(try await browser.post(address + "/posts", chosen).location == address)
+            try await expectEqual(browser.post(address + "/posts", chosen).location, address)
             try await Self.load(Self.staff, browser, root)
             let roles: [String] = try await school.database.rows(
                 """

@@ -37,7 +37,7 @@ extension Office {
             for part in ["СПРАВКА", "№ 1/\(year)", "Ветрова Анна Михайловна, 7 марта 2013", "7 «Б» классе", "М. П."] {
                 #expect(text.contains(part), "\(part) in \(text)")
             }
-            #expect(try await office.printed(office.issue(to: "P3")).contains("№ 2/\(year)"))
+            try await expect(office.printed(office.issue(to: "P3")).contains("№ 2/\(year)"))
             let register: String = try await office.browser.get("\(office.path)/study-certificates").body
             #expect(register.contains(first) && register.contains("Ёлкин Семён"))
 
@@ -56,11 +56,11 @@ extension Office {
             _ = try await office.order(.leaving, "P1", ["order": "1", "reason": "familysWish"])
             for number in ["P1", "G1", "S2"] {
                 let address: String = "\(office.path)/pupils/\(try await school.id(number).text)/study-certificates"
-                #expect(try await office.browser.post(address).status == .notFound, "\(number)")
+                try await expectEqual(office.browser.post(address).status, .notFound, "\(number)")
             }
             let own: String = try await office.issue(to: "P3")
             let swapped: String = own.replacing(try await school.id("P3").text, with: try await school.id("P2").text)
-            #expect(try await office.browser.get(swapped).status == .notFound)
+            try await expectEqual(office.browser.get(swapped).status, .notFound)
         }
     }
 
@@ -75,20 +75,20 @@ extension Office {
             let anna: UUID = try await school.id("P1")
             let order: String = "/identity/children/\(anna.text)/study-certificate"
             let ready: String = "\(office.path)/pupils/\(anna.text)/study-certificates/ready"
-            #expect(try await stranger.post(order).status == .notFound)
-            for _ in 1...2 { #expect(try await mother.post(order).status == .seeOther) }
-            #expect(try await mother.get("/identity/family/study-certificates").body.contains("Вы заказали справку"))
-            #expect(try await curator.get("/identity/waiting").body.contains("Родители ждут 1 справку"))
+            try await expectEqual(stranger.post(order).status, .notFound)
+            for _ in 1...2 { try await expectEqual(mother.post(order).status, .seeOther) }
+            try await expect(mother.get("/identity/family/study-certificates").body.contains("Вы заказали справку"))
+            try await expect(curator.get("/identity/waiting").body.contains("Родители ждут 1 справку"))
 
-            #expect(try await curator.post(ready).status == .conflict)
+            try await expectEqual(curator.post(ready).status, .conflict)
             let pdf: String = try await office.issue(to: "P1")
-            #expect(try await mother.get(pdf).status == .notFound)
-            #expect(try await curator.get("\(office.path)/study-certificates").body.contains("выдана под"))
-            #expect(try await school.said(StudyCertificateReady.name) == 0)
-            for _ in 1...2 { #expect(try await curator.post(ready).status == .seeOther) }
-            #expect(try await school.said(StudyCertificateReady.name) == 1)
-            #expect(try await mother.get("/identity/family/study-certificates").body.contains("Заберите её"))
-            #expect(try await !curator.get("/identity/waiting").body.contains("Родители ждут"))
+            try await expectEqual(mother.get(pdf).status, .notFound)
+            try await expect(curator.get("\(office.path)/study-certificates").body.contains("выдана под"))
+            try await expectEqual(school.said(StudyCertificateReady.name), 0)
+            for _ in 1...2 { try await expectEqual(curator.post(ready).status, .seeOther) }
+            try await expectEqual(school.said(StudyCertificateReady.name), 1)
+            try await expect(mother.get("/identity/family/study-certificates").body.contains("Заберите её"))
+            try await expect(!curator.get("/identity/waiting").body.contains("Родители ждут"))
         }
     }
 }

@@ -40,7 +40,7 @@ import Testing
                 P1;02.09.2020;7Б;Ветрова Анна Михайловна;07.03.2013;Тверь, Новая, 1
                 """
             let preview: String = try await bring(list, to: place, browser)
-            #expect(try await browser.get(preview).body.contains("Тверь, Речная, 5"))
+            try await expect(browser.get(preview).body.contains("Тверь, Речная, 5"))
             _ = try await browser.post(preview)
             let kept: SQL = """
                 select concat_ws('|', p.roster_number, u.since_on, b.address,
@@ -51,12 +51,12 @@ import Testing
             let expected: [String] = [
                 "7000001|2022-09-01|Тверь, Речная, 5|0", "7000002|\(today.iso)|1", "P1|2020-09-02|Тверь, Новая, 1|0",
             ]
-            #expect(try await texts(kept) == expected)
+            try await expectEqual(texts(kept), expected)
 
             let again: String = try await bring(list.replacing("01.09.2022", with: "01.09.2023"), to: place, browser)
-            #expect(try await browser.get(again).body.contains("остаётся дата зачисления из записей школы"))
+            try await expect(browser.get(again).body.contains("остаётся дата зачисления из записей школы"))
             _ = try await browser.post(again)
-            #expect(try await texts(kept) == expected)
+            try await expectEqual(texts(kept), expected)
 
             let id: String = try #require(
                 try await texts("select id::text from person where roster_number = '7000001'").first)
@@ -81,7 +81,7 @@ import Testing
                 let roster: Roster = try Roster(files: [("list.csv", list)])
                 let report = try await ImportRoster(roster: roster).run(school.database, school.outbox)
                 #expect(report.badLines.isEmpty && !roster.hasDoubts)
-                #expect(try await texts(numbers) == before)
+                try await expectEqual(texts(numbers), before)
             }
         }
     }
@@ -89,7 +89,7 @@ import Testing
     @Test("Names beside classes are a list of pupils", arguments: ["ФИО", "Фамилия, имя обучающегося", "Ученик"])
     func classList(title: String) throws {
         let file: TableFile = try TableFile(text: "\(title);Класс\nПробин Ян;5А\n", name: "list.csv")
-        #expect(try Roster(file, as: ListUpload.kinds).isClassList)
+        try expect(Roster(file, as: ListUpload.kinds).isClassList)
     }
 
     @Test("A pupil who has changed classes gets the day of admission for his first class")
@@ -102,7 +102,7 @@ import Testing
                 select concat_ws('|', c.from_on, u.since_on = c.until_on + 1)
                 from past_class c join pupil u using (person_id)
                 """
-            #expect(try await texts(stays) == ["2020-09-01|t"])
+            try await expectEqual(texts(stays), ["2020-09-01|t"])
         }
     }
 
@@ -120,14 +120,14 @@ import Testing
             let wrong = try await browser.post(preview + "/missing", ["born-2": "1913-03-04"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"born-2-wrong\""))
             let typed: [String: String] = ["born-2": "2015-03-04", "born-3": "2015-06-07", "gender-3": "female"]
-            #expect(try await browser.post(preview + "/missing", typed).location == preview)
-            #expect(try await browser.get(preview).body.contains("value=\"2015-03-04\""))
+            try await expectEqual(browser.post(preview + "/missing", typed).location, preview)
+            try await expect(browser.get(preview).body.contains("value=\"2015-03-04\""))
             _ = try await browser.post(preview)
             let born: SQL = """
                 select concat_ws('|', surname, gender, birth_on)
                 from person where surname in ('Пробин', 'Ли') order by birth_on
                 """
-            #expect(try await texts(born) == ["Пробин|male|2015-03-04", "Ли|female|2015-06-07"])
+            try await expectEqual(texts(born), ["Пробин|male|2015-03-04", "Ли|female|2015-06-07"])
         }
     }
 

@@ -51,16 +51,16 @@ import Testing
                 "03/04/2013",
                 "где здесь день", "Загрузить",
             ] { #expect(seen.body.contains(text), "\(text)") }
-            #expect(try await people(school) == before)
+            try await expectEqual(people(school), before)
             // One new pupil; the new class is no person.
             #expect(seen.body.filter { !$0.isWhitespace }.contains("<dt>новых</dt><dd><b>1</b>"))
 
             let done = try await browser.visit(try await browser.post(address).location ?? "")
             #expect(done.body.contains("Список загружен") && done.body.contains("2 строки не загружены"))
-            #expect(try await people(school) == before + 1)
+            try await expectEqual(people(school), before + 1)
             // Once more changes nothing.
             _ = try await browser.post(address)
-            #expect(try await people(school) == before + 1)
+            try await expectEqual(people(school), before + 1)
 
             // A day that may be two and a name that says nothing of its bearer: each comes back with the reason.
             let file = try TableFile(try await browser.bytes("\(address)/refused"), name: "not-loaded.xlsx")
@@ -82,12 +82,12 @@ import Testing
             for text in ["Ёлкин Семён", "Ветров Пётр", "больше четверти", "2 из 3"] { #expect(seen.body.contains(text), "\(text)") }
             let refused = try await browser.post(first, ["complete": "yes"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"leaving-wrong\""))
-            #expect(try await people(school) == 10)
+            try await expectEqual(people(school), 10)
             _ = try await browser.post(first, ["complete": "yes", "leaving": "2"])
-            #expect(try await people(school) == 8)
+            try await expectEqual(people(school), 8)
             // Not said to be complete, a list sends nobody away.
             _ = try await browser.post(try await bring())
-            #expect(try await people(school) == 8)
+            try await expectEqual(people(school), 8)
         }
     }
 
@@ -102,9 +102,9 @@ import Testing
                     refused.status == .unprocessableContent && refused.body.contains("id=\"file-wrong\"") && refused.body.contains(word),
                     "\(word)")
             }
-            #expect(try await browser.post(place, ["file": ""]).status == .unprocessableContent)
+            try await expectEqual(browser.post(place, ["file": ""]).status, .unprocessableContent)
             let long = "Класс;Примечание\n7Б;\(String(repeating: "длинно ", count: 150_000))\n"
-            #expect(try await browser.post(place, [:], file: "file", named: "list.csv", Data(long.utf8)).status == .seeOther)
+            try await expectEqual(browser.post(place, [:], file: "file", named: "list.csv", Data(long.utf8)).status, .seeOther)
             let larger = try await browser.post(place, [:], file: "file", named: "list.csv", Data(count: 11 << 20))
             #expect(larger.status == .contentTooLarge && larger.body.contains("10\u{a0}МБ"))
         }
@@ -127,12 +127,12 @@ import Testing
             #expect(twice.body.contains("id=\"column-2-wrong\""))
             let said = ["kind": "pupils", "column-0": "full_name", "column-1": "birth_date", "column-2": "class"]
             let seen = try #require(try await browser.post(asked, said).location)
-            #expect(try await browser.get(seen).body.contains("Лосев Фёдор Ильич"))
+            try await expect(browser.get(seen).body.contains("Лосев Фёдор Ильич"))
             _ = try await browser.post(seen)
             let next = try #require(try await browser.post(place, [:], file: "file", named: "ещё.csv", list("Лосев Илья Ильич")).location)
             #expect(!next.hasSuffix("/columns"))
             _ = try await browser.post(next)
-            #expect(try await people(school) == before + 2)
+            try await expectEqual(people(school), before + 2)
         }
     }
 
@@ -148,11 +148,11 @@ import Testing
                 from school s, person p limit 1
                 """)
             let address = "\(place)/\(id.text)"
-            #expect(try await browser.get(address).body.contains("Лосев Илья Ильич"))
-            #expect(try await browser.post(address).location == address)
-            #expect(try await people(school) == before + 1)
-            #expect(try await browser.get(address).body.contains("Список загружен"))
-            #expect(try await school.database.rows("select count(*) from list_upload", as: Int.self) == [0])
+            try await expect(browser.get(address).body.contains("Лосев Илья Ильич"))
+            try await expectEqual(browser.post(address).location, address)
+            try await expectEqual(people(school), before + 1)
+            try await expect(browser.get(address).body.contains("Список загружен"))
+            try await expectEqual(school.database.rows("select count(*) from list_upload", as: Int.self), [0])
         }
     }
 
@@ -164,11 +164,11 @@ import Testing
                 let content = try await browser.bytes("\(folder)/\(kind.rawValue)")
                 let address = try #require(
                     try await browser.post(place, [:], file: "file", named: "образец.xlsx", content).location, "\(kind)")
-                #expect(try await !browser.get(address).body.contains("нельзя"), "\(kind)")
+                try await expect(!browser.get(address).body.contains("нельзя"), "\(kind)")
                 _ = try await browser.post(address)
             }
             // The teacher of the example works there already.
-            #expect(try await people(school) == 12)
+            try await expectEqual(people(school), 12)
         }
     }
 }

@@ -28,14 +28,14 @@ import Testing
             #expect([">0.6.0<", "не обновлена", "ждёт данные"].map { page.ranges(of: $0).count } == [5, 1, 1])
 
             _ = try await curator.post(change)
-            #expect(try await curator.get(change + "/preview").body.contains("обновит службы: Ledger."))
+            try await expect(curator.get(change + "/preview").body.contains("обновит службы: Ledger."))
             let refused = try await curator.post(change + "/preview")
             #expect(refused.status == .serviceUnavailable && refused.body.contains("обновит службы: Ledger."))
             #expect(!refused.body.contains("state-page"), "the form's own page comes back")
 
             try await school.database.execute("update peer set version = '0.10.0' where service = 'ledger'")
-            #expect(try await !curator.get(change + "/preview").body.contains("обновит службы"))
-            #expect(try await curator.post(change + "/preview").status != .serviceUnavailable)
+            try await expect(!curator.get(change + "/preview").body.contains("обновит службы"))
+            try await expect(curator.post(change + "/preview").status != .serviceUnavailable)
         }
     }
 }

@@ -34,7 +34,7 @@ import Testing
         try await school.story { shared, story in
             try await enterPeople()
             for login in ["vera", "vera", "nina", "olga", "vera", "nina"] { _ = try await story.signIn(shared, login) }
-            #expect(try await warnings(.newBrowser).map(\.email) == ["vera@example.org", "nina@example.org"])
+            try await expectEqual(warnings(.newBrowser).map(\.email), ["vera@example.org", "nina@example.org"])
             let other = Browser(await shared.sameClient)
             _ = try await story.signIn(other, "nina", "wrongpass")
             _ = try await story.signIn(other, "vera")

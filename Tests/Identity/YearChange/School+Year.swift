@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Support
 import Testing
 
 @testable import Identity
@@ -76,7 +77,7 @@ struct TurningSchool: Sendable {
 
     /// Children with the numbers `N1А-1` …, the first `withMothers` of each class with a mother who has none.
     @discardableResult
-    func expect(_ classes: KeyValuePairs<String, Int>, withMothers: Int = 2) async throws -> ImportRoster.Report {
+    func announce(_ classes: KeyValuePairs<String, Int>, withMothers: Int = 2) async throws -> ImportRoster.Report {
         var roster = try Roster(files: [])
         for (name, count) in classes {
             let className = try #require(ClassName(name))

@@ -54,31 +54,31 @@ import Testing
     func places() async throws {
         let turning = try await TurningSchool(school, classes: ["7Б": 3, "11А": 1])
         try await turning.hear()
-        #expect(try await turning.fact().coming == nil)
+        try await expect(turning.fact().coming == nil)
         try await turning.confirm(on: turning.june)
         let first: YearChangeChanged = try await turning.fact()
-        #expect(try await coming(first.coming?.pupils) == ["7Б-1": "8Б", "7Б-2": "8Б", "7Б-3": "8Б", "11А-1": "-"])
-        #expect(try await coming(first.coming?.teachers) == ["T7Б": "8Б"])
+        try await expectEqual(coming(first.coming?.pupils), ["7Б-1": "8Б", "7Б-2": "8Б", "7Б-3": "8Б", "11А-1": "-"])
+        try await expectEqual(coming(first.coming?.teachers), ["T7Б": "8Б"])
         _ = try await round.run(at: turning.noon(turning.june))
-        #expect(try await turning.fact().version == first.version)
+        try await expectEqual(turning.fact().version, first.version)
 
         try await turning.decide(.repeats, in: "7Б", 1...1)
-        try await turning.expect(["1А": 1])
+        try await turning.announce(["1А": 1])
         try await order(.leaving, ["7Б-2"], reason: .familysWish, at: turning)
         _ = try await round.run(at: turning.noon(turning.june))
         let later: YearChangeChanged = try await turning.fact()
-        #expect(try await coming(later.coming?.pupils) == ["7Б-1": "7Б", "7Б-3": "8Б", "11А-1": "-", "N1А-1": "1А"])
+        try await expectEqual(coming(later.coming?.pupils), ["7Б-1": "7Б", "7Б-3": "8Б", "11А-1": "-", "N1А-1": "1А"])
         let known: ComingClasses? = try await school.database.read { try Directory.comingYear(at: turning.id, in: $0) }
         #expect(known?.classOfPupil.count == 3)
         _ = try await round.run(at: turning.noon(turning.september))
-        #expect(try await turning.fact().coming == nil)
+        try await expect(turning.fact().coming == nil)
     }
 
     @Test("MV-11: newcomers are known with their parents from the scheduling on, until they are struck out or withdrawn")
     func newcomers() async throws {
         let turning = try await TurningSchool(school, classes: ["7Б": 1])
         try await turning.hear()
-        try await turning.expect(["1А": 2])
+        try await turning.announce(["1А": 2])
         try await turning.confirm(on: turning.june)
         let child: UUID = try await school.id("N1А-1")
         let struck: UUID = try await school.id("N1А-2")
@@ -92,30 +92,30 @@ import Testing
         let row: [UUID] = try await school.database.rows(
             "select id from year_change_newcomer where person_id = \(struck)", as: UUID.self)
         try await school.database.transaction { try turning.editor.remove(newcomers: row, in: $0, school.outbox) }
-        #expect(try await told(of: struck).ended)
-        #expect(try await parents(of: struck) == [])
-        #expect(try await parents(of: child) == mothers)
+        try await expect(told(of: struck).ended)
+        try await expectEqual(parents(of: struck), [])
+        try await expectEqual(parents(of: child), mothers)
 
         let withdrawal = WithdrawYearChange(
             school: turning.id, by: turning.curator, today: turning.june, now: turning.noon(turning.june))
         try await school.database.transaction { try withdrawal.run(in: $0, school.outbox) }
-        #expect(try await told(of: child).ended)
-        #expect(try await parents(of: child) == [])
+        try await expect(told(of: child).ended)
+        try await expectEqual(parents(of: child), [])
 
         try await turning.confirm(on: turning.june)
-        #expect(try await parents(of: child) == mothers)
-        #expect(try await round.run(at: turning.noon(turning.september)) == 1)
+        try await expectEqual(parents(of: child), mothers)
+        try await expectEqual(round.run(at: turning.noon(turning.september)), 1)
         let come: PupilChanged = try await told(of: child)
         #expect(come.since == turning.september && come.pastClasses == [] && come.accountNumber == awaited.accountNumber)
         try await turning.undo()
-        #expect(try await parents(of: child) == [])
+        try await expectEqual(parents(of: child), [])
     }
 
     @Test("ID-05: the coming class teacher finds her newcomers, and this year's teacher of that class does not")
     func invitations() async throws {
         let turning = try await TurningSchool(school, classes: ["1А": 1, "11А": 1])
         try await turning.hear()
-        try await turning.expect(["1А": 2], withMothers: 1)
+        try await turning.announce(["1А": 2], withMothers: 1)
         let next: UUID = try await school.id("T11А")
         let present: UUID = try await school.id("T1А")
         try await school.database.transaction { tx in
@@ -132,13 +132,13 @@ import Testing
         let first: UUID = try await school.classID("1А")
         let now: Date = turning.noon(turning.day(8, 20))
         let command = IssueInvitations(circle: .newcomers(of: first), issuedBy: next, now: now)
-        #expect(try await command.run(school.database, HashingBench()).count == 4)
+        try await expectEqual(command.run(school.database, HashingBench()).count, 4)
         func codes() async throws -> Int {
             try await school.database.read { try CodeTrail.read(.schoolClass(first), now: now, in: $0) }.count
         }
-        #expect(try await codes() == 0)
+        try await expectEqual(codes(), 0)
         _ = try await round.run(at: turning.noon(turning.september))
-        #expect(try await codes() == 4)
+        try await expectEqual(codes(), 4)
     }
 
     @Test("After June's orders the arriving class brings its teacher", arguments: [false, true])
@@ -149,7 +149,7 @@ import Testing
         try await turning.hear()
         try await turning.confirm(on: turning.june)
         let expected: [String: String] = ["T8А": "9А", "T9Б": "10А", "T10А": "11А"]
-        #expect(try await coming(turning.fact().coming?.teachers) == expected)
+        try await expectEqual(coming(turning.fact().coming?.teachers), expected)
         _ = try await round.run(at: turning.noon(turning.september))
         let led = try await school.database.rows(
             """

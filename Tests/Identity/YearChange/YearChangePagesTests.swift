@@ -26,38 +26,38 @@ import Testing
     func preparing() async throws {
         try await story { browser, school, id in
             let place = "/identity/schools/\(id.text)/year-change"
-            #expect(try await browser.get("/identity/year-change").location == place)
-            #expect(try await browser.get(place).body.contains("Начать подготовку"))
-            for _ in 1...2 { #expect(try await browser.post(place).status == .seeOther) }
-            #expect(try await school.said(YearChangeChanged.name) == 1)
+            try await expectEqual(browser.get("/identity/year-change").location, place)
+            try await expect(browser.get(place).body.contains("Начать подготовку"))
+            for _ in 1...2 { try await expectEqual(browser.post(place).status, .seeOther) }
+            try await expectEqual(school.said(YearChangeChanged.name), 1)
 
             let seventh = try await school.classID("7Б").text
-            #expect(try await browser.get("\(place)/classes").body.contains("7Б → 8Б"))
+            try await expect(browser.get("\(place)/classes").body.contains("7Б → 8Б"))
             for wrong in ["9Б", "7Б", "", "восьмой"] {
                 let refused = try await browser.post("\(place)/classes", ["to-\(seventh)": wrong])
                 #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"to-\(seventh)-wrong\""), "\(wrong)")
             }
             let teacher = try await school.id("S2").text
             let stranger = try await school.id("G1").text
-            #expect(try await browser.post("\(place)/classes", ["teacher-4А": stranger]).status == .unprocessableContent)
-            #expect(try await browser.post("\(place)/classes", ["to-\(seventh)": "8 в", "teacher-4А": teacher]).status == .seeOther)
+            try await expectEqual(browser.post("\(place)/classes", ["teacher-4А": stranger]).status, .unprocessableContent)
+            try await expectEqual(browser.post("\(place)/classes", ["to-\(seventh)": "8 в", "teacher-4А": teacher]).status, .seeOther)
 
             let decisions = "/identity/classes/\(seventh)/year-change"
             let anna = try await school.id("P1").text
             let reasonless = try await browser.post(decisions, ["pupil": anna, "decision": "leaves", "elsewhere": "Тверь"])
             #expect(reasonless.body.contains("id=\"reason-wrong\"") && reasonless.body.contains("value=\"\(anna)\" checked"))
             let ofOtherClass = ["pupil": try await school.id("P2").text, "decision": "repeats"]
-            #expect(try await browser.post(decisions, ofOtherClass).status == .unprocessableContent)
+            try await expectEqual(browser.post(decisions, ofOtherClass).status, .unprocessableContent)
             let leaving = ["pupil": anna, "decision": "leaves", "reason": "familysWish", "elsewhere": "Тверь"]
-            #expect(try await browser.post(decisions, leaving).status == .seeOther)
-            #expect(try await browser.get("\(place)/pupils").body.contains("Тверь"))
+            try await expectEqual(browser.post(decisions, leaving).status, .seeOther)
+            try await expect(browser.get("\(place)/pupils").body.contains("Тверь"))
 
             let preview = try await browser.get("\(place)/preview").body
             for text in ["выбывают по другим причинам: 1", "8В", "Орлов"] { #expect(preview.contains(text), "\(text)") }
             let early = try await browser.post("\(place)/preview", ["day": "2020-09-01", "promotion-number": "№ 41"])
             #expect(early.status == .unprocessableContent && early.body.contains("id=\"signed-wrong\"") && early.body.contains("№ 41"))
-            #expect(try await browser.post(decisions, ["pupil": anna, "decision": "proposed"]).status == .seeOther)
-            #expect(!(try await browser.get("\(place)/pupils").body.contains("Тверь")))
+            try await expectEqual(browser.post(decisions, ["pupil": anna, "decision": "proposed"]).status, .seeOther)
+            expect(!(try await browser.get("\(place)/pupils").body.contains("Тверь")))
         }
     }
 
@@ -66,12 +66,12 @@ import Testing
             let place: String = "/identity/schools/\(id.text)/year-change"
             let teacher: String = try await school.id("S2").text
             let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
-            #expect(try await browser.post("\(place)/classes", both).status == .seeOther)
+            try await expectEqual(browser.post("\(place)/classes", both).status, .seeOther)
             let named: String = try await browser.get("\(place)/preview").body
             #expect(named.contains("несколькими классами: 4А, 8Б") && named.contains("name=\"teacher-4А\""))
             let mended = try await browser.post("\(place)/classes", ["teacher-4А": "", "preview": "yes"])
             #expect(mended.location == "\(place)/preview")
-            #expect(try await !browser.get("\(place)/preview").body.contains("несколькими классами"))
+            try await expect(!browser.get("\(place)/preview").body.contains("несколькими классами"))
         }
     }
 
@@ -80,7 +80,7 @@ import Testing
             let place: String = "/identity/schools/\(id.text)/year-change"
             let teacher: String = try await school.id("S2").text
             let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
-            #expect(try await browser.post("\(place)/classes", both).status == .seeOther)
+            try await expectEqual(browser.post("\(place)/classes", both).status, .seeOther)
             let reader: UUID = try await school.id("S1")
             try await school.database.transaction { tx in
                 _ = try tx.execute(
@@ -99,13 +99,13 @@ import Testing
             let people = try await school.database.rows("select count(*) from person", as: Int.self)
             let child = ["surname": "лосева ада ильинична", "birth": "14.05.2020", "class": "1 а"]
             for parent in ["Лосева Инна Марковна", "Лосев Илья Петрович"] {
-                #expect(
-                    try await browser.post("\(place)/year-change/newcomers", child.merging(["parent": parent]) { $1 }).status == .seeOther)
+                try await expectEqual(
+                    browser.post("\(place)/year-change/newcomers", child.merging(["parent": parent]) { $1 }).status, .seeOther)
             }
             let typed = PersonName(surname: "ван Дейк", given: "анна-мария", patronymic: "расул кызы")
             #expect(typed.withCapitals.full == "ван Дейк Анна-Мария Расул кызы")
             let known = ["surname": "Ветрова Анна Михайловна", "birth": "07.03.2013", "class": "8Б"]
-            #expect(try await browser.post("\(place)/year-change/newcomers", known).body.contains("уже учится в школе"))
+            try await expect(browser.post("\(place)/year-change/newcomers", known).body.contains("уже учится в школе"))
 
             let list = """
                 Фамилия;Имя;Отчество;Дата рождения;Класс;ФИО матери;Телефон матери
@@ -116,14 +116,14 @@ import Testing
             let address = try #require(brought.location)
             let preview = try await browser.get(address).body
             for text in ["Кедрова Юлия Олеговна", "уже учится в школе", "в день смены года"] { #expect(preview.contains(text), "\(text)") }
-            #expect(!(try await browser.get("\(place)/year-change/newcomers").body.contains("Кедров")))
-            for _ in 1...2 { #expect(try await browser.post(address).status == .seeOther) }
+            expect(!(try await browser.get("\(place)/year-change/newcomers").body.contains("Кедров")))
+            for _ in 1...2 { try await expectEqual(browser.post(address).status, .seeOther) }
 
             let expected = try await school.database.rows(
                 "select id, given_name, jsonb_array_length(adults) from year_change_newcomer order by 2", as: UUID.self, String.self,
                 Int.self)
             #expect(expected.map { "\($0.1) \($0.2)" } == ["Ада 2", "Лев 1"])
-            #expect(try await school.database.rows("select count(*) from person", as: Int.self) == people)
+            try await expectEqual(school.database.rows("select count(*) from person", as: Int.self), people)
             _ = try await browser.post("\(place)/year-change/newcomers/removal", ["newcomer": try #require(expected.first).0.text])
             let page = try await browser.get("\(place)/year-change/newcomers").body
             #expect(page.contains("Кедров Лев") && !page.contains("Лосева Ада"))

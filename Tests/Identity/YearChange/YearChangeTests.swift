@@ -21,7 +21,7 @@ import Testing
         try await turning.decide(.repeats, in: "7Б", 5...5)
         try await turning.decide(.leaves, .familysWish, in: "7Б", 6...11)
         try await turning.decide(.leaves, .finished, in: "9А", 1...25)
-        #expect(try await turning.expect(["1А": 70, "8Б": 9]).badLines == [])
+        try await expectEqual(turning.announce(["1А": 70, "8Б": 9]).badLines, [])
         let tally = YearTally(try await turning.plan())
         let sums: [Int] = [tally.before, tally.graduates, tally.finished, tally.leavers, tally.staying]
         #expect(sums == [612, 44, 25, 6, 537])
@@ -33,8 +33,8 @@ import Testing
             numbers: ["promotion": "41", "graduation": "42"], signedOn: turning.june, council: SignedPaper(number: "7", day: turning.june))
         try await turning.confirm(on: turning.june, papers: papers)
         let midnight = SchoolZone.moscow.start(of: turning.september)
-        #expect(try await round.run(at: midnight - 1) == 0)
-        #expect(try await turning.places() == before)
+        try await expectEqual(round.run(at: midnight - 1), 0)
+        try await expectEqual(turning.places(), before)
 
         let log = StatementLog()
         let applied = try await log.noting { [round] in
@@ -60,8 +60,8 @@ import Testing
             where l.state = 'done' and l.change_id is not null group by l.kind, o.number, l.council_number order by 1
             """, as: String.self)
         #expect(lines == ["enrolment 79", "graduation 42 7 44", "leaving 7 31", "promotion 41 7 536", "repeating 41 7 1"])
-        #expect(try await school.rights("T7Б")?.roles.compactMap(\.classID) == [try await school.classID("8Б")])
-        #expect(try await school.rights("T11А")?.roles.compactMap(\.classID) == [])
+        try await expectEqual(school.rights("T7Б")?.roles.compactMap(\.classID), [try await school.classID("8Б")])
+        try await expectEqual(school.rights("T11А")?.roles.compactMap(\.classID), [])
     }
 
     @Test(
@@ -81,7 +81,7 @@ import Testing
                 continue
             }
         }
-        try await turning.expect(["1А": Int.random(in: 1...3, using: &random), "6В": 1])
+        try await turning.announce(["1А": Int.random(in: 1...3, using: &random), "6В": 1])
         let plan = try await turning.plan()
         let untouched = try await turning.everything()
         var expected: [UUID: ClassName] = [:]
@@ -96,8 +96,8 @@ import Testing
             try await turning.confirm(on: turning.september)
             let applied = try await turning.everything()
             try await turning.confirm(on: turning.september)
-            #expect(try await round.run(at: turning.noon(turning.september)) == 0)
-            #expect(try await turning.everything() == applied)
+            try await expectEqual(round.run(at: turning.noon(turning.september)), 0)
+            try await expectEqual(turning.everything(), applied)
             #expect(times == 1 || applied == afterwards, "the same people come again")
             afterwards = applied
 
@@ -106,19 +106,19 @@ import Testing
                 as: UUID.self, Int.self, String.self)
             #expect(present.count == YearTally(plan).after)
             #expect(present.count { expected[$0.0] == ClassName(grade: $0.1, letter: $0.2) } == expected.count)
-            #expect(try await turning.fact().timesApplied == times)
+            try await expectEqual(turning.fact().timesApplied, times)
 
-            #expect(try await turning.undo() == 0)
-            #expect(try await turning.undo() == 0)
-            #expect(try await turning.everything() == untouched)
-            #expect(try await turning.fact().state == .undone)
+            try await expectEqual(turning.undo(), 0)
+            try await expectEqual(turning.undo(), 0)
+            try await expectEqual(turning.everything(), untouched)
+            try await expectEqual(turning.fact().state, .undone)
         }
     }
 
     @Test("Whoever comes, goes or moves between scheduling and the day is neither lost nor moved twice") func meanwhile() async throws {
         let turning = try await TurningSchool(school, classes: ["7Б": 4, "7В": 1, "8Б": 1])
         try await turning.hear()
-        try await turning.expect(["1А": 2])
+        try await turning.announce(["1А": 2])
         try await turning.confirm(on: turning.june)
         let seventh = try await school.classID("7Б")
         let other = try await school.classID("7В")
@@ -137,9 +137,9 @@ import Testing
         ]
         try await school.database.transaction { try Orders.write(lines, school.outbox, in: $0) }
         try await turning.hear(debts: ["7Б-4"], version: 2)
-        #expect(try await round.run(at: turning.noon(turning.september + 2)) == 1)
+        try await expectEqual(round.run(at: turning.noon(turning.september + 2)), 1)
         let places = ["7Б-2": "8В", "7Б-3": "8Б", "7Б-4": "8Б", "7В-1": "8В", "8Б-1": "9Б", "N1А-1": "1А", "N1А-2": "7Б"]
-        #expect(try await turning.places() == places)
+        try await expectEqual(turning.places(), places)
         let late = try await school.id("7Б-4")
         let stay = try await school.database.rows(
             """
@@ -157,15 +157,15 @@ import Testing
         let list = "Фамилия;Имя;Дата рождения;Класс;ФИО матери;Телефон матери\nЛосева;Анна;02.02.2020;1А;Лосева Инна;8 916 000-00-01\n"
         let command = ExpectNewcomers(
             roster: try Roster(files: [("new.csv", list)]), school: turning.id, by: turning.curator, today: turning.june, now: Date())
-        #expect(try await school.database.transaction { try command.run(in: $0, school.outbox).report }.pupils.added == 1)
+        try await expectEqual(school.database.transaction { try command.run(in: $0, school.outbox).report }.pupils.added, 1)
         try await turning.confirm(on: turning.september)
         let parents = try await school.database.rows(
             "select concat_ws(' ', p.patronymic, c.email) from person p left join contact c on c.person_id = p.id where p.kind = 'guardian'",
             as: String.self)
         #expect(parents == ["Марковна inna@example.org"])
-        #expect(try await school.rights("G1")?.children.count == 2)
+        try await expectEqual(school.rights("G1")?.children.count, 2)
         try await turning.undo()
-        #expect(try await school.rights("G1")?.children.count == 1)
+        try await expectEqual(school.rights("G1")?.children.count, 1)
     }
 
     @Test("BY-10: lists of newcomers that count from 1 again overwrite no child, and give none to a present mother")
@@ -183,8 +183,8 @@ import Testing
         }
         #expect(refused == [0, 1, 1])
         try await turning.confirm(on: turning.september)
-        #expect(try await school.database.rows("select surname from person where roster_number = '1'", as: String.self) == ["Котова"])
-        #expect(try await school.rights("G1")?.children.count == 1)
+        try await expectEqual(school.database.rows("select surname from person where roster_number = '1'", as: String.self), ["Котова"])
+        try await expectEqual(school.rights("G1")?.children.count, 1)
     }
 
     @Test("Last year's lists move nobody back, bring no graduate in and send no newcomer away, and say so") func staleLists() async throws {
@@ -192,14 +192,14 @@ import Testing
         let turning = try await TurningSchool(school, classes: classes)
         try await turning.hear()
         try await turning.decide(.repeats, in: "7Б", 2...2)
-        try await turning.expect(["1А": 1])
+        try await turning.announce(["1А": 1])
         try await turning.confirm(on: turning.september)
         let applied = try await turning.everything()
         for given in ["Иван", "Иоанн"] {
             let files = [("pupils.csv", TurningSchool.list(classes, given: given)), ("staff.csv", TurningSchool.staff(classes))]
             let report = try await school.open(files, complete: true)
             #expect(report.badLines.map(\.line) == [2, 4] && report.badLines.allSatisfy { $0.reason.contains("last year's list") })
-            #expect(try await turning.everything() == applied)
+            try await expectEqual(turning.everything(), applied)
         }
     }
 
@@ -217,12 +217,12 @@ import Testing
         try await turning.confirm(on: turning.june)
         let withdrawal = WithdrawYearChange(school: turning.id, by: turning.curator, today: turning.june, now: turning.noon(turning.june))
         try await school.database.transaction { try withdrawal.run(in: $0, school.outbox) }
-        #expect(try await round.run(at: turning.noon(turning.september)) == 0)
-        #expect(try await turning.everything() == untouched)
+        try await expectEqual(round.run(at: turning.noon(turning.september)), 0)
+        try await expectEqual(turning.everything(), untouched)
 
         try await turning.confirm(on: turning.september)
         await #expect(throws: YearRefused.isApplied) { try await turning.decide(.repeats, in: "8Б", 1...1) }
-        #expect(try await school.database.read { try AwaitingPupil.all(at: turning.id, in: $0) }.map(\.className.compact) == ["9А"])
+        try await expectEqual(school.database.read { try AwaitingPupil.all(at: turning.id, in: $0) }.map(\.className.compact), ["9А"])
         try await turning.hear(hasNewMarks: true, version: 3)
         try await turning.hear(version: 2)
         await #expect(throws: YearRefused.hasNewMarks) { try await turning.undo() }
@@ -242,12 +242,12 @@ import Testing
                 return try YearPartner.done(with: YearChange(schoolID: turning.id, year: turning.year), in: tx)
             }
         }
-        #expect(try await done() == [.ledger])
+        try await expectEqual(done(), [.ledger])
         let again = AskYearPartsAgain(school: turning.id, today: turning.september, now: turning.noon(turning.september) + 60)
         for _ in 1...2 { try await school.database.transaction { try again.run(in: $0, school.outbox) } }
-        #expect(try await turning.fact().version == fact.version + 1)
-        #expect(try await done() == [.ledger])
+        try await expectEqual(turning.fact().version, fact.version + 1)
+        try await expectEqual(done(), [.ledger])
         try await turning.undo()
-        #expect(try await done() == [])
+        try await expectEqual(done(), [])
     }
 }

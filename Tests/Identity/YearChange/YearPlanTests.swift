@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Identity
@@ -25,7 +26,7 @@ import Testing
             (["9А", "9Б", "10А", "10Б"], ["10А", "10Б", "11А", "11Б"]), (["1А", "4А"], ["2А", "-"]), (["11А", "12А"], ["12А", "-"]),
         ])
     func classes(_ names: [String], _ next: [String]) throws {
-        #expect(try plan(names).moves.map { $0.to?.compact ?? "-" } == next)
+        try expectEqual(plan(names).moves.map { $0.to?.compact ?? "-" }, next)
     }
 
     @Test("MV-9: a debt makes a promotion conditional, but nobody enters grade 5 or 10 or graduates with one, whatever was chosen before")

@@ -109,8 +109,8 @@ import Web
     @Test("AR-7: by default 2026/27 is kept through 2032, its summary through 2052") func terms() throws {
         let terms = KeepingTerms.usual
         #expect(terms.lastYear(of: .book, year: 2026) == 2032 && terms.lastYear(of: .summary, year: 2026) == 2052)
-        #expect(!terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2032-12-31")))
-        #expect(terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2033-01-01")))
+        expect(!terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2032-12-31")))
+        expect(terms.isOver(for: .book, year: 2026, on: try SeededYear.day("2033-01-01")))
     }
 
     @Test("AR-1, AR-9: gaps come first; two copies store each book once, also after one has died; a correction makes edition 2")
@@ -120,40 +120,40 @@ import Web
             let head = try await school.reader(school.director, client)
             let book = "/journal/classes/\(school.schoolClass.text)/book.pdf"
             _ = try await head.post(page + "/storing?year=2026")
-            #expect(try await round() == 0, "nothing is stored before its gaps were named")
-            #expect(try await head.get(page).body.contains("Пробелов в журналах:"))
-            #expect(try await school.reader(school.classTeacher, client).post(page + "/storing?year=2026").status == .notFound)
+            try await expectEqual(round(), 0, "nothing is stored before its gaps were named")
+            try await expect(head.get(page).body.contains("Пробелов в журналах:"))
+            try await expectEqual(school.reader(school.classTeacher, client).post(page + "/storing?year=2026").status, .notFound)
             for _ in 1...2 { _ = try await head.post(page + "/storing?year=2026") }
-            #expect(try await head.get(page).body.contains("Сохранено классов: 0 из 1"))
-            #expect(try await head.get(page + "/year.zip").status == .notFound)
+            try await expect(head.get(page).body.contains("Сохранено классов: 0 из 1"))
+            try await expectEqual(head.get(page + "/year.zip").status, .notFound)
 
             // A copy claims the class and stands still. Its claim runs out, and two others are at work when it wakes.
             let stalled = try #require(try await school.database.transaction { try ClassWork.claim(in: $0) })
-            #expect(try await round() == 0)
-            #expect(try await !isArchived())
+            try await expectEqual(round(), 0)
+            try await expect(!isArchived())
             _ = try await school.database.execute("update archive_class set claimed_until = now() - interval '1 second'")
             async let (one, other) = (round(), round())
             let late = try await stalled.run(at: Self.autumn, school.database, JournalService.parts(database: school.database).pages)
-            #expect(try await one + other + late == 2)
-            #expect(try await editions() == ["book1", "summary1"])
-            #expect(try await isArchived())
+            try await expectEqual(one + other + late, 2)
+            try await expectEqual(editions(), ["book1", "summary1"])
+            try await expect(isArchived())
             let first = try await head.bytes(book + "?period=2026")
-            #expect(try await PrintedText.pages(of: first).contains { $0.contains("редакция 1") && $0.contains("Белова") })
+            try await expect(PrintedText.pages(of: first).contains { $0.contains("редакция 1") && $0.contains("Белова") })
 
             // A comment is on no sheet, and a new name is no correction.
             _ = try await school.database.execute("update directory_person set surname = 'Чернова' where id = \(school.masha)")
             try await record([school.masha: CellEntry("4 Списала")], at: Self.autumn)
-            #expect(try await round() == 0)
-            #expect(try await head.bytes(book + "?period=2026") == first)
+            try await expectEqual(round(), 0)
+            try await expectEqual(head.bytes(book + "?period=2026"), first)
             try await record([school.masha: CellEntry("5")], at: Self.autumn + 60)
             try await round()
-            #expect(try await editions() == ["book1", "book2", "summary1"])
+            try await expectEqual(editions(), ["book1", "book2", "summary1"])
             try await setResult("5", isCorrection: true)
             try await round()
-            #expect(try await editions() == ["book1", "book2", "book3", "summary1", "summary2"])
-            #expect(try await head.get("/journal/classes/\(school.schoolClass.text)/papers?period=2026").body.contains("редакция 3"))
+            try await expectEqual(editions(), ["book1", "book2", "book3", "summary1", "summary2"])
+            try await expect(head.get("/journal/classes/\(school.schoolClass.text)/papers?period=2026").body.contains("редакция 3"))
             let kept = try await school.database.rows("select id from archive_volume where kind = 'book' and edition = 1", as: UUID.self)
-            #expect(try await head.bytes("\(page)/volumes/\(try #require(kept.first).text)") == first)
+            try await expectEqual(head.bytes("\(page)/volumes/\(try #require(kept.first).text)"), first)
 
             // An order fills in the council's decision; an erasure changes nothing that is stored.
             _ = try await school.database.execute(
@@ -163,20 +163,20 @@ import Web
                 values (\(UUID.v7()), 1, now(), \(school.school), \(school.egor), 'repeating', '2027-08-25', '14-у', '2027-06-01',
                     \(school.schoolClass), 2026, '7', '2027-05-28', false, false)
                 """)
-            #expect(try await round() == 2)
+            try await expectEqual(round(), 2)
             try await school.database.transaction { try WhatIsKept.book.forget(school.masha, in: $0) }
             _ = try await school.database.execute("update archive_year set surveyed_at = now() - interval '2 days'")
-            #expect(try await round() == 0)
+            try await expectEqual(round(), 0)
 
             // While the year is open again, editions wait.
             try await school.database.transaction { try ClosedYears.reopen(closedBy: school.school, school: school.school, in: $0) }
             try await record([school.egor: CellEntry("3")], at: Self.autumn + 120)
-            #expect(try await round() == 0)
+            try await expectEqual(round(), 0)
             _ = try await school.database.transaction {
                 try ClosedYears.close(through: 2026, school: school.school, change: nil, at: Self.autumn + 180, in: $0)
             }
-            #expect(try await round() == 1)
-            #expect(try await isArchived())
+            try await expectEqual(round(), 1)
+            try await expect(isArchived())
         }
     }
 
@@ -200,7 +200,7 @@ import Web
                     "corrections.csv|7Б|Биология|год|Белова Маша Петровна|4|5|Апелляция|А. П. Ветрова|2027-11-05 12:47",
                 ])
         }
-        #expect(try await school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self) == [1])
+        try await expectEqual(school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self), [1])
     }
 
     @Test("AR-8: a result stands under the class in which its period ended") func classOfResult() throws {
@@ -220,17 +220,17 @@ import Web
         let act = ["basis": "акт № 3 от 10.01.2033"]
         try await school.serve(at: SchoolZone.moscow.start(of: try SeededYear.day("2033-01-01"))) { client in
             let head = try await school.reader(school.director, client)
-            #expect(try await head.post(page + "/terms", ["books": "6", "summaries": "5"]).status == .unprocessableContent)
+            try await expectEqual(head.post(page + "/terms", ["books": "6", "summaries": "5"]).status, .unprocessableContent)
             _ = try await head.post(page + "/terms", ["books": "6", "summaries": "75"])
-            #expect(try await head.post(removal, act).body.contains("Классные журналы хранятся по 31 декабря 2033 года"))
+            try await expect(head.post(removal, act).body.contains("Классные журналы хранятся по 31 декабря 2033 года"))
             _ = try await head.post(page + "/terms", ["books": "5", "summaries": "75"])
-            #expect(try await head.post(removal, ["basis": " "]).body.contains("Укажите номер и дату акта"))
-            #expect(try await editions() == ["book1", "summary1"])
-            for _ in 1...2 { #expect(try await head.post(removal, act).status == .seeOther) }
-            #expect(try await head.get(page).body.contains("Ольга Сергеевна. Основание: акт № 3 от 10.01.2033"))
+            try await expect(head.post(removal, ["basis": " "]).body.contains("Укажите номер и дату акта"))
+            try await expectEqual(editions(), ["book1", "summary1"])
+            for _ in 1...2 { try await expectEqual(head.post(removal, act).status, .seeOther) }
+            try await expect(head.get(page).body.contains("Ольга Сергеевна. Основание: акт № 3 от 10.01.2033"))
             try await setResult("5", isCorrection: true)
             try await round()
-            #expect(try await editions() == ["summary1", "summary2"])
+            try await expectEqual(editions(), ["summary1", "summary2"])
             let lines = try await Self.unpack(try await head.bytes(page + "/year.zip"))
             #expect(!lines.contains("marks.csv") && lines.contains("results.csv"))
         }

@@ -27,7 +27,7 @@ import Web
             }
             let teacher = try await school.reader(school.stranger, client)
             let page = "/journal/groups/\(chess.text)/journal"
-            #expect(try await teacher.get("/journal/gradebook").body.contains(page), "it stands among his gradebooks")
+            try await expect(teacher.get("/journal/gradebook").body.contains(page), "it stands among his gradebooks")
             let opened = try await teacher.get(page)
             #expect(opened.status == .ok && opened.body.contains("Белова Маша"))
             let masha = "cell-\(school.masha.text)"
@@ -35,19 +35,19 @@ import Web
             let wrong = try await teacher.post("\(page)/2026-11-20", [masha: "7", egor: "н", "topic": "Дебют"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"7\"") && wrong.body.contains("value=\"Дебют\""))
             for _ in 1...2 {
-                #expect(try await teacher.post("\(page)/2026-11-20", [masha: "5", egor: "н", "topic": "Дебют"]).status == .seeOther)
+                try await expectEqual(teacher.post("\(page)/2026-11-20", [masha: "5", egor: "н", "topic": "Дебют"]).status, .seeOther)
             }
             let saved = try await teacher.get("\(page)?day=2026-11-20")
             for text in ["value=\"5\"", "value=\"Дебют\""] { #expect(saved.body.contains(text), "\(text)") }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let clubs = "/journal/children/\(school.masha.text)/clubs"
-            #expect(try await mother.get(school.diary).body.contains(clubs))
+            try await expect(mother.get(school.diary).body.contains(clubs))
             let read = try await mother.get(clubs)
             for text in ["Шахматы", "Дебют", "И.\u{a0}П.\u{a0}Чужих", "<span class=\"mark\">5</span>"] {
                 #expect(read.body.contains(text), "\(text)")
             }
             for seen in [opened, saved, read] { for wrong in ["[[", "{{", " style="] { #expect(!seen.body.contains(wrong)) } }
-            #expect(try await school.reader(school.biologist, client).get(page).status == .notFound)
+            try await expectEqual(school.reader(school.biologist, client).get(page).status, .notFound)
             let missed = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/missed")
             #expect(!missed.body.contains("Агапов Егор"))
             let report = try await school.reader(school.classTeacher, client).get("/journal/classes/\(school.schoolClass.text)/report.json")

@@ -78,16 +78,17 @@ import Web
             _ = try await teacher.post("\(journal)/2026-11-18", ["cell-\(school.masha.text)": "5", "topic": "Дебют"])
             _ = try await teacher.post("\(journal)/2026-11-19", ["topic": "Турнир"])
             let week = ["18 Шахматы 15:00–16:00 · Кабинет 21 · Дебют 5", "19 Шахматы Турнир", "21 Шахматы 11:00–12:00 · Кабинет 21"]
-            #expect(try await clubs(mother, diary + "2026-11-16") == week)
-            #expect(
-                try await clubs(mother, "/journal/timetable.json") == [
+            try await expectEqual(clubs(mother, diary + "2026-11-16"), week)
+            try await expectEqual(
+                clubs(mother, "/journal/timetable.json"),
+                [
                     "18 Шахматы 15:00–16:00 И. П. Чужих · 21", "21 Шахматы 11:00–12:00 И. П. Чужих · 21",
                 ])
-            #expect(try await clubs(teacher, "/journal/timetable.json").first == "16 Шахматы 15:00–16:00 21")
-            #expect(try await clubs(director, "/journal/timetable.json?of=room-21").count == 3)
-            #expect(try await clubs(director, "/journal/timetable.json?of=class-\(school.schoolClass.text)") == [])
+            try await expectEqual(clubs(teacher, "/journal/timetable.json").first, "16 Шахматы 15:00–16:00 21")
+            try await expectEqual(clubs(director, "/journal/timetable.json?of=room-21").count, 3)
+            try await expectEqual(clubs(director, "/journal/timetable.json?of=class-\(school.schoolClass.text)"), [])
             let egor = try await school.reader(school.egor, client, isPupil: true)
-            #expect(try await clubs(egor, "/journal/children/\(school.egor.text)/diary.json") == [])
+            try await expectEqual(clubs(egor, "/journal/children/\(school.egor.text)/diary.json"), [])
             let group = "/journal/groups/\(chess.text)"
             for (reader, page) in [(mother, school.diary), (mother, "/journal/timetable"), (director, group)] {
                 let seen = try await reader.get(page)
@@ -95,12 +96,12 @@ import Web
                 #expect(seen.body.contains("11:00–12:00"), "\(page)")
             }
 
-            #expect(try await director.post("\(group)/hours", ["times": "ср", "from": "2026-11-23"]).status == .unprocessableContent)
-            #expect(try await teacher.post("\(group)/hours", ["times": "", "from": "2026-11-23"]).status != .seeOther)
-            #expect(try await director.post("\(group)/hours", ["times": "чт 14:00-14:45", "from": "2026-11-23"]).status == .seeOther)
-            #expect(try await clubs(mother, diary + "2026-11-16") == week)
-            #expect(try await clubs(mother, diary + "2026-11-23") == ["26 Шахматы 14:00–14:45"])
-            #expect(try await clubs(mother, diary + "2027-01-04") == [], "the holidays")
+            try await expectEqual(director.post("\(group)/hours", ["times": "ср", "from": "2026-11-23"]).status, .unprocessableContent)
+            try await expect(teacher.post("\(group)/hours", ["times": "", "from": "2026-11-23"]).status != .seeOther)
+            try await expectEqual(director.post("\(group)/hours", ["times": "чт 14:00-14:45", "from": "2026-11-23"]).status, .seeOther)
+            try await expectEqual(clubs(mother, diary + "2026-11-16"), week)
+            try await expectEqual(clubs(mother, diary + "2026-11-23"), ["26 Шахматы 14:00–14:45"])
+            try await expectEqual(clubs(mother, diary + "2027-01-04"), [], "the holidays")
             let told = try await school.database.rows(
                 """
                 select day, lessons from class_day where class_id = \(chess) and day >= '2026-11-23' and lessons <> '[]' order by day
@@ -120,9 +121,9 @@ import Web
                 try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
                 return try await school.reader(person, client, kids: [school.masha])
             }
-            #expect(try await clubs(relative([.attendance]), "/journal/timetable.json") == [])
-            #expect(try await clubs(relative([.diary]), diary + "2026-11-16").first == "18 Шахматы 15:00–16:00 · Кабинет 21")
-            #expect(try await clubs(relative([.diary, .attendance]), diary + "2026-11-16").first?.hasSuffix("21 н") == true)
+            try await expectEqual(clubs(relative([.attendance]), "/journal/timetable.json"), [])
+            try await expectEqual(clubs(relative([.diary]), diary + "2026-11-16").first, "18 Шахматы 15:00–16:00 · Кабинет 21")
+            try await expectEqual(clubs(relative([.diary, .attendance]), diary + "2026-11-16").first?.hasSuffix("21 н"), true)
         }
     }
 
@@ -153,12 +154,12 @@ import Web
             }
             let egor = try await school.reader(school.egor, client, isPupil: true)
             let diary = "/journal/children/\(school.egor.text)/diary.json?week="
-            #expect(try await clubs(egor, diary + "2026-11-09") == ["10 Роботы 16:00–17:30"], "before the course begins")
-            #expect(try await clubs(egor, diary + "2026-11-16") == ["17 Роботы 16:00–17:30", "20 Логика 14:00–14:45"])
-            #expect(try await clubs(egor, diary + "2027-01-04") == ["5 Роботы 16:00–17:30"])
+            try await expectEqual(clubs(egor, diary + "2026-11-09"), ["10 Роботы 16:00–17:30"], "before the course begins")
+            try await expectEqual(clubs(egor, diary + "2026-11-16"), ["17 Роботы 16:00–17:30", "20 Логика 14:00–14:45"])
+            try await expectEqual(clubs(egor, diary + "2027-01-04"), ["5 Роботы 16:00–17:30"])
             let hours = ["times": "пн 9:00–10:00", "from": "2026-11-23"]
-            #expect(
-                try await school.reader(school.director, client).post("/journal/groups/\(course.text)/hours", hours).status == .conflict)
+            try await expectEqual(
+                school.reader(school.director, client).post("/journal/groups/\(course.text)/hours", hours).status, .conflict)
         }
     }
 
@@ -179,14 +180,14 @@ import Web
             }
             let club = ClubLessons.key(chess, wednesday).lessonID
             let change = "/journal/schools/\(school.school.text)/substitutions"
-            #expect(try await event(lesson) == "DTSTART:20261125T062500Z")
-            #expect(try await event(club) == "DTSTART:20261125T120000Z")
-            #expect(try await director.post("\(change)/\(wednesday)/\(lesson.text)/cancellation").status == .seeOther)
-            for _ in 1...2 { #expect(try await event(lesson) == "DTSTART:20261125T062500Z SEQUENCE:1 STATUS:CANCELLED") }
-            #expect(try await director.post("\(change)/\(wednesday)/\(lesson.text)/return").status == .seeOther)
-            #expect(try await event(lesson) == "DTSTART:20261125T062500Z SEQUENCE:2")
+            try await expectEqual(event(lesson), "DTSTART:20261125T062500Z")
+            try await expectEqual(event(club), "DTSTART:20261125T120000Z")
+            try await expectEqual(director.post("\(change)/\(wednesday)/\(lesson.text)/cancellation").status, .seeOther)
+            for _ in 1...2 { try await expectEqual(event(lesson), "DTSTART:20261125T062500Z SEQUENCE:1 STATUS:CANCELLED") }
+            try await expectEqual(director.post("\(change)/\(wednesday)/\(lesson.text)/return").status, .seeOther)
+            try await expectEqual(event(lesson), "DTSTART:20261125T062500Z SEQUENCE:2")
             _ = try await director.post("/journal/groups/\(chess.text)/hours", ["times": "ср 16:00–17:00", "from": "2026-11-23"])
-            #expect(try await event(club) == "DTSTART:20261125T130000Z SEQUENCE:1")
+            try await expectEqual(event(club), "DTSTART:20261125T130000Z SEQUENCE:1")
         }
     }
 
@@ -218,9 +219,9 @@ import Web
                 try Directory.apply([Told(person)], in: tx)
                 try Directory.apply([rights(teacher, .subjectTeacher)], in: tx)
             }
-            #expect(try await desk.get(page).body.contains("value=\"\(teacher.text)\""))
-            #expect(try await desk.post("\(page)/teachers", ["teacher": teacher.text, "from": "2026-11-20"]).status == .seeOther)
-            #expect(try await school.reader(teacher, client).get("\(page)/journal").status == .ok)
+            try await expect(desk.get(page).body.contains("value=\"\(teacher.text)\""))
+            try await expectEqual(desk.post("\(page)/teachers", ["teacher": teacher.text, "from": "2026-11-20"]).status, .seeOther)
+            try await expectEqual(school.reader(teacher, client).get("\(page)/journal").status, .ok)
         }
     }
 }

@@ -62,7 +62,7 @@ import Web
             let wrong = try await director.post(making, form("Робототехника", ["times": "вчера", "largest": "0"]))
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"вчера\"") && wrong.body.contains("Робототехника"))
             let (address, choosing) = try await offer(director, "Робототехника")
-            #expect(try await offer(director, "Робототехника").address == address, "sent twice it is one course")
+            try await expectEqual(offer(director, "Робототехника").address, address, "sent twice it is one course")
 
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let egor = try await school.reader(school.egor, client, isPupil: true)
@@ -71,14 +71,14 @@ import Web
             Self.isWhole(list)
             #expect(list.body.contains("Робототехника") && list.body.contains("1 свободное место"))
             Self.isWhole(try await masha.get(choosing))
-            for page in ["/journal/courses", choosing] { #expect(try await mother.get(page).status == .notFound, "\(page)") }
-            #expect(try await !mother.get(school.diary).body.contains("/journal/courses"))
+            for page in ["/journal/courses", choosing] { try await expectEqual(mother.get(page).status, .notFound, "\(page)") }
+            try await expect(!mother.get(school.diary).body.contains("/journal/courses"))
             let wish = ["period": try await periods(address)[0].text]
-            #expect(try await mother.post(choosing, wish).status == .notFound)
-            #expect(try await masha.post(choosing).status == .unprocessableContent, "no period")
+            try await expectEqual(mother.post(choosing, wish).status, .notFound)
+            try await expectEqual(masha.post(choosing).status, .unprocessableContent, "no period")
 
-            for pupil in [masha, masha, egor] { #expect(try await pupil.post(choosing, wish).status == .seeOther) }
-            #expect(try await states() == ["signedUp", "waiting"])
+            for pupil in [masha, masha, egor] { try await expectEqual(pupil.post(choosing, wish).status, .seeOther) }
+            try await expectEqual(states(), ["signedUp", "waiting"])
             let own = try await egor.get("/journal/courses")
             Self.isWhole(own)
             #expect(own.body.contains("в очереди") && own.body.contains("Вы первый в очереди"))
@@ -88,29 +88,29 @@ import Web
                 #expect(read.body.contains(text), "\(text)")
             }
             Self.isWhole(try await school.reader(school.biologist, client).get(address))
-            #expect(try await school.reader(school.stranger, client).get(address).status == .notFound)
+            try await expectEqual(school.reader(school.stranger, client).get(address).status, .notFound)
 
             // She takes it back: the place is his for two days, and he takes it.
-            #expect(try await masha.post("\(choosing)/withdrawal").status == .seeOther)
+            try await expectEqual(masha.post("\(choosing)/withdrawal").status, .seeOther)
             let asked = try await egor.get("/journal/courses")
             Self.isWhole(asked)
             #expect(asked.body.contains("Занять место") && asked.body.contains("22\u{a0}ноября, 12:47"))
-            for _ in 1...2 { #expect(try await egor.post("\(choosing)/answer", ["answer": "yes"]).status == .seeOther) }
-            #expect(try await states() == ["declined", "signedUp"])
+            for _ in 1...2 { try await expectEqual(egor.post("\(choosing)/answer", ["answer": "yes"]).status, .seeOther) }
+            try await expectEqual(states(), ["declined", "signedUp"])
 
             try await school.database.execute("update course_offer set closes_at = \(School.noon - 60)")
             for _ in 1...2 { try await settle() }
-            #expect(try await states() == ["declined", "admitted"])
+            try await expectEqual(states(), ["declined", "admitted"])
             let group = try #require(try await school.database.rows("select group_id from course_period", as: UUID?.self).first ?? nil)
             let journal = try await school.reader(school.biologist, client).get("/journal/groups/\(group.text)/journal")
             Self.isWhole(journal)
             #expect(journal.body.contains("Агапов Егор") && !journal.body.contains("Белова Маша"))
-            #expect(try await egor.get("/journal/courses").body.contains("зачислен"))
-            #expect(try await masha.post(choosing, wish).status == .conflict, "too late")
+            try await expect(egor.get("/journal/courses").body.contains("зачислен"))
+            try await expectEqual(masha.post(choosing, wish).status, .conflict, "too late")
             // He may go before it begins.
-            #expect(try await egor.post("\(choosing)/withdrawal").status == .seeOther)
+            try await expectEqual(egor.post("\(choosing)/withdrawal").status, .seeOther)
             let monday = try #require(Day("2026-12-07"))
-            #expect(try await school.database.read { try Directory.members(of: group, on: monday, in: $0) }.isEmpty)
+            try await expect(school.database.read { try Directory.members(of: group, on: monday, in: $0) }.isEmpty)
         }
     }
 
@@ -122,18 +122,18 @@ import Web
             let wish = ["period": try await periods(address)[0].text]
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let egor = try await school.reader(school.egor, client, isPupil: true)
-            for pupil in [masha, egor] { #expect(try await pupil.post(choosing, wish).status == .seeOther) }
+            for pupil in [masha, egor] { try await expectEqual(pupil.post(choosing, wish).status, .seeOther) }
             let more = ["title": "Шахматы", "teacher": school.stranger.text, "smallest": "1", "largest": "2"]
-            #expect(try await director.post(address, more).status == .seeOther)
-            #expect(try await states() == ["signedUp", "offered"])
+            try await expectEqual(director.post(address, more).status, .seeOther)
+            try await expectEqual(states(), ["signedUp", "offered"])
             let fewer = more.merging(["largest": "1"]) { $1 }
-            #expect(try await director.post(address, fewer).status == .unprocessableContent, "both are taken")
+            try await expectEqual(director.post(address, fewer).status, .unprocessableContent, "both are taken")
             try await settle(after: 47)
-            #expect(try await states() == ["signedUp", "offered"])
+            try await expectEqual(states(), ["signedUp", "offered"])
             try await settle(after: 49)
-            #expect(try await states() == ["signedUp", "declined"])
-            #expect(try await egor.get("/journal/courses").body.contains("место перешло следующему"))
-            #expect(try await egor.post("\(choosing)/answer", ["answer": "yes"]).status == .conflict)
+            try await expectEqual(states(), ["signedUp", "declined"])
+            try await expect(egor.get("/journal/courses").body.contains("место перешло следующему"))
+            try await expectEqual(egor.post("\(choosing)/answer", ["answer": "yes"]).status, .conflict)
         }
     }
 
@@ -150,10 +150,10 @@ import Web
             let wish = ["period": try await periods(robots)[0].text]
             let second = try await masha.post(choosingRobots, wish.merging(["second": try await periods(early)[0].text]) { $1 })
             #expect(second.status == .unprocessableContent && second.body.contains("Биология"))
-            #expect(try await masha.post(choosingRobots, wish).status == .seeOther)
+            try await expectEqual(masha.post(choosingRobots, wish).status, .seeOther)
             let other = try await masha.post(choosingChess, ["period": try await periods(chess)[0].text])
             #expect(other.status == .unprocessableContent && other.body.contains("Робототехника"))
-            #expect(try await states() == ["signedUp"])
+            try await expectEqual(states(), ["signedUp"])
         }
     }
 
@@ -166,12 +166,12 @@ import Web
             let wish = ["period": try await periods(robots)[0].text, "second": try await periods(chess)[0].text]
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let egor = try await school.reader(school.egor, client, isPupil: true)
-            for pupil in [masha, egor] { #expect(try await pupil.post(choosing, wish).status == .seeOther) }
+            for pupil in [masha, egor] { try await expectEqual(pupil.post(choosing, wish).status, .seeOther) }
             try await school.database.execute("update course_offer set closes_at = \(School.noon - 60)")
             try await settle()
-            #expect(try await states().sorted() == ["admitted", "notOpened", "notOpened"], "one place, for who came first")
-            #expect(try await masha.get("/journal/courses").body.contains("Вы перешли на второй выбор: Шахматы"))
-            #expect(try await egor.get("/journal/courses").body.contains("Можно выбрать другой курс"))
+            try await expectEqual(states().sorted(), ["admitted", "notOpened", "notOpened"], "one place, for who came first")
+            try await expect(masha.get("/journal/courses").body.contains("Вы перешли на второй выбор: Шахматы"))
+            try await expect(egor.get("/journal/courses").body.contains("Можно выбрать другой курс"))
         }
     }
 
@@ -182,16 +182,16 @@ import Web
             let wish = ["period": try await periods(address)[0].text]
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let egor = try await school.reader(school.egor, client, isPupil: true)
-            for pupil in [masha, egor] { #expect(try await pupil.post(choosing, wish).status == .seeOther) }
+            for pupil in [masha, egor] { try await expectEqual(pupil.post(choosing, wish).status, .seeOther) }
             try await school.database.execute("update course_offer set closes_at = \(School.noon - 60)")
             try await settle()
-            #expect(try await states() == ["admitted", "waiting"])
+            try await expectEqual(states(), ["admitted", "waiting"])
             let group = try #require(try await school.database.rows("select group_id from course_period", as: UUID?.self).first ?? nil)
-            #expect(try await director.post("\(address)/withdrawal").status == .conflict, "its group is there")
-            #expect(try await director.post("/journal/groups/\(group.text)/end").status == .seeOther)
+            try await expectEqual(director.post("\(address)/withdrawal").status, .conflict, "its group is there")
+            try await expectEqual(director.post("/journal/groups/\(group.text)/end").status, .seeOther)
             for _ in 1...2 { try await settle() }
-            #expect(try await states() == ["notOpened", "notOpened"])
-            #expect(try await director.post("\(address)/withdrawal").status == .seeOther)
+            try await expectEqual(states(), ["notOpened", "notOpened"])
+            try await expectEqual(director.post("\(address)/withdrawal").status, .seeOther)
         }
     }
 
@@ -207,10 +207,10 @@ import Web
             async let other = egor.post(choosing, wish)
             let seen = try await [one, other]
             #expect(seen.allSatisfy { $0.status == .seeOther })
-            #expect(try await states() == ["signedUp", "waiting"])
+            try await expectEqual(states(), ["signedUp", "waiting"])
             // Taken back by the school, it is nobody's.
-            #expect(try await director.post("\(address)/withdrawal").status == .seeOther)
-            #expect(try await states() == ["notOpened", "notOpened"])
+            try await expectEqual(director.post("\(address)/withdrawal").status, .seeOther)
+            try await expectEqual(states(), ["notOpened", "notOpened"])
         }
     }
 }

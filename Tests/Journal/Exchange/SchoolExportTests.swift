@@ -28,47 +28,47 @@ import Testing
             let teacher = try await school.reader(school.biologist, client)
             let head = try await school.reader(school.director, client)
             let form = ["topic": "Листья", "homework": "§ 13", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "н"]
-            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
             try await school.database.execute("update lesson set tenths = 15")
             try await school.database.execute(
                 """
                 insert into owed_mark (lesson_id, person_id, place, due_on, noted_by_name, noted_at)
                 select id, \(school.egor), 1, '2026-11-27', 'Ветрова', now() from lesson
                 """)
-            #expect(try await teacher.post(page, ["year": "2026", "marks": "yes"]).status == .notFound)
-            #expect(try await head.post(page, ["year": "2031", "marks": "yes"]).status == .unprocessableContent)
-            for _ in 1...2 { #expect(try await head.post(page, ["year": "2026", "marks": "yes"]).location == page) }
-            #expect(try await head.get(page).body.contains("<progress"))
-            #expect(try await head.get(page + "/oneroster.zip").status == .notFound)
+            try await expectEqual(teacher.post(page, ["year": "2026", "marks": "yes"]).status, .notFound)
+            try await expectEqual(head.post(page, ["year": "2031", "marks": "yes"]).status, .unprocessableContent)
+            for _ in 1...2 { try await expectEqual(head.post(page, ["year": "2026", "marks": "yes"]).location, page) }
+            try await expect(head.get(page).body.contains("<progress"))
+            try await expectEqual(head.get(page + "/oneroster.zip").status, .notFound)
 
             try await school.database.execute("update school_export set attempts = 1, seen_at = now()")
-            #expect(try await round.round(at: School.noon) == 0, "another process is at work")
+            try await expectEqual(round.round(at: School.noon), 0, "another process is at work")
             try await school.database.execute("update school_export set seen_at = now() - interval '1 minute'")
-            #expect(try await round.round(at: School.noon) == 1)
+            try await expectEqual(round.round(at: School.noon), 1)
             let ready = try await head.get(page).body
             #expect(ready.contains("оценок: 1") && !ready.contains("<progress") && !ready.contains("[["))
 
             let roster = try await head.bytes(page + "/oneroster.zip")
             let tables = try await head.bytes(page + "/tables.zip")
-            #expect(try text("results.csv", in: roster).contains("\(school.masha.text),fully graded,5,2026-11-20"))
+            try expect(text("results.csv", in: roster).contains("\(school.masha.text),fully graded,5,2026-11-20"))
             let users = try text("users.csv", in: roster)
             #expect(users.contains(school.mother.text) && !users.contains(school.otherMother.text))
-            #expect(try text("lessons.csv", in: tables).contains("7Б;;Биология;2026-11-20;3;Листья;§ 13"))
+            try expect(text("lessons.csv", in: tables).contains("7Б;;Биология;2026-11-20;3;Листья;§ 13"))
             #expect(ready.contains("Что не выгружается и почему") && ready.contains("Очереди, уведомления, счётчики"))
-            #expect(try text("classes.csv", in: roster).contains(/,7Б,07,[0-9a-f-]+,,homeroom,/))
-            #expect(try text("academicSessions.csv", in: roster).contains("2026-11-02,2026-12-29"))
-            #expect(try text("demographics.csv", in: roster).contains(school.masha.text))
+            try expect(text("classes.csv", in: roster).contains(/,7Б,07,[0-9a-f-]+,,homeroom,/))
+            try expect(text("academicSessions.csv", in: roster).contains("2026-11-02,2026-12-29"))
+            try expect(text("demographics.csv", in: roster).contains(school.masha.text))
             let owed: String = try text("owed-marks.csv", in: tables)
             #expect(owed.contains(/Агапов Егор[^;]*;7Б;;Биология;2026-11-20;3;[^;]*;2026-11-27;Ветрова;/))
-            #expect(try text("README.txt", in: tables).contains("study-contracts.csv"))
-            #expect(try text("marks.csv", in: tables).contains(#";5;"1,5";да;"#))
-            #expect(try text("absences.csv", in: tables).contains("Агапов Егор"))
-            #expect(try text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
-            #expect(try text("calendar.csv", in: tables).contains("2026-11-02;2026-12-28;период;2-я четверть"))
-            #expect(try await school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self) == [2])
+            try expect(text("README.txt", in: tables).contains("study-contracts.csv"))
+            try expect(text("marks.csv", in: tables).contains(#";5;"1,5";да;"#))
+            try expect(text("absences.csv", in: tables).contains("Агапов Егор"))
+            try expect(text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
+            try expect(text("calendar.csv", in: tables).contains("2026-11-02;2026-12-28;период;2-я четверть"))
+            try await expectEqual(school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self), [2])
 
-            #expect(try await round.round(at: School.noon + SchoolExport.life + 3600) == 1)
-            #expect(try await school.database.rows("select count(*) from school_export_piece", as: Int.self) == [0])
+            try await expectEqual(round.round(at: School.noon + SchoolExport.life + 3600), 1)
+            try await expectEqual(school.database.rows("select count(*) from school_export_piece", as: Int.self), [0])
         }
     }
 
@@ -77,12 +77,12 @@ import Testing
             let head = try await school.reader(school.director, client)
             _ = try await head.post(page, ["year": "2026", "marks": "no"])
             try await school.database.execute("update school_export set attempts = \(ExportRound.maximumAttempts)")
-            #expect(try await round.round(at: School.noon) == 0)
-            #expect(try await head.get(page).body.contains("notice--alarm"))
+            try await expectEqual(round.round(at: School.noon), 0)
+            try await expect(head.get(page).body.contains("notice--alarm"))
             _ = try await head.post(page, ["year": "2026", "marks": "no"])
-            #expect(try await round.round(at: School.noon) == 1)
-            #expect(Archive(try await head.bytes(page + "/tables.zip"))?.contains("marks.csv") == false)
-            #expect(Archive(try await head.bytes(page + "/tables.zip"))?.contains("debts.csv") == false)
+            try await expectEqual(round.round(at: School.noon), 1)
+            expectEqual(Archive(try await head.bytes(page + "/tables.zip"))?.contains("marks.csv"), false)
+            expectEqual(Archive(try await head.bytes(page + "/tables.zip"))?.contains("debts.csv"), false)
         }
     }
 
@@ -126,11 +126,11 @@ import Testing
             let preview = try #require(try await head.post(door, [:], file: "file", named: "school.zip", zip).location)
             let shown = try await head.get(preview).body
             #expect(shown.contains("Лосев Ян") && shown.contains("другого человека: Ветрова Анна"))
-            #expect(try await there() == [])
-            #expect(try await head.post(preview).status == .seeOther)
-            #expect(try await there() == ["7Б Алгебра", "Вторая subgroup", "Первая subgroup", "Первая Английский язык"])
+            try await expectEqual(there(), [])
+            try await expectEqual(head.post(preview).status, .seeOther)
+            try await expectEqual(there(), ["7Б Алгебра", "Вторая subgroup", "Первая subgroup", "Первая Английский язык"])
             let again = try #require(try await head.post(door, [:], file: "file", named: "school.zip", zip).location)
-            #expect(try await head.get(again + ".json", accept: "application/json").body.contains("\"mayTake\":false"))
+            try await expect(head.get(again + ".json", accept: "application/json").body.contains("\"mayTake\":false"))
         }
     }
 }

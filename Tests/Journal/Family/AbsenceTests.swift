@@ -47,14 +47,14 @@ private func day(_ text: String) -> Day { Day(text)! }
                 opened.status == .ok && opened.body.contains("value=\"illness\" checked") && opened.body.contains("value=\"2026-11-20\""))
             for wrong in ["[[", "{{", " style="] { #expect(!opened.body.contains(wrong)) }
             for _ in 1...2 {
-                #expect(
-                    try await mother.post(page, ["reason": "illness", "from": "2026-11-20", "until": "", "words": "кашель-7"]).status
-                        == .seeOther)
+                try await expectEqual(
+                    mother.post(page, ["reason": "illness", "from": "2026-11-20", "until": "", "words": "кашель-7"]).status,
+                    .seeOther)
             }
-            #expect(try await mother.get(page).body.contains("отправлена"))
+            try await expect(mother.get(page).body.contains("отправлена"))
 
             let teacher = try await school.reader(school.classTeacher, client)
-            #expect(try await teacher.get("/journal/my-class").location == today)
+            try await expectEqual(teacher.get("/journal/my-class").location, today)
             let seen = try await teacher.get(today)
             for text in ["Белова Маша", "болеет, сегодня", "кашель-7", "Подтвердить"] { #expect(seen.body.contains(text), "\(text)") }
             for wrong in ["[[", "{{", " style="] { #expect(!seen.body.contains(wrong)) }
@@ -67,27 +67,27 @@ private func day(_ text: String) -> Day { Day(text)! }
                 #expect(day.status == .ok && day.body.contains("Белова Маша") && !day.body.contains("/achievements"))
                 #expect(!day.body.contains(#"href="""#))
                 for text in ["болеет", "кашель-7", "/missed"] { #expect(day.body.contains(text) == readsNotes, "\(role): \(text)") }
-                #expect(try await specialist.get(today.replacing("/today", with: "/missed")).status == (readsNotes ? .ok : .notFound))
+                try await expectEqual(specialist.get(today.replacing("/today", with: "/missed")).status, readsNotes ? .ok : .notFound)
             }
             let button = try #require(seen.body.firstMatch(of: /action="([^"]+\/confirmation)"/)?.output.1)
-            for _ in 1...2 { #expect(try await teacher.post(String(button)).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(teacher.post(String(button)).status, .seeOther) }
             let answered = try await mother.get(page).body
             #expect(answered.contains("подтверждена") && answered.contains("И.\u{a0}П.\u{a0}Громова"))
             let told = try await told()
             #expect(
                 told.map(\.state) == [.sent, .confirmed] && told.map(\.version) == [1, 2] && told.allSatisfy { $0.personID == school.masha }
             )
-            #expect(
-                try await school.database.rows(
-                    "select count(*) from outbox where convert_from(body, 'UTF8') like '%кашель-7%'", as: Int.self) == [0])
+            try await expectEqual(
+                school.database.rows(
+                    "select count(*) from outbox where convert_from(body, 'UTF8') like '%кашель-7%'", as: Int.self), [0])
 
             for (person, isPupil) in [
                 (school.masha, true), (school.otherMother, false), (school.stranger, false), (school.biologist, false),
             ] {
                 let other = try await school.reader(person, client, isPupil: isPupil)
-                #expect(try await other.get(page).status == .notFound)
-                #expect(try await other.post(page, ["reason": "illness", "from": "2026-11-20"]).status == .notFound)
-                #expect(try await other.post(String(button)).status == .notFound)
+                try await expectEqual(other.get(page).status, .notFound)
+                try await expectEqual(other.post(page, ["reason": "illness", "from": "2026-11-20"]).status, .notFound)
+                try await expectEqual(other.post(String(button)).status, .notFound)
             }
         }
     }
@@ -105,30 +105,30 @@ private func day(_ text: String) -> Day { Day(text)! }
                 #expect(refused.status == .unprocessableContent && refused.body.contains(words), "\(form)")
                 #expect(refused.body.contains("value=\"family\" checked") && refused.body.contains("value=\"к бабушке\""), "\(form)")
             }
-            #expect(try await told().isEmpty)
+            try await expect(told().isEmpty)
 
-            #expect(try await mother.post(page, ["reason": "doctor", "from": "2026-11-25", "last": "2"]).status == .seeOther)
+            try await expectEqual(mother.post(page, ["reason": "doctor", "from": "2026-11-25", "last": "2"]).status, .seeOther)
             let id = try #require(try await told().first?.noteID)
             let own = "\(page)/\(id.text)"
-            #expect(try await mother.get("\(page)?correct=\(id.text)").body.contains("action=\"\(own)\""))
-            #expect(
-                try await mother.post(own, ["note": id.text, "reason": "doctor", "from": "2026-11-25", "until": "2026-11-27"]).status
-                    == .seeOther)
-            #expect(try await told().last?.until == day("2026-11-27"))
-            for _ in 1...2 { #expect(try await mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn") == true) }
+            try await expect(mother.get("\(page)?correct=\(id.text)").body.contains("action=\"\(own)\""))
+            try await expectEqual(
+                mother.post(own, ["note": id.text, "reason": "doctor", "from": "2026-11-25", "until": "2026-11-27"]).status,
+                .seeOther)
+            try await expectEqual(told().last?.until, day("2026-11-27"))
+            for _ in 1...2 { try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true) }
             let withdrawn = try await told()
             #expect(withdrawn.map(\.ended) == [false, false, true] && withdrawn.last?.state == .withdrawn)
-            #expect(try await mother.post(own, ["from": "2026-11-25"]).status == .notFound)
+            try await expectEqual(mother.post(own, ["from": "2026-11-25"]).status, .notFound)
 
             // Sent on Wednesday, its first day.
-            #expect(try await mother.post(page, ["reason": "illness", "from": "2026-11-18", "until": "2026-11-27"]).status == .seeOther)
+            try await expectEqual(mother.post(page, ["reason": "illness", "from": "2026-11-18", "until": "2026-11-27"]).status, .seeOther)
             try await school.database.execute("update absence_note set sent_at = sent_at - interval '2 days'")
             let running = try #require(try await told().last)
             let path = "\(page)/\(running.noteID.text)"
-            #expect(try await mother.post("\(path)/withdrawal").location?.hasSuffix("done=begun") == true)
-            #expect(try await mother.post(path, ["note": running.noteID.text, "until": "2026-11-18"]).status == .unprocessableContent)
-            #expect(
-                try await mother.post(path, ["note": running.noteID.text, "reason": "family", "until": "2026-11-25"]).status == .seeOther)
+            try await expectEqual(mother.post("\(path)/withdrawal").location?.hasSuffix("done=begun"), true)
+            try await expectEqual(mother.post(path, ["note": running.noteID.text, "until": "2026-11-18"]).status, .unprocessableContent)
+            try await expectEqual(
+                mother.post(path, ["note": running.noteID.text, "reason": "family", "until": "2026-11-25"]).status, .seeOther)
             let shorter = try #require(try await told().last)
             #expect(shorter.until == day("2026-11-25") && shorter.reason == .illness && !shorter.ended)
         }
@@ -142,22 +142,22 @@ private func day(_ text: String) -> Day { Day(text)! }
             let teacher = try await school.reader(school.classTeacher, client)
             // She was missed on Wednesday before anybody said why.
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
-            #expect(try await biologist.post(wednesday, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
-            #expect(try await mother.post(page, ["reason": "illness", "from": "2026-11-18", "until": "2026-11-20"]).status == .seeOther)
-            #expect(try await register() == ["absent"])
+            try await expectEqual(biologist.post(wednesday, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
+            try await expectEqual(mother.post(page, ["reason": "illness", "from": "2026-11-18", "until": "2026-11-20"]).status, .seeOther)
+            try await expectEqual(register(), ["absent"])
             let book = try await biologist.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
             #expect(book.contains("value=\"б\"") && book.contains("болеет"))
             let note = try #require(try await told().first)
-            #expect(
-                try await teacher.post("/journal/classes/\(school.schoolClass.text)/absence-notes/\(note.noteID.text)/confirmation").status
-                    == .seeOther)
-            #expect(try await register() == ["excused illness"])
-            #expect(try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
-            #expect(try await register() == ["excused illness", "excused illness"])
-            #expect(try await mother.get(school.diary).body.contains("<span aria-hidden=\"true\">б</span>"))
+            try await expectEqual(
+                teacher.post("/journal/classes/\(school.schoolClass.text)/absence-notes/\(note.noteID.text)/confirmation").status,
+                .seeOther)
+            try await expectEqual(register(), ["excused illness"])
+            try await expectEqual(biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
+            try await expectEqual(register(), ["excused illness", "excused illness"])
+            try await expect(mother.get(school.diary).body.contains("<span aria-hidden=\"true\">б</span>"))
             // Written down once, the lesson is as its teacher left it.
-            #expect(try await biologist.post(school.lesson, ["cell-\(school.masha.text)": ""]).status == .seeOther)
-            #expect(try await !biologist.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body.contains("value=\"б\""))
+            try await expectEqual(biologist.post(school.lesson, ["cell-\(school.masha.text)": ""]).status, .seeOther)
+            try await expect(!biologist.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body.contains("value=\"б\""))
         }
     }
 
@@ -167,23 +167,23 @@ private func day(_ text: String) -> Day { Day(text)! }
             let biologist = try await school.reader(school.biologist, client)
             let teacher = try await school.reader(school.classTeacher, client)
             for lesson in [school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2"), school.lesson] {
-                #expect(try await biologist.post(lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
+                try await expectEqual(biologist.post(lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
             }
             let address = "/journal/classes/\(school.schoolClass.text)"
             let form = ["pupil": school.masha.text, "reason": "notValid", "from": "2026-11-16", "until": "2026-11-22"]
-            #expect(try await teacher.post("\(address)/reasons", form.merging(["pupil": ""]) { $1 }).status == .unprocessableContent)
-            #expect(try await biologist.post("\(address)/reasons", form).status == .notFound)
-            #expect(try await teacher.post("\(address)/reasons", form).location?.hasSuffix("done=reason") == true)
-            #expect(try await teacher.post("\(address)/reasons", form).location?.hasSuffix("done=nothing") == true)
-            #expect(try await register() == ["absent notValid", "absent notValid"])
-            #expect(try await told().isEmpty)
-            #expect(try await teacher.post("\(address)/reasons", form.merging(["reason": "illness"]) { $1 }).status == .seeOther)
-            #expect(try await register() == ["excused illness", "excused illness"])
-            #expect(try await told().map(\.state) == [.confirmed])
+            try await expectEqual(teacher.post("\(address)/reasons", form.merging(["pupil": ""]) { $1 }).status, .unprocessableContent)
+            try await expectEqual(biologist.post("\(address)/reasons", form).status, .notFound)
+            try await expectEqual(teacher.post("\(address)/reasons", form).location?.hasSuffix("done=reason"), true)
+            try await expectEqual(teacher.post("\(address)/reasons", form).location?.hasSuffix("done=nothing"), true)
+            try await expectEqual(register(), ["absent notValid", "absent notValid"])
+            try await expect(told().isEmpty)
+            try await expectEqual(teacher.post("\(address)/reasons", form.merging(["reason": "illness"]) { $1 }).status, .seeOther)
+            try await expectEqual(register(), ["excused illness", "excused illness"])
+            try await expectEqual(told().map(\.state), [.confirmed])
             let missed = try await teacher.get("\(address)/missed")
             #expect(missed.status == .ok && missed.body.contains("Белова Маша") && !missed.body.contains("Агапов Егор"))
             for wrong in ["[[", "{{", " style="] { #expect(!missed.body.contains(wrong)) }
-            #expect(try await school.reader(school.director, client).get("/journal/my-class").status == .seeOther)
+            try await expectEqual(school.reader(school.director, client).get("/journal/my-class").status, .seeOther)
         }
     }
 
@@ -195,7 +195,7 @@ private func day(_ text: String) -> Day { Day(text)! }
                 passageID: .v7(), personID: school.egor, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: .entered,
                 occurredAt: School.noon.addingTimeInterval(-3600 * 4), receivedAt: School.noon, day: day("2026-11-20"), repaired: false)
             for _ in 1...2 { try await school.database.transaction { tx in try WhenSomebodyPasses.remember([passage, passage], in: tx) } }
-            #expect(try await school.database.rows("select count(*) from gate_passage", as: Int.self) == [1])
+            try await expectEqual(school.database.rows("select count(*) from gate_passage", as: Int.self), [1])
             let page = try await school.reader(school.classTeacher, client).get(today).body
             let missing = try #require(page.range(of: "id=\"troubles\""))
             let here = try #require(page.range(of: "id=\"here\""))
@@ -234,25 +234,25 @@ private func day(_ text: String) -> Day { Day(text)! }
                 passageID: .v7(), personID: school.masha, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: .entered,
                 occurredAt: School.noon.addingTimeInterval(-3600 * 4), receivedAt: School.noon, day: day("2026-11-20"), repaired: false)
             try await school.database.transaction { tx in try WhenSomebodyPasses.remember([entered], in: tx) }
-            #expect(
-                try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "н", "cell-\(school.egor.text)": "н"]).status
-                    == .seeOther)
+            try await expectEqual(
+                biologist.post(school.lesson, ["cell-\(school.masha.text)": "н", "cell-\(school.egor.text)": "н"]).status,
+                .seeOther)
             let round = DiscrepancyRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-            #expect(try await round.round(at: School.noon) == 0)
-            #expect(try await round.round(at: School.noon.addingTimeInterval(1800)) == 0)
+            try await expectEqual(round.round(at: School.noon), 0)
+            try await expectEqual(round.round(at: School.noon.addingTimeInterval(1800)), 0)
             let page = try await teacher.get(today).body
             #expect(page.contains("в школе с 8:47, но отмечено отсутствие: урок 3") && page.contains("отсутствие без записки: урок 3"))
             // Egor's is set right in time: nobody hears of it.
             let pupils = "/journal/classes/\(school.schoolClass.text)/pupils"
-            #expect(try await biologist.post("\(pupils)/\(school.egor.text)/settlement").status == .notFound)
-            for _ in 1...2 { #expect(try await teacher.post("\(pupils)/\(school.egor.text)/settlement").status == .seeOther) }
-            #expect(try await round.round(at: School.noon.addingTimeInterval(3600)) == 1)
-            #expect(try await round.round(at: School.noon.addingTimeInterval(3900)) == 0)
-            #expect(try await told() == ["markedAbsent 1 false"])
-            #expect(try await teacher.post("\(pupils)/\(school.masha.text)/settlement").status == .seeOther)
-            #expect(try await told() == ["markedAbsent 1 false", "markedAbsent 2 true"])
-            #expect(try await Set(register()) == ["present", "excused illness"])
-            #expect(try await !teacher.get(today).body.contains("Нужно уточнить"))
+            try await expectEqual(biologist.post("\(pupils)/\(school.egor.text)/settlement").status, .notFound)
+            for _ in 1...2 { try await expectEqual(teacher.post("\(pupils)/\(school.egor.text)/settlement").status, .seeOther) }
+            try await expectEqual(round.round(at: School.noon.addingTimeInterval(3600)), 1)
+            try await expectEqual(round.round(at: School.noon.addingTimeInterval(3900)), 0)
+            try await expectEqual(told(), ["markedAbsent 1 false"])
+            try await expectEqual(teacher.post("\(pupils)/\(school.masha.text)/settlement").status, .seeOther)
+            try await expectEqual(told(), ["markedAbsent 1 false", "markedAbsent 2 true"])
+            try await expectEqual(Set(register()), ["present", "excused illness"])
+            try await expect(!teacher.get(today).body.contains("Нужно уточнить"))
         }
     }
 }

@@ -21,7 +21,7 @@ import Web
         try await school.story { client in
             let biologist = try await school.reader(school.biologist, client)
             let form = ["work": "Контрольная; «Листья, корни»", "homework": "§ 13\nи рисунок"]
-            #expect(try await biologist.post(school.lesson, form).status == .seeOther)
+            try await expectEqual(biologist.post(school.lesson, form).status, .seeOther)
             try await school.database.transaction { tx in
                 _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n")).run(
                     school: school.school, in: tx)
@@ -64,12 +64,12 @@ import Web
                 #expect(events.contains(event), "\(event) is not in \(said)")
             }
             #expect(!events.contains { $0.hasPrefix("2026-11-27T") })
-            #expect(try await !mother.get(page).body.contains(String(address)), "it is shown once")
+            try await expect(!mother.get(page).body.contains(String(address)), "it is shown once")
             let link = try #require(try await school.database.rows("select id from calendar_link", as: UUID.self).first)
             let other = try await school.reader(school.classTeacher, client)
-            #expect(try await other.post("\(page)/\(link.text)/end").status == .notFound)
-            #expect(try await mother.post("\(page)/\(link.text)/end").status == .seeOther)
-            #expect(try await program.get(String(address)).status == .notFound)
+            try await expectEqual(other.post("\(page)/\(link.text)/end").status, .notFound)
+            try await expectEqual(mother.post("\(page)/\(link.text)/end").status, .seeOther)
+            try await expectEqual(program.get(String(address)).status, .notFound)
         }
     }
 
@@ -87,18 +87,18 @@ import Web
                 let lines = try #require(events.first { $0.contains("UID:\(lesson.text)@") }).components(separatedBy: "\r\n")
                 return lines.filter { line in ["SUMMARY", "SEQUENCE", "LAST-MODIFIED"].contains(where: line.hasPrefix) }
             }
-            #expect(try await event() == ["SUMMARY:Биология"])
+            try await expectEqual(event(), ["SUMMARY:Биология"])
             let change = "/journal/schools/\(school.school.text)/substitutions/2026-11-25/\(lesson.text)"
-            #expect(try await school.reader(school.director, client).post(change + "/cancellation").status == .seeOther)
+            try await expectEqual(school.reader(school.director, client).post(change + "/cancellation").status, .seeOther)
             let moment = School.noon.iso8601.prefix(19).filter { $0 != "-" && $0 != ":" }
-            #expect(try await event() == ["SUMMARY:Отменён: Биология", "SEQUENCE:1", "LAST-MODIFIED:\(moment)Z"])
+            try await expectEqual(event(), ["SUMMARY:Отменён: Биология", "SEQUENCE:1", "LAST-MODIFIED:\(moment)Z"])
             try await school.database.execute("update calendar_event set changed_at = '2026-11-19 10:00:07Z' where changes > 0")
-            #expect(try await event().last == "LAST-MODIFIED:20261119T100007Z", "reading it again changes nothing")
+            try await expectEqual(event().last, "LAST-MODIFIED:20261119T100007Z", "reading it again changes nothing")
 
             let whole = try await client.execute(uri: address, method: .get)
             let head = try await client.execute(uri: address, method: .head)
             #expect(head.status == .ok && head.headers == whole.headers && head.body.readableBytes == 0)
-            #expect(try await client.execute(uri: address + "x", method: .head).status == .notFound)
+            try await expectEqual(client.execute(uri: address + "x", method: .head).status, .notFound)
         }
     }
 
@@ -120,17 +120,17 @@ import Web
             let mothers = try await make(as: school.mother)
             let pupils = try await make(as: school.masha)
             try await hear([], at: School.noon - 1)
-            #expect(try await works(mothers))
+            try await expect(works(mothers))
             try await hear([], at: School.noon + 1)
-            #expect(try await !works(mothers))
+            try await expect(!works(mothers))
             // Made in a session that Identity had ended a moment before.
             let late = try await make(as: school.mother)
-            #expect(try await works(late))
+            try await expect(works(late))
             let sessions = try await school.database.rows(
                 "select session_id from calendar_link where person_id = \(school.mother) and not ended", as: UUID.self)
             try await hear(sessions, at: School.noon - 1)
-            #expect(try await !works(late))
-            #expect(try await works(pupils))
+            try await expect(!works(late))
+            try await expect(works(pupils))
         }
     }
 }

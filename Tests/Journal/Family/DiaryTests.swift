@@ -59,8 +59,8 @@ import Web
             }
             // Biology is on Wednesday and Friday; today is Friday, 20 November.
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
-            #expect(try await teacher.post(wednesday, ["homework": "§ 12"]).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, ["homework": "§ 13"]).status == .seeOther)
+            try await expectEqual(teacher.post(wednesday, ["homework": "§ 12"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13"]).status, .seeOther)
             var page = try await read()
             #expect(page.biology("20") == ["§ 12"] && page.biology("18") == [])
             // What a program has read until now says the same: what was given in the lesson.
@@ -68,14 +68,14 @@ import Web
             #expect(page.next?.title == "Задано на 25\u{a0}ноября, среда" && page.next?.tasks == [.init(subject: "Биология", text: "§ 13")])
             let next = try await read("?week=2026-11-23")
             #expect(next.biology("25") == ["§ 13"] && next.biology("27") == [] && next.next == nil)
-            #expect(try await teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-20"]).status == .unprocessableContent)
-            #expect(try await teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-27"]).status == .seeOther)
-            #expect(try await read("?week=2026-11-23").biology("27") == ["§ 13"])
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-20"]).status, .unprocessableContent)
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13", "due": "2026-11-27"]).status, .seeOther)
+            try await expectEqual(read("?week=2026-11-23").biology("27"), ["§ 13"])
             // On a Thursday there is no biology: the day itself says what is due.
-            #expect(try await teacher.post(school.lesson, ["due": "2026-11-26"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["due": "2026-11-26"]).status, .seeOther)
             page = try await read("?week=2026-11-23")
             #expect((page.left + page.right).filter { !$0.due.isEmpty }.map(\.date) == ["26\u{a0}ноября"])
-            #expect(try await mother.get(school.diary + "?week=2026-11-23").body.contains("§ 13"))
+            try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("§ 13"))
         }
     }
 
@@ -84,10 +84,10 @@ import Web
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await !mother.get(school.diary).body.contains("Тема:"))
-            #expect(try await teacher.post(school.lesson, ["topic": "Клетка <живая>"]).status == .seeOther)
-            #expect(
-                try await mother.get(school.diary).body.components(separatedBy: "Тема: Клетка &lt;живая&gt;").count == 2
+            try await expect(!mother.get(school.diary).body.contains("Тема:"))
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Клетка <живая>"]).status, .seeOther)
+            try await expectEqual(
+                mother.get(school.diary).body.components(separatedBy: "Тема: Клетка &lt;живая&gt;").count, 2
             )
         }
     }
@@ -98,16 +98,16 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await teacher.post(school.lesson, ["homework": "§ 13"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13"]).status, .seeOther)
             let lesson = try #require(try await school.database.rows("select id from lesson", as: UUID.self).first)
             let tick = "/journal/children/\(school.masha.text)/homework/\(lesson.text)"
             func boxes(_ reader: Browser) async throws -> [String] {
                 try await reader.get(school.diary).body.matches(of: /aria-checked="(\w+)"/).map { String($0.output.1) }
             }
-            #expect(try await boxes(masha) == ["false"])
-            #expect(try await boxes(mother) == [])
-            for _ in 1...2 { #expect(try await masha.post(tick, ["done": "1", "week": "2026-11-16"]).status == .seeOther) }
-            #expect(try await boxes(masha) == ["true"])
+            try await expectEqual(boxes(masha), ["false"])
+            try await expectEqual(boxes(mother), [])
+            for _ in 1...2 { try await expectEqual(masha.post(tick, ["done": "1", "week": "2026-11-16"]).status, .seeOther) }
+            try await expectEqual(boxes(masha), ["true"])
             let read = try await mother.get(school.diary).body
             #expect(read.contains("<del>§ 13</del>") && read.contains(">сделано<"))
             #expect(!read.contains("mark--n"), "nobody was absent")
@@ -116,19 +116,19 @@ import Web
             for day in 21...27 { days.append(try await mother.get("\(short)?day=2026-11-\(day)").body) }
             #expect(days.filter { !$0.isEmpty }.map { $0.contains("§ 13") && $0.contains("✓ сделано") } == [true])
             #expect(days.allSatisfy { !$0.contains("<form") })
-            #expect(try await masha.get("\(short)?day=2026-11-25").body.contains("aria-checked=\"true\""))
-            #expect(try await masha.post(tick, ["done": "1", "place": "home"]).location == "/notifier/home#set-\(school.masha.text)")
+            try await expect(masha.get("\(short)?day=2026-11-25").body.contains("aria-checked=\"true\""))
+            try await expectEqual(masha.post(tick, ["done": "1", "place": "home"]).location, "/notifier/home#set-\(school.masha.text)")
             // Nobody does it for him, and nobody ticks what was not given to him.
-            #expect(try await mother.post(tick, ["done": "0"]).status == .notFound)
+            try await expectEqual(mother.post(tick, ["done": "0"]).status, .notFound)
             let egor = try await school.reader(school.egor, client, isPupil: true)
-            #expect(try await egor.post(tick, ["done": "1"]).status == .notFound)
+            try await expectEqual(egor.post(tick, ["done": "1"]).status, .notFound)
             let nothing = tick.replacing(lesson.text, with: UUID.v7().text)
-            #expect(try await masha.post(nothing, ["done": "1"]).status == .notFound)
-            #expect(try await teacher.post(school.lesson, ["homework": "§ 13 и 14"]).status == .seeOther)
-            #expect(try await boxes(masha) == ["false"])
-            #expect(try await masha.post(tick, ["done": "1"]).status == .seeOther)
-            #expect(try await masha.post(tick, ["done": "0"]).status == .seeOther)
-            #expect(try await boxes(masha) == ["false"])
+            try await expectEqual(masha.post(nothing, ["done": "1"]).status, .notFound)
+            try await expectEqual(teacher.post(school.lesson, ["homework": "§ 13 и 14"]).status, .seeOther)
+            try await expectEqual(boxes(masha), ["false"])
+            try await expectEqual(masha.post(tick, ["done": "1"]).status, .seeOther)
+            try await expectEqual(masha.post(tick, ["done": "0"]).status, .seeOther)
+            try await expectEqual(boxes(masha), ["false"])
         }
     }
 
@@ -140,9 +140,9 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let form = ["topic": "Листья", "cell-\(school.masha.text)": "4", "cell-\(school.egor.text)": "5"]
-            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
-            #expect(try await teacher.post(wednesday, ["cell-\(school.egor.text)": "3"]).status == .seeOther)
+            try await expectEqual(teacher.post(wednesday, ["cell-\(school.egor.text)": "3"]).status, .seeOther)
             let (other, since) = (UUID.v7(), try #require(Day(firstDay)))
             let move = PupilChanged(
                 personID: school.masha, version: 2, schoolID: school.school, classID: other, accountNumber: "0270000001",
@@ -168,7 +168,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             for (typed, shown) in [("оп 10", "оп"), ("нб", "у/п"), ("H", "н")] {
-                #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": typed]).status == .seeOther)
+                try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": typed]).status, .seeOther)
                 let page = try await mother.get(school.diary).body
                 for sign in ["оп", "у/п", "н"] {
                     #expect(page.contains("<span aria-hidden=\"true\">\(sign)</span>") == (sign == shown), "\(typed)")

@@ -24,17 +24,17 @@ import Testing
         try await school.story { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let form = ["once": "of-a-telephone", "reason": "illness", "from": "2026-11-25", "until": ""]
-            for _ in 1...2 { #expect(try await mother.post(page, form).status == .seeOther) }
-            #expect(try await notes() == ["2026-11-25"])
+            for _ in 1...2 { try await expectEqual(mother.post(page, form).status, .seeOther) }
+            try await expectEqual(notes(), ["2026-11-25"])
             let id = try #require(try await school.database.rows("select id from absence_note", as: UUID.self).first)
-            #expect(try await mother.post("\(page)/\(id.text)/withdrawal").status == .seeOther)
+            try await expectEqual(mother.post("\(page)/\(id.text)/withdrawal").status, .seeOther)
             // What a browser was told of the first one has been forgotten long ago.
             try await school.database.execute("delete from web_sent_form")
-            #expect(try await mother.post(page, form).location?.hasSuffix("done=known") == true)
-            #expect(try await notes() == ["2026-11-25 ended"])
+            try await expectEqual(mother.post(page, form).location?.hasSuffix("done=known"), true)
+            try await expectEqual(notes(), ["2026-11-25 ended"])
             // Another day under the same number is another note.
-            #expect(try await mother.post(page, form.merging(["from": "2026-11-27"]) { $1 }).location?.hasSuffix("done=sent") == true)
-            #expect(try await notes() == ["2026-11-25 ended", "2026-11-27"])
+            try await expectEqual(mother.post(page, form.merging(["from": "2026-11-27"]) { $1 }).location?.hasSuffix("done=sent"), true)
+            try await expectEqual(notes(), ["2026-11-25 ended", "2026-11-27"])
         }
     }
 
@@ -57,15 +57,15 @@ import Testing
             let today = try await teacher.get("/journal/classes/\(school.schoolClass.text)/today").body
             let links = today.matches(of: /href="([^"]+\/files\/[^"]+)"/).map { String($0.output.1) }
             #expect(links.count == 2 && today.contains("Справка.pdf") && today.contains("Ещё.jpg"))
-            #expect(try await [teacher.bytes(links[0]), teacher.bytes(links[1])].contains(Data("одна".utf8)))
-            #expect(try await mother.get(page).body.contains(links[1]))
+            try await expect([teacher.bytes(links[0]), teacher.bytes(links[1])].contains(Data("одна".utf8)))
+            try await expect(mother.get(page).body.contains(links[1]))
             for (person, isPupil) in [(school.masha, true), (school.otherMother, false), (school.biologist, false)] {
                 let other = try await school.reader(person, client, isPupil: isPupil)
-                #expect(try await other.get(links[0]).status == .notFound)
-                #expect(try await other.post(files, [:], file: "files", named: "x", Data("x".utf8)).status == .notFound)
+                try await expectEqual(other.get(links[0]).status, .notFound)
+                try await expectEqual(other.post(files, [:], file: "files", named: "x", Data("x".utf8)).status, .notFound)
             }
             try await school.database.execute("delete from absence_note")
-            #expect(try await school.database.rows("select count(*) from attached_content", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from attached_content", as: Int.self), [0])
         }
     }
 
@@ -75,14 +75,14 @@ import Testing
             let teacher = try await school.reader(school.classTeacher, client)
             let address = "/journal/classes/\(school.schoolClass.text)/releases"
             let form = ["pupil": school.masha.text, "subject": "Биология", "from": "2026-11-16", "until": "2026-12-20"]
-            #expect(try await teacher.get(address).body.contains("Освобождённых нет"))
+            try await expect(teacher.get(address).body.contains("Освобождённых нет"))
             for wrong in [["pupil": ""], ["subject": ""], ["until": ""], ["until": "2026-11-01"]] {
-                #expect(try await teacher.post(address, form.merging(wrong) { $1 }).status == .unprocessableContent, "\(wrong)")
+                try await expectEqual(teacher.post(address, form.merging(wrong) { $1 }).status, .unprocessableContent, "\(wrong)")
             }
-            #expect(try await teacher.post(address, form.merging(["subject": "Танцы"]) { $1 }).status == .notFound)
+            try await expectEqual(teacher.post(address, form.merging(["subject": "Танцы"]) { $1 }).status, .notFound)
             let biologist = try await school.reader(school.biologist, client)
-            #expect(try await biologist.post(address, form).status == .notFound)
-            for _ in 1...2 { #expect(try await teacher.post(address, form).status == .seeOther) }
+            try await expectEqual(biologist.post(address, form).status, .notFound)
+            for _ in 1...2 { try await expectEqual(teacher.post(address, form).status, .seeOther) }
             let shown = try await teacher.get(address).body
             #expect(shown.contains("Белова Маша") && shown.components(separatedBy: "/end\"").count == 2)
             for wrong in ["[[", "{{", " style="] { #expect(!shown.contains(wrong)) }
@@ -91,12 +91,12 @@ import Testing
             let book = try await biologist.get(friday).body
             #expect(book.contains("placeholder=\"осв\"") && book.contains("освобождение до 20"))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get(school.diary).body.contains("<span aria-hidden=\"true\">осв</span>"))
+            try await expect(mother.get(school.diary).body.contains("<span aria-hidden=\"true\">осв</span>"))
 
             let button = try #require(shown.firstMatch(of: /action="([^"]+\/end)"/)?.output.1)
-            for _ in 1...2 { #expect(try await teacher.post(String(button)).status == .seeOther) }
-            #expect(try await teacher.get(address).body.contains("Освобождённых нет"))
-            #expect(try await !biologist.get(friday).body.contains("placeholder=\"осв\""))
+            for _ in 1...2 { try await expectEqual(teacher.post(String(button)).status, .seeOther) }
+            try await expect(teacher.get(address).body.contains("Освобождённых нет"))
+            try await expect(!biologist.get(friday).body.contains("placeholder=\"осв\""))
         }
     }
 }

@@ -77,7 +77,7 @@ import Web
             func read() async throws -> [Page.Figure] {
                 try JSONDecoder().decode(Page.self, from: Data(try await mother.get(address + ".json").body.utf8)).figures
             }
-            #expect(try await read().map(\.value) == ["нет данных", "нет данных", "нет данных", "нет данных", "0", "0"])
+            try await expectEqual(read().map(\.value), ["нет данных", "нет данных", "нет данных", "нет данных", "0", "0"])
             // Ten days ago Egor was better, since yesterday Masha is.
             try await mark([school.masha: "3", school.egor: "4"], of: school.schoolClass, at: school.school, number: 2, daysAgo: 10)
             try await mark([school.masha: "5", school.egor: "2"], of: school.schoolClass, at: school.school, work: "Пробный экзамен")
@@ -106,11 +106,11 @@ import Web
             }
             try await mark([pupil: "5"], of: theirClass, at: other)
             let round = StandingRound(database: school.database, logger: Logger(label: "test"))
-            for _ in 1...2 { #expect(try await round.round(at: School.noon) == 3) }
+            for _ in 1...2 { try await expectEqual(round.round(at: School.noon), 3) }
             figures = try await read()
             #expect(figures[1].value == "2 из 3" && figures[1].change == nil)
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
             figures = try await read()
             #expect(figures[4].value == "1" && figures[4].address == "/journal/children/\(school.masha.text)/results/missed")
             let page = try await mother.get(address)
@@ -126,7 +126,7 @@ import Web
             #expect(short.body.contains("▲ 1"))
             for wrong in ["[[", "{{", " style="] { #expect(!short.body.contains(wrong)) }
             let himself = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await himself.get(address + "/short").body == short.body)
+            try await expectEqual(himself.get(address + "/short").body, short.body)
         }
     }
 }

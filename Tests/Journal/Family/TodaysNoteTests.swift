@@ -23,7 +23,7 @@ import Web
 
     private func send(_ mother: Browser, _ form: [String: String] = [:]) async throws -> UUID {
         let form = ["reason": "illness", "from": "2026-11-20", "words": "кашель-7"].merging(form) { $1 }
-        #expect(try await mother.post(page, form).status == .seeOther)
+        try await expectEqual(mother.post(page, form).status, .seeOther)
         return try #require(try await school.database.rows("select id from absence_note where not ended", as: UUID.self).first)
     }
 
@@ -46,23 +46,23 @@ import Web
             let biologist = try await school.reader(school.biologist, client)
             let teacher = try await school.reader(school.classTeacher, client)
             // The school knew of Wednesday's illness by itself; on Friday she was missed before the note came.
-            #expect(
-                try await biologist.post(school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2"), [cell: "б"]).status == .seeOther)
-            #expect(try await biologist.post(school.lesson, [cell: "н"]).status == .seeOther)
+            try await expectEqual(
+                biologist.post(school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2"), [cell: "б"]).status, .seeOther)
+            try await expectEqual(biologist.post(school.lesson, [cell: "н"]).status, .seeOther)
             try await school.database.execute("update attendance set noted_at = noted_at - interval '1 hour'")
             let own = "\(page)/\(try await send(mother, ["from": "2026-11-18", "until": "2026-11-20"]).text)"
             _ = try await teacher.post(confirmation)
-            #expect(try await register() == ["excused illness", "excused illness"])
+            try await expectEqual(register(), ["excused illness", "excused illness"])
 
-            #expect(try await mother.post(own, ["reason": "doctor", "from": "2026-11-20", "last": "3"]).status == .seeOther)
+            try await expectEqual(mother.post(own, ["reason": "doctor", "from": "2026-11-20", "last": "3"]).status, .seeOther)
             let corrected = try await mother.get(page).body
             #expect(corrected.contains("отправлена") && corrected.contains("\(own)/withdrawal") && !corrected.contains("кашель-7"))
-            #expect(try await register() == ["excused illness", "absent"])
+            try await expectEqual(register(), ["excused illness", "absent"])
             _ = try await teacher.post(confirmation)
-            #expect(try await register() == ["excused illness", "excused valid"])
+            try await expectEqual(register(), ["excused illness", "excused valid"])
 
-            #expect(try await mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn") == true)
-            #expect(try await register() == ["excused illness", "absent"])
+            try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true)
+            try await expectEqual(register(), ["excused illness", "absent"])
         }
     }
 
@@ -73,12 +73,12 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let own = "\(page)/\(try await send(mother, ["reason": "family"]).text)"
             try await school.database.execute("update absence_note set sent_at = sent_at - interval '1 day'")
-            #expect(try await mother.post(own, ["until": "2026-11-25"]).status == .seeOther)
+            try await expectEqual(mother.post(own, ["until": "2026-11-25"]).status, .seeOther)
             let stored = try await school.database.rows("select concat_ws(' ', reason, words, until_on) from absence_note", as: String.self)
             #expect(stored == ["family кашель-7 2026-11-25"])
-            #expect(try await school.reader(school.biologist, client).post(school.lesson, [cell: "у/п"]).status == .seeOther)
-            #expect(try await mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn") == true)
-            #expect(try await register() == ["absent"])
+            try await expectEqual(school.reader(school.biologist, client).post(school.lesson, [cell: "у/п"]).status, .seeOther)
+            try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true)
+            try await expectEqual(register(), ["absent"])
         }
     }
 
@@ -97,7 +97,7 @@ import Web
             }
             let short = "\(page)-in-short?week=2026-11-18"
             try await hear(1, isSaved: false)
-            #expect(try await mother.get(short).body.contains("платить нужно только за то, что ребёнок съест"))
+            try await expect(mother.get(short).body.contains("платить нужно только за то, что ребёнок съест"))
             try await hear(2, isSaved: true)
             try await hear(1, isSaved: false)
             for address in [school.diary, short] {
@@ -105,10 +105,10 @@ import Web
                 #expect(seen.contains("болеет, сегодня") && seen.contains("отменено, деньги не спишутся"), "\(address)")
                 for wrong in ["кашель-7", "[[", "{{"] { #expect(!seen.contains(wrong)) }
             }
-            #expect(try await !mother.get("\(page)-in-short?day=2026-11-18").body.contains("болеет"))
+            try await expect(!mother.get("\(page)-in-short?day=2026-11-18").body.contains("болеет"))
             let masha = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await !masha.get(school.diary).body.contains("болеет"))
-            #expect(try await masha.get(short).status == .notFound)
+            try await expect(!masha.get(school.diary).body.contains("болеет"))
+            try await expectEqual(masha.get(short).status, .notFound)
 
             for (version, topics) in [(2, [.diary, .attendance]), (3, [.diary, .meals])] as [(Int64, [Topic])] {
                 let grant = Guardianship(childID: school.masha, topics: topics, isPrimary: false, until: nil)
@@ -127,10 +127,10 @@ import Web
                 insert into meal_cut_off (menu_id, school_id, day, order_until, version, ended)
                 values (\(UUID.v7()), \(school.school), \(friday), \(School.noon - 3600), 1, false)
                 """)
-            #expect(try await mother.get(page).body.contains("останется отменённым"))
+            try await expect(mother.get(page).body.contains("останется отменённым"))
             _ = try await mother.post("\(page)/\(id.text)/withdrawal")
-            #expect(try await mother.get(page).body.contains("остаётся отменённым"))
-            #expect(try await !mother.get(school.diary).body.contains("болеет"))
+            try await expect(mother.get(page).body.contains("остаётся отменённым"))
+            try await expect(!mother.get(school.diary).body.contains("болеет"))
         }
     }
 
@@ -139,16 +139,16 @@ import Web
             let other = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 8, letter: "А", ended: false)
             try await school.database.transaction { try Directory.apply([Told(other)], in: $0) }
             let director = try await school.reader(school.director, client)
-            func expect(_ words: String) async throws {
+            func expectPage(_ words: String) async throws {
                 for address in ["/journal/my-class", "/journal/classes/\(school.schoolClass.text)/today"] {
-                    #expect(try await director.get(address).body.contains(words), "\(address): \(words)")
+                    try await expect(director.get(address).body.contains(words), "\(address): \(words)")
                 }
             }
             // The note counts before any lesson is written down.
             _ = try await send(try await school.reader(school.mother, client, kids: [school.masha]))
-            try await expect("отсутствует 1 ученик<")
+            try await expectPage("отсутствует 1 ученик<")
             _ = try await school.reader(school.biologist, client).post(school.lesson, [cell: "б", "cell-\(school.egor.text)": "н"])
-            try await expect("отсутствуют 2 ученика, причина неизвестна: 1<")
+            try await expectPage("отсутствуют 2 ученика, причина неизвестна: 1<")
         }
     }
 }

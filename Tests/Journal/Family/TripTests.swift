@@ -44,24 +44,24 @@ import Testing
             try await hear(1, on: friday)
             let book = try await biologist.get(school.gradebook + School.biology + "&day=2026-11-20&number=3").body
             #expect(book.contains("value=\"у/п\"") && book.contains("Планетарий"))
-            #expect(try await biologist.get(school.lesson + "/keypad").body.contains("В поездке:"))
-            #expect(try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
-            #expect(try await register() == ["excused valid"])
+            try await expect(biologist.get(school.lesson + "/keypad").body.contains("В поездке:"))
+            try await expectEqual(biologist.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
+            try await expectEqual(register(), ["excused valid"])
             try await hear(3, on: friday, ended: true)
             try await hear(2, on: friday)
-            #expect(try await register() == ["absent"])
-            #expect(try await !mother.get(school.diary).body.contains("Планетарий"))
+            try await expectEqual(register(), ["absent"])
+            try await expect(!mother.get(school.diary).body.contains("Планетарий"))
             try await hear(4, on: friday, until: "10:30")
-            #expect(try await register() == ["absent"], "it is back when the lesson begins")
+            try await expectEqual(register(), ["absent"], "it is back when the lesson begins")
             try await hear(5, on: friday, until: "13:00")
-            #expect(try await register() == ["excused valid"])
+            try await expectEqual(register(), ["excused valid"])
             let teacher = try await school.reader(school.classTeacher, client)
             let today: String = try await teacher.get("/journal/classes/\(school.schoolClass.text)/today").body
             #expect(today.contains("Планетарий"))
 
             try await hear(6, on: friday + 2)
-            #expect(try await register() == ["absent"])
-            #expect(try await mother.get(school.diary).body.contains("<b>Планетарий</b>: 10:00–12:00, Садовая, 5"))
+            try await expectEqual(register(), ["absent"])
+            try await expect(mother.get(school.diary).body.contains("<b>Планетарий</b>: 10:00–12:00, Садовая, 5"))
             let places: [String] = try await school.database.read { [friday] tx in
                 guard let child = try Directory.child(school.masha, in: tx) else { return [] }
                 let events = try SchoolEvents.of(child, on: friday, .moscow, holidays: "", cancelled: { $0 }, in: tx)
@@ -80,11 +80,11 @@ import Testing
                 async let agreed: Void = hear(2 * turn, on: friday)
                 async let withdrawn: Void = hear(2 * turn + 1, on: friday, ended: true)
                 _ = try await (agreed, withdrawn)
-                #expect(try await register() == ["absent"])
+                try await expectEqual(register(), ["absent"])
             }
             try await school.database.transaction { try WhatIsKept.book.forget(school.masha, in: $0) }
             try await hear(12, on: friday, ended: true)
-            #expect(try await school.database.rows("select count(*) from trip_place", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from trip_place", as: Int.self), [0])
         }
     }
 
@@ -105,10 +105,10 @@ import Testing
                 return today.pupils.first { $0.child.id == school.masha }?.day
             }
             let day: PupilDay = try #require(found)
-            #expect(day.place(at: try time("11:00")) == .excused)
-            for text in ["9:55", "11:00", "12:10"] { #expect(day.discrepancy(at: try time(text)) == nil, "\(text)") }
+            expectEqual(day.place(at: try time("11:00")), .excused)
+            for text in ["9:55", "11:00", "12:10"] { expect(day.discrepancy(at: try time(text)) == nil, "\(text)") }
             let late = Discrepancy(kind: .leftEarly, lessons: [4], passedAt: try time("9:50"))
-            #expect(day.discrepancy(at: try time("12:30")) == late)
+            expectEqual(day.discrepancy(at: try time("12:30")), late)
         }
     }
 }

@@ -22,28 +22,28 @@ import Web
             let pupil = try await school.reader(school.masha, client, isPupil: true)
             let classmate = try await school.reader(school.egor, client, isPupil: true)
             let others = "/journal/children/\(school.egor.text)/diary"
-            #expect(try await teacher.get(tasks).status == .ok)
+            try await expectEqual(teacher.get(tasks).status, .ok)
             let form = ["once": "1", "text": "Рабочий лист", "pupil": school.masha.text]
             let sheet = Data("Лист о клетке".utf8)
-            for _ in 1...2 { #expect(try await teacher.post(tasks, form, file: "files", named: "лист.txt", sheet).status == .seeOther) }
-            #expect(try await school.database.rows("select count(*) from attached_file", as: Int.self) == [1], "it is given once")
-            #expect(try await teacher.get(school.gradebook + School.biology).body.contains("отдельным ученикам (1)"))
+            for _ in 1...2 { try await expectEqual(teacher.post(tasks, form, file: "files", named: "лист.txt", sheet).status, .seeOther) }
+            try await expectEqual(school.database.rows("select count(*) from attached_file", as: Int.self), [1], "it is given once")
+            try await expect(teacher.get(school.gradebook + School.biology).body.contains("отдельным ученикам (1)"))
             let page = try await mother.get(school.diary).body
             #expect(page.contains("Рабочий лист") && page.contains("лист.txt") && page.contains("индивидуальное задание"))
             let file = String(try #require(page.firstMatch(of: /href="([^"]+\/extra-homework\/[^"]+\/files\/[^"]+)"/)?.output.1))
-            for reader in [mother, pupil] { #expect(try await reader.bytes(file) == sheet) }
+            for reader in [mother, pupil] { try await expectEqual(reader.bytes(file), sheet) }
             let export = try await pupil.get("/journal/kept").body.replacing("\\/", with: "/")
             #expect(export.contains("Рабочий лист") && export.contains("\"\(file)\""))
-            #expect(try await !classmate.get("/journal/kept").body.contains("Рабочий лист"))
-            #expect(try await !classmate.get(others).body.contains("Рабочий лист"))
-            #expect(try await classmate.get(file).status == .notFound)
-            #expect(try await classmate.get(file.replacing(school.masha.text, with: school.egor.text)).status == .notFound)
-            #expect(try await school.reader(school.otherMother, client).get(file).status == .notFound)
+            try await expect(!classmate.get("/journal/kept").body.contains("Рабочий лист"))
+            try await expect(!classmate.get(others).body.contains("Рабочий лист"))
+            try await expectEqual(classmate.get(file).status, .notFound)
+            try await expectEqual(classmate.get(file.replacing(school.masha.text, with: school.egor.text)).status, .notFound)
+            try await expectEqual(school.reader(school.otherMother, client).get(file).status, .notFound)
 
             let withdrawal = try #require(try await teacher.get(tasks).body.firstMatch(of: /action="([^"]+withdrawal)"/)?.output.1)
-            for _ in 1...2 { #expect(try await teacher.post(String(withdrawal)).status == .seeOther) }
-            #expect(try await !mother.get(school.diary).body.contains("Рабочий лист"))
-            #expect(try await school.database.rows("select count(*) from attached_file", as: Int.self) == [0])
+            for _ in 1...2 { try await expectEqual(teacher.post(String(withdrawal)).status, .seeOther) }
+            try await expect(!mother.get(school.diary).body.contains("Рабочий лист"))
+            try await expectEqual(school.database.rows("select count(*) from attached_file", as: Int.self), [0])
             // Others are told once of each, for whom it is and for which day: the Wednesday's lesson.
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.homework.changed.v1' order by seq", as: String.self)
@@ -60,15 +60,15 @@ import Web
                 let wrong = try await teacher.post(tasks, form)
                 #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
-            #expect(try await teacher.post(tasks, ["text": "Доклад", "due": "2026-11-27"]).status == .seeOther)
+            try await expectEqual(teacher.post(tasks, ["text": "Доклад", "due": "2026-11-27"]).status, .seeOther)
             for pupil in [school.masha, school.egor] {
                 let reader = try await school.reader(pupil, client, isPupil: true)
                 let diary = "/journal/children/\(pupil.text)/diary"
-                #expect(try await reader.get(diary + "?week=2026-11-23").body.contains("Доклад"))
-                #expect(try await !reader.get(diary + "?week=2026-11-16").body.contains("Доклад"))
+                try await expect(reader.get(diary + "?week=2026-11-23").body.contains("Доклад"))
+                try await expect(!reader.get(diary + "?week=2026-11-16").body.contains("Доклад"))
             }
-            #expect(try await school.reader(school.stranger, client).get(tasks).status == .notFound)
-            #expect(try await school.reader(school.mother, client, kids: [school.masha]).get(tasks).status == .notFound)
+            try await expectEqual(school.reader(school.stranger, client).get(tasks).status, .notFound)
+            try await expectEqual(school.reader(school.mother, client, kids: [school.masha]).get(tasks).status, .notFound)
         }
     }
 }

@@ -32,7 +32,7 @@ import Web
                     "was-weight": "1", "weight": "1",
                 ]
             }
-            #expect(try await director.post(school.lesson, form("4", topic: "Листья", homework: "§ 13")).status == .seeOther)
+            try await expectEqual(director.post(school.lesson, form("4", topic: "Листья", homework: "§ 13")).status, .seeOther)
             let asked = try await teacher.post(school.lesson, form("5", topic: "Корни"))
             #expect(asked.status == .conflict)
             for text in [
@@ -42,18 +42,18 @@ import Web
                 #expect(asked.body.contains(text), "\(text)")
             }
             #expect(!asked.body.contains("take-homework") && !asked.body.contains("take-cell-\(school.egor.text)"))
-            #expect(try await marks() == ["4"])
+            try await expectEqual(marks(), ["4"])
             // The page that asks says what stands there now; he keeps his mark and the other's topic.
             var decided = form("5", topic: "Корни", homework: "§ 13")
             decided["was-\(school.masha.text)"] = "4"
             decided["was-topic"] = "Листья"
             decided["was-homework"] = "§ 13"
             for (name, choice) in [("take-cell-\(school.masha.text)", ""), ("take-topic", "")] { decided[name] = choice }
-            #expect(try await teacher.post(school.lesson, decided).status == .conflict, "no choice is no decision")
+            try await expectEqual(teacher.post(school.lesson, decided).status, .conflict, "no choice is no decision")
             decided["take-cell-\(school.masha.text)"] = "mine"
             decided["take-topic"] = "theirs"
-            #expect(try await teacher.post(school.lesson, decided).status == .seeOther)
-            #expect(try await marks() == ["5"])
+            try await expectEqual(teacher.post(school.lesson, decided).status, .seeOther)
+            try await expectEqual(marks(), ["5"])
             let lesson = try await school.database.rows("select topic || '/' || homework from lesson", as: String.self)
             #expect(lesson == ["Листья/§ 13"])
         }
@@ -88,19 +88,19 @@ import Web
             #expect(page.status == .ok && page.body.contains("/gradebook?subject=") && page.body.contains("day=2026-11-20"))
             let written = try await teacher.post(school.remarks, ["text": "Забыла форму", "for": "parents", "lesson": lesson])
             #expect(written.location?.contains("lesson=2026-11-20%2F3") == true)
-            #expect(try await teacher.get(written.location ?? "").body.contains("Записано."))
+            try await expect(teacher.get(written.location ?? "").body.contains("Записано."))
             let id = try await school.database.rows("select id from remark where subject = 'Биология'", as: UUID.self)[0]
             let own = school.remarks + "/" + id.text
-            #expect(try await teacher.get(school.remarks + "?correct=\(id.text)").body.contains("action=\"\(own)\""))
-            for path in [own, own + "/withdrawal"] { #expect(try await classTeacher.post(path, ["text": "чужое"]).status == .notFound) }
-            #expect(try await teacher.post(own, ["text": " "]).status == .unprocessableContent)
-            #expect(try await teacher.post(own, ["text": "Забыла тетрадь"]).status == .seeOther)
+            try await expect(teacher.get(school.remarks + "?correct=\(id.text)").body.contains("action=\"\(own)\""))
+            for path in [own, own + "/withdrawal"] { try await expectEqual(classTeacher.post(path, ["text": "чужое"]).status, .notFound) }
+            try await expectEqual(teacher.post(own, ["text": " "]).status, .unprocessableContent)
+            try await expectEqual(teacher.post(own, ["text": "Забыла тетрадь"]).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let corrected = try await mother.get(school.diary).body
             #expect(corrected.contains("Забыла тетрадь") && !corrected.contains("Забыла форму"))
-            #expect(try await teacher.post(own + "/withdrawal", [:]).status == .seeOther)
-            #expect(try await !mother.get(school.diary).body.contains("Забыла"))
-            #expect(try await teacher.post(own, ["text": "снова"]).status == .notFound)
+            try await expectEqual(teacher.post(own + "/withdrawal", [:]).status, .seeOther)
+            try await expect(!mother.get(school.diary).body.contains("Забыла"))
+            try await expectEqual(teacher.post(own, ["text": "снова"]).status, .notFound)
             let told = try await school.database.rows(
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.remark.changed.v1' order by seq", as: String.self)
             #expect(told.count == 3 && told.last?.contains("\"ended\":true") == true)
@@ -120,23 +120,23 @@ import Web
                 )
             }
             for id in [first, first, second] {
-                #expect(try await teacher.post(school.remarks, ["id": id, "text": "Шумела", "for": "parents"]).status == .seeOther)
+                try await expectEqual(teacher.post(school.remarks, ["id": id, "text": "Шумела", "for": "parents"]).status, .seeOther)
             }
-            #expect(try await texts() == ["Шумела"])
+            try await expectEqual(texts(), ["Шумела"])
             let asked = try await teacher.post(school.remarks, ["id": first, "text": "Шумела и пела", "for": "parents"])
             #expect(asked.status == .conflict && asked.body.contains("«Шумела»") && asked.body.contains("Шумела и пела</textarea>"))
             let written = try #require(try await school.database.rows("select id from remark", as: UUID.self).first).text
             #expect(asked.body.contains("name=\"corrects\" value=\"\(written)\"") && !asked.body.contains("name=\"id\" value=\"\(first)\""))
             let corrected = ["id": second, "text": "Шумела и пела", "for": "parents", "corrects": written]
-            #expect(try await teacher.post(school.remarks, corrected).status == .seeOther)
-            #expect(try await texts() == ["Шумела и пела"])
+            try await expectEqual(teacher.post(school.remarks, corrected).status, .seeOther)
+            try await expectEqual(texts(), ["Шумела и пела"])
             // For other readers nothing is corrected: it would show the pupil what was for his parents, or hide what he had read.
             let forBoth = try await teacher.post(school.remarks, ["id": first, "text": "Хорошо пела", "for": "both"])
             #expect(forBoth.status == .conflict && !forBoth.body.contains("name=\"corrects\""))
-            #expect(
-                try await teacher.post(school.remarks, ["id": second, "text": "Хорошо пела", "for": "both", "corrects": written]).status
-                    == .seeOther)
-            #expect(try await texts() == ["Хорошо пела", "Шумела и пела"])
+            try await expectEqual(
+                teacher.post(school.remarks, ["id": second, "text": "Хорошо пела", "for": "both", "corrects": written]).status,
+                .seeOther)
+            try await expectEqual(texts(), ["Хорошо пела", "Шумела и пела"])
         }
     }
 
@@ -177,7 +177,7 @@ import Web
             for path in [
                 school.diary, school.diary + ".json", school.remarks, "/journal/kept", "/journal/children/\(school.masha.text)/kept",
             ] {
-                #expect(try await !pupil.get(path).body.contains("тайна"), "\(path)")
+                try await expect(!pupil.get(path).body.contains("тайна"), "\(path)")
             }
             // JR-15, JR-16: each in a section of its own, for the parents; for the pupil the comments alone.
             let words = "/journal/children/\(school.masha.text)/results/words"

@@ -47,40 +47,41 @@ import Web
     @Test("JR-21: a press is recorded at once, counts once however late it comes again, and can be undone") func once() async throws {
         try await school.story { client in
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.get("/journal/gradebook").body.contains("href=\"\(keypad)\""))
-            #expect(try await teacher.post(school.lesson, ["topic": "Листья", "keypad": "1"]).location == keypad + "?saved=1#plan")
+            try await expect(teacher.get("/journal/gradebook").body.contains("href=\"\(keypad)\""))
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "keypad": "1"]).location, keypad + "?saved=1#plan")
             let first = UUID.v7().text
             let second = UUID.v7().text
-            #expect(try await press("3", by: teacher, ["press": first]) == 303)
+            try await expectEqual(press("3", by: teacher, ["press": first]), 303)
             // It waited behind the first, and knows the cell as empty.
-            #expect(try await press("5", by: teacher, ["press": second]) == 303)
+            try await expectEqual(press("5", by: teacher, ["press": second]), 303)
             try await press("5", by: teacher)
             try await press("3", by: teacher, ["press": first])
-            #expect(try await cells() == ["5"])
+            try await expectEqual(cells(), ["5"])
             let page = try await teacher.get(keypad).body
             #expect(page.contains("Записано: Белова Маша, 5") && page.contains("name=\"undone\" value=\"\(second)\""))
             #expect(page.contains("оценки 5; средний 5,00") && !page.contains("[[") && !page.contains("{{"))
 
-            for _ in 1...2 { #expect(try await press("undo", by: teacher, ["undone": second]) == 303) }
+            for _ in 1...2 { try await expectEqual(press("undo", by: teacher, ["undone": second]), 303) }
             try await press("5", by: teacher, ["press": second])
-            #expect(try await cells() == ["3"])
-            #expect(try await teacher.get(keypad).body.contains("Отменено: Белова Маша, 5"))
-            #expect(try await school.database.rows("select version::integer from mark", as: Int.self) == [3])
+            try await expectEqual(cells(), ["3"])
+            try await expect(teacher.get(keypad).body.contains("Отменено: Белова Маша, 5"))
+            try await expectEqual(school.database.rows("select version::integer from mark", as: Int.self), [3])
 
             for _ in 1...2 { try await press("4", by: teacher, ["work": "Д"]) }
             try await press("comment", by: teacher, ["work": "Д", "comment": "аккуратно"])
-            #expect(try await cells() == ["3", "4 аккуратно"])
-            #expect(
-                try await school.database.rows("select topic || ': ' || title from lesson, further_work", as: String.self) == [
+            try await expectEqual(cells(), ["3", "4 аккуратно"])
+            try await expectEqual(
+                school.database.rows("select topic || ': ' || title from lesson, further_work", as: String.self),
+                [
                     "Листья: Домашняя работа"
                 ])
-            #expect(try await press("remark", by: teacher) == 303)
-            #expect(try await press("1", by: teacher) == 422, "the school has no such mark")
-            #expect(try await press("5", by: teacher, ["pupil": ""]) == 422)
-            #expect(try await press("5", by: teacher, ["pupil": school.mother.text]) == 404)
-            #expect(try await press("5", by: teacher, ["teacher": school.director.text]) == 404)
-            #expect(try await press("5", by: school.reader(school.stranger, client)) == 404)
-            #expect(try await cells() == ["3", "4 аккуратно"])
+            try await expectEqual(press("remark", by: teacher), 303)
+            try await expectEqual(press("1", by: teacher), 422, "the school has no such mark")
+            try await expectEqual(press("5", by: teacher, ["pupil": ""]), 422)
+            try await expectEqual(press("5", by: teacher, ["pupil": school.mother.text]), 404)
+            try await expectEqual(press("5", by: teacher, ["teacher": school.director.text]), 404)
+            try await expectEqual(press("5", by: school.reader(school.stranger, client)), 404)
+            try await expectEqual(cells(), ["3", "4 аккуратно"])
         }
     }
 
@@ -93,11 +94,11 @@ import Web
             try await press("4", by: head)
             let asked = try await teacher.post(keypad, ["key": "5", "pupil": school.masha.text, "press": own])
             #expect(asked.status == .conflict && asked.body.contains("Этот урок уже изменили") && asked.body.contains("Записать «5»"))
-            #expect(try await cells() == ["4"])
-            #expect(try await press("5", by: teacher, ["press": own, was: "4"]) == 303)
-            #expect(try await press("3", by: head, [was: "5"]) == 303)
-            #expect(try await press("undo", by: teacher, ["undone": own]) == 409)
-            #expect(try await cells() == ["3"])
+            try await expectEqual(cells(), ["4"])
+            try await expectEqual(press("5", by: teacher, ["press": own, was: "4"]), 303)
+            try await expectEqual(press("3", by: head, [was: "5"]), 303)
+            try await expectEqual(press("undo", by: teacher, ["undone": own]), 409)
+            try await expectEqual(cells(), ["3"])
         }
     }
 
@@ -108,18 +109,18 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let head = try await school.reader(school.director, client)
             let later = keypad.replacing("2026-11-20", with: "2026-11-27")
-            #expect(try await press("5", by: teacher, at: later) == 422)
-            #expect(try await press("present", by: teacher, at: later) == 422)
-            #expect(try await school.database.rows("select count(*) from lesson", as: Int.self) == [0])
-            #expect(try await press("5", by: teacher, ["ahead": "1"], at: later) == 303)
+            try await expectEqual(press("5", by: teacher, at: later), 422)
+            try await expectEqual(press("present", by: teacher, at: later), 422)
+            try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
+            try await expectEqual(press("5", by: teacher, ["ahead": "1"], at: later), 303)
 
-            #expect(try await head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status == .seeOther)
-            #expect(try await press("5", by: teacher) == 422)
-            #expect(try await !teacher.get(keypad).body.contains("value=\"erase\""))
-            #expect(try await press("5", by: head) == 422)
-            #expect(try await cells() == [])
-            #expect(try await press("5", by: head, ["reason": "Пропущена при переносе"]) == 303)
-            #expect(try await cells() == ["5"])
+            try await expectEqual(head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status, .seeOther)
+            try await expectEqual(press("5", by: teacher), 422)
+            try await expect(!teacher.get(keypad).body.contains("value=\"erase\""))
+            try await expectEqual(press("5", by: head), 422)
+            try await expectEqual(cells(), [])
+            try await expectEqual(press("5", by: head, ["reason": "Пропущена при переносе"]), 303)
+            try await expectEqual(cells(), ["5"])
         }
     }
 
@@ -135,13 +136,13 @@ import Web
                 """)
             let hinted = try await teacher.get(keypad).body
             #expect(hinted.contains("<b>Агапов</b>") && hinted.components(separatedBy: "н?").count == 2)
-            #expect(try await school.database.rows("select count(*) from attendance", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
             let token = UUID.v7().text
             try await press("absent", by: teacher, ["away": school.egor.text, "press": token])
-            #expect(try await [cells(), cells(of: school.egor)] == [[], ["н"]])
-            #expect(try await teacher.get(keypad).body.contains("На уроке 1 из 2"))
+            try await expectEqual([cells(), cells(of: school.egor)], [[], ["н"]])
+            try await expect(teacher.get(keypad).body.contains("На уроке 1 из 2"))
             try await press("undo", by: teacher, ["undone": token])
-            #expect(try await cells(of: school.egor) == [])
+            try await expectEqual(cells(of: school.egor), [])
         }
     }
 
@@ -163,11 +164,11 @@ import Web
                 try await mother.get(path).body.components(separatedBy: "mark--note").count - 1
             }
             _ = try await teacher.post(school.lesson, ["work": "Ответ на уроке", "cell-\(school.masha.text)": "5"])
-            #expect(try await [corners(school.diary), corners(card)] == [0, 0])
+            try await expectEqual([corners(school.diary), corners(card)], [0, 0])
             try await press("4", by: teacher, ["work": "С"])
-            #expect(try await [corners(school.diary), corners(card)] == [1, 1])
-            #expect(try await mother.get(card).body.contains(">×2</small>"))
-            #expect(try await mother.get(card).body.contains("есть пояснение"))
+            try await expectEqual([corners(school.diary), corners(card)], [1, 1])
+            try await expect(mother.get(card).body.contains(">×2</small>"))
+            try await expect(mother.get(card).body.contains("есть пояснение"))
             let holidays = try await mother.get(school.diary + "?week=2027-01-04").body
             #expect(holidays.components(separatedBy: "Каникулы").count == 2 && !holidays.contains("<section class=\"day"))
         }

@@ -23,7 +23,7 @@ import Web
                 #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"\(field)-wrong\""), "\(field)")
                 #expect(refused.body.contains("value=\"\(text)\"") && refused.body.contains("value=\"5\""), "\(field)")
             }
-            #expect(try await school.database.rows("select count(*) from lesson", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
         }
     }
 
@@ -33,7 +33,7 @@ import Web
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
             let form = ["topic": " Строение  клетки", "was-topic": "", "homework": "§ 12", "due": "27.11.2026", "was-due": ""]
-            for _ in 1...2 { #expect(try await teacher.post(school.lesson, form).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(teacher.post(school.lesson, form).status, .seeOther) }
             let page = try await teacher.get(school.gradebook + School.biology).body
             #expect(page.contains("value=\"Строение клетки\"") && page.contains("value=\"2026-11-27\""))
         }
@@ -44,9 +44,9 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             for page in ["gradebook", "register"] {
                 let address = "/journal/classes/\(school.schoolClass.text)/\(page)"
-                #expect(try await teacher.get(address).status == .ok)
+                try await expectEqual(teacher.get(address).status, .ok)
                 for subject in ["", String(repeating: "x", count: 501)] {
-                    #expect(try await teacher.get("\(address)?subject=\(subject)").status == .notFound)
+                    try await expectEqual(teacher.get("\(address)?subject=\(subject)").status, .notFound)
                 }
             }
         }
@@ -60,9 +60,9 @@ import Web
             for (number, readers) in [nil, "", "parents", "Both", " both", "yes", "both"].enumerated() {
                 var form = ["text": "Слова \(number)"]
                 form["for"] = readers
-                #expect(try await teacher.post("/journal/children/\(school.masha.text)/remarks", form).status == .seeOther)
-                #expect(try await mother.get(school.diary).body.contains("Слова \(number)"))
-                #expect(try await pupil.get(school.diary).body.contains("Слова \(number)") == (readers == "both"), "\(number)")
+                try await expectEqual(teacher.post("/journal/children/\(school.masha.text)/remarks", form).status, .seeOther)
+                try await expect(mother.get(school.diary).body.contains("Слова \(number)"))
+                try await expectEqual(pupil.get(school.diary).body.contains("Слова \(number)"), readers == "both", "\(number)")
             }
         }
     }
@@ -72,7 +72,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let refused = try await teacher.post(school.lesson + "/homework", ["text": "Доклад", "pupil": "Маша"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("class=\"wrong\"") && refused.body.contains("Доклад"))
-            #expect(try await school.database.rows("select count(*) from homework_task", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from homework_task", as: Int.self), [0])
         }
     }
 
@@ -82,8 +82,8 @@ import Web
             let address = "/journal/children/\(school.masha.text)/absence"
             let refused = try await mother.post(address, ["from": "25.11.2026", "first": "15"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"first-wrong\""))
-            #expect(try await mother.post(address, ["from": "25.11.2026"]).status == .seeOther)
-            #expect(try await school.database.rows("select from_on from absence_note", as: Day.self).map(\.iso) == ["2026-11-25"])
+            try await expectEqual(mother.post(address, ["from": "25.11.2026"]).status, .seeOther)
+            try await expectEqual(school.database.rows("select from_on from absence_note", as: Day.self).map(\.iso), ["2026-11-25"])
         }
     }
 

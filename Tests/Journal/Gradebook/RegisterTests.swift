@@ -37,7 +37,7 @@ import Web
             ]
             for (lesson, hers, his) in typed {
                 let form = ["topic": "Тема \(lesson)", masha: hers, egor: his]
-                #expect(try await teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status == .seeOther)
+                try await expectEqual(teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status, .seeOther)
             }
             try await school.database.execute(
                 """
@@ -54,7 +54,7 @@ import Web
             #expect(read.rows[0].cells.map(\.text) == ["5", "", "", "осв"])
             #expect(read.rows[1].cells.map(\.text) == ["н", "н", "н 4", "н"] && read.rows[1].average == "4,00")
             for other in [school.stranger, school.mother] {
-                #expect(try await school.reader(other, client).get(path + School.biology).status == .notFound)
+                try await expectEqual(school.reader(other, client).get(path + School.biology).status, .notFound)
             }
         }
     }
@@ -65,12 +65,12 @@ import Web
             let director = try await school.reader(school.director, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let missed = "/journal/children/\(school.masha.text)/results/missed"
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status == .seeOther)
-            #expect(try await mother.get(missed).body.contains("1 урок"))
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "н"]).status, .seeOther)
+            try await expect(mother.get(missed).body.contains("1 урок"))
             let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-20")), number: 3).lessonID
             let change = "/journal/schools/\(school.school.text)/substitutions/2026-11-20/\(lesson.text)/cancellation"
-            #expect(try await director.post(change).status == .seeOther)
-            #expect(try await !mother.get(missed).body.contains("1 урок"))
+            try await expectEqual(director.post(change).status, .seeOther)
+            try await expect(!mother.get(missed).body.contains("1 урок"))
         }
     }
 }

@@ -18,24 +18,24 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let roll = "\(school.lesson)/roll"
             let book = school.gradebook + School.biology + "&day=2026-11-20&number=3"
-            #expect(try await teacher.get("/journal/gradebook").body.contains("action=\"\(roll)\""))
-            #expect(try await teacher.get(book).body.contains("Все были"))
-            #expect(try await school.reader(school.stranger, client).post(roll).status == .notFound)
-            #expect(try await teacher.post(roll.replacing("2026-11-20", with: "2026-11-27")).status == .conflict)
-            #expect(try await teacher.post(roll.replacing("/3/", with: "/4/")).status == .notFound, "history is not hers")
-            #expect(try await school.database.rows("select count(*) from lesson", as: Int.self) == [0])
+            try await expect(teacher.get("/journal/gradebook").body.contains("action=\"\(roll)\""))
+            try await expect(teacher.get(book).body.contains("Все были"))
+            try await expectEqual(school.reader(school.stranger, client).post(roll).status, .notFound)
+            try await expectEqual(teacher.post(roll.replacing("2026-11-20", with: "2026-11-27")).status, .conflict)
+            try await expectEqual(teacher.post(roll.replacing("/3/", with: "/4/")).status, .notFound, "history is not hers")
+            try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
 
-            for _ in 1...2 { #expect(try await teacher.post(roll).location == "/journal/gradebook?saved=1") }
+            for _ in 1...2 { try await expectEqual(teacher.post(roll).location, "/journal/gradebook?saved=1") }
             let day = try await teacher.get("/journal/gradebook?saved=1").body
             #expect(day.contains("на уроке были все") && day.contains("осталось записать: тему, домашнее задание<") && !day.contains(roll))
-            #expect(try await !teacher.get(book).body.contains("Все были"))
-            #expect(try await school.database.rows("select count(*) from attendance", as: Int.self) == [0])
+            try await expect(!teacher.get(book).body.contains("Все были"))
+            try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
 
             // Pressed on an old page, it leads to the absence that was marked meanwhile.
-            #expect(try await teacher.post(school.lesson, ["topic": "Листья", "cell-\(school.masha.text)": "н"]).status == .seeOther)
-            #expect(try await teacher.post(roll).location?.contains("/gradebook?subject=") == true)
-            #expect(
-                try await school.database.rows("select topic || ' ' || state from lesson, attendance", as: String.self) == ["Листья absent"]
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "cell-\(school.masha.text)": "н"]).status, .seeOther)
+            try await expectEqual(teacher.post(roll).location?.contains("/gradebook?subject="), true)
+            try await expectEqual(
+                school.database.rows("select topic || ' ' || state from lesson, attendance", as: String.self), ["Листья absent"]
             )
         }
     }
@@ -44,8 +44,8 @@ import Web
         let closing = "/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7"
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.get("/journal/gradebook").body.contains("Все были"))
-            #expect(try await school.reader(school.director, client).post(closing).status == .seeOther)
+            try await expect(teacher.get("/journal/gradebook").body.contains("Все были"))
+            try await expectEqual(school.reader(school.director, client).post(closing).status, .seeOther)
             let day = try await teacher.get("/journal/gradebook").body
             #expect(day.contains("Биология") && !day.contains("Все были"))
         }

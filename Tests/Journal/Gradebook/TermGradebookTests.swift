@@ -23,7 +23,7 @@ import Web
     {
         try await school.story { [school] client in
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.post(school.lesson, ["topic": "Листья", "cell-\(school.masha.text)": "5"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "cell-\(school.masha.text)": "5"]).status, .seeOther)
             let page = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-11&number=2").body
             for lesson in ["2026-11-06&amp;number=3", "2026-11-13&amp;number=3", "2026-11-18&amp;number=2", "2026-11-20&amp;number=3"] {
                 #expect(page.contains("&amp;day=\(lesson)"), "\(lesson)")
@@ -51,11 +51,11 @@ import Web
             #expect(before.contains("осталось записать: тему, домашнее задание, кого не было"))
             #expect(before.contains("href=\"/journal/assets/gradebook.webmanifest\"") && before.contains("каб. 12"))
             #expect(before.contains("-й урок, "))
-            #expect(try await teacher.get("/journal/assets/gradebook.webmanifest").body.contains("Звонок: журнал"))
+            try await expect(teacher.get("/journal/assets/gradebook.webmanifest").body.contains("Звонок: журнал"))
             // Nobody was absent: that is known as soon as somebody has saved the lesson.
-            #expect(try await teacher.post(school.lesson, ["topic": "Листья"]).status == .seeOther)
-            #expect(try await teacher.get("/journal/gradebook").body.contains("осталось записать: домашнее задание<"))
-            #expect(try await teacher.post(school.lesson, ["topic": "Листья", "homework": "§ 13"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья"]).status, .seeOther)
+            try await expect(teacher.get("/journal/gradebook").body.contains("осталось записать: домашнее задание<"))
+            try await expectEqual(teacher.post(school.lesson, ["topic": "Листья", "homework": "§ 13"]).status, .seeOther)
             let after = try await teacher.get("/journal/gradebook").body
             let unwritten = after.components(separatedBy: "<li class=\"own-lesson").filter { $0.contains("осталось записать") }
             #expect(unwritten.count == 1 && unwritten[0].contains("2026-11-18"), "Wednesday's lesson alone")
@@ -71,18 +71,18 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let card = "/journal/children/\(school.masha.text)/results"
             let column = "<th scope=\"col\"><span>1</span></th>"
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "3"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "3"]).status, .seeOther)
             let usual = try await mother.get(card).body
             #expect(usual.contains("value=\"2\">2</button>") && !usual.contains("value=\"1\">1</button>"))
-            #expect(try await !teacher.get("/journal/report").body.contains(column))
+            try await expect(!teacher.get("/journal/report").body.contains(column))
 
-            #expect(try await director.post(rules, Self.usual.merging(["givesOnes": "yes"]) { $1 }).status == .seeOther)
-            #expect(try await mother.get(card).body.contains("value=\"1\">1</button>"))
+            try await expectEqual(director.post(rules, Self.usual.merging(["givesOnes": "yes"]) { $1 }).status, .seeOther)
+            try await expect(mother.get(card).body.contains("value=\"1\">1</button>"))
             let cells = ["cell-\(school.masha.text)": "1 по работам", "cell-\(school.egor.text)": "2 по работам"]
             let form = ["subject": "Биология", "year": "2026", "part": "1"].merging(cells) { $1 }
-            #expect(try await teacher.post("/journal/classes/\(school.schoolClass.text)/results", form).status == .seeOther)
-            #expect(try await teacher.get("/journal/report").body.contains(column))
-            #expect(try await teacher.get("/journal/report.json").body.contains("\"counts\":[0,0,0,1,1,0,0]"))
+            try await expectEqual(teacher.post("/journal/classes/\(school.schoolClass.text)/results", form).status, .seeOther)
+            try await expect(teacher.get("/journal/report").body.contains(column))
+            try await expect(teacher.get("/journal/report.json").body.contains("\"counts\":[0,0,0,1,1,0,0]"))
         }
     }
 
@@ -94,10 +94,10 @@ import Web
             let results = "/journal/classes/\(school.schoolClass.text)/results" + School.biology + "&part=1"
             let refused = try await teacher.post(school.lesson, [cell: "1"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("Оценка от 2 до 5"))
-            #expect(try await director.post(rules, Self.usual.merging(["givesOnes": "yes"]) { $1 }).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, [cell: "1 списал"]).status == .seeOther)
-            #expect(try await teacher.get(school.gradebook + School.biology).body.contains("самая низкая оценка в вашей школе"))
-            #expect(try await school.database.rows("select value from mark where not ended", as: String.self) == ["1"])
+            try await expectEqual(director.post(rules, Self.usual.merging(["givesOnes": "yes"]) { $1 }).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [cell: "1 списал"]).status, .seeOther)
+            try await expect(teacher.get(school.gradebook + School.biology).body.contains("самая низкая оценка в вашей школе"))
+            try await expectEqual(school.database.rows("select value from mark where not ended", as: String.self), ["1"])
             func proposal() async throws -> String {
                 try await school.database.read { [school] tx in
                     let marks = try WorkMark.of(
@@ -105,14 +105,14 @@ import Web
                     return try AssessmentRules.of(school: school.school, in: tx).proposal(Average(marks), held: 1, missed: 0)
                 }
             }
-            #expect(try await proposal() == "1")
-            #expect(try await teacher.get(results).status == .ok)
-            #expect(try await director.post(rules, Self.usual.merging(["givesOnes": "no"]) { $1 }).status == .seeOther)
-            #expect(try await proposal() == "2")
+            try await expectEqual(proposal(), "1")
+            try await expectEqual(teacher.get(results).status, .ok)
+            try await expectEqual(director.post(rules, Self.usual.merging(["givesOnes": "no"]) { $1 }).status, .seeOther)
+            try await expectEqual(proposal(), "2")
             let again = [cell: "1 списал", "was-\(school.masha.text)": "1 списал", "topic": "Листья"]
-            #expect(try await teacher.post(school.lesson, again).status == .seeOther, "nobody has touched it")
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.egor.text)": "1"]).status == .unprocessableContent)
-            #expect(try await school.database.rows("select value from mark where not ended", as: String.self) == ["1"])
+            try await expectEqual(teacher.post(school.lesson, again).status, .seeOther, "nobody has touched it")
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.egor.text)": "1"]).status, .unprocessableContent)
+            try await expectEqual(school.database.rows("select value from mark where not ended", as: String.self), ["1"])
         }
     }
 }

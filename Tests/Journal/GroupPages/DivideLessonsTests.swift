@@ -20,9 +20,9 @@ import Web
             let biologist = try await school.reader(school.biologist, client)
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let root = "/journal/classes/\(school.schoolClass.text)"
-            #expect(try await biologist.post(school.lesson, ["homework": "§ 13", "cell-\(school.masha.text)": "5"]).status == .seeOther)
+            try await expectEqual(biologist.post(school.lesson, ["homework": "§ 13", "cell-\(school.masha.text)": "5"]).status, .seeOther)
             let division = ["subject": "Биология", "count": "2", "deal": "bySurname", "from": "2026-09-01"]
-            #expect(try await director.post("\(root)/divisions", division).status == .seeOther)
+            try await expectEqual(director.post("\(root)/divisions", division).status, .seeOther)
             let before = try await masha.get("\(school.diary).json?week=2026-11-16").body
             let offer = try await director.get("\(root)/groups")
             Palace.isWhole(offer)
@@ -41,22 +41,23 @@ import Web
                 try await director.post("\(root)/divided-lessons", form.merging(changes) { $1 })
             }
             for wrong in [["from": "2026-11-10"], ["from": "2026-11-20"], ["teacher-\(second)": school.mother.text]] {
-                #expect(try await send(wrong).status == .unprocessableContent, "\(wrong)")
+                try await expectEqual(send(wrong).status, .unprocessableContent, "\(wrong)")
             }
             let clash = try await send(["teacher-\(second)": school.biologist.text])
             #expect(clash.status == .unprocessableContent && clash.body.contains("name=\"anyway\"") && clash.body.contains("value=\"31\""))
-            #expect(try await biologist.post("\(root)/divided-lessons", form).status != .seeOther)
-            for _ in 1...2 { #expect(try await send([:]).status == .seeOther) }
+            try await expect(biologist.post("\(root)/divided-lessons", form).status != .seeOther)
+            for _ in 1...2 { try await expectEqual(send([:]).status, .seeOther) }
 
-            #expect(try await !director.get("\(root)/groups").body.contains("divided-lessons"))
-            #expect(
-                try await ShownTimetable.read(director, "?week=2026-11-23").lessons(on: "25") == [
+            try await expect(!director.get("\(root)/groups").body.contains("divided-lessons"))
+            try await expectEqual(
+                ShownTimetable.read(director, "?week=2026-11-23").lessons(on: "25"),
+                [
                     "2 Биология 1 группа · А. П. Ветрова · 12", "2 Биология 2 группа · И. П. Чужих · 31",
                 ])
-            #expect(
-                try await ShownTimetable.read(masha, "?week=2026-11-23").lessons(on: "25") == ["2 Биология 2 группа · И. П. Чужих · 31"])
-            #expect(try await masha.get("\(school.diary).json?week=2026-11-16").body == before)
-            #expect(try await masha.get("\(school.diary)?week=2026-11-23").body.contains("§ 13"), "the class's last homework is still due")
+            try await expectEqual(
+                ShownTimetable.read(masha, "?week=2026-11-23").lessons(on: "25"), ["2 Биология 2 группа · И. П. Чужих · 31"])
+            try await expectEqual(masha.get("\(school.diary).json?week=2026-11-16").body, before)
+            try await expect(masha.get("\(school.diary)?week=2026-11-23").body.contains("§ 13"), "the class's last homework is still due")
         }
 
         let wednesday = try Palace.noon("2026-11-25")

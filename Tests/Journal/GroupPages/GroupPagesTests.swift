@@ -134,7 +134,7 @@ private struct Gymnasium: Sendable {
             let deputy = try await school.visitor(school.deputy, client)
             let today = school.school.today.iso
             let form = [("subject", "Английский язык"), ("count", "2"), ("deal", "bySurname"), ("with", ""), ("from", today)]
-            #expect(try await deputy.post(school.division, form).status == .seeOther)
+            try await expectEqual(deputy.post(school.division, form).status, .seeOther)
             // Sent again it divides nothing twice, and says so beside its field.
             let again = try await deputy.post(school.division, form)
             #expect(again.status == .unprocessableContent && again.body.contains("уже разделён"))
@@ -146,8 +146,8 @@ private struct Gymnasium: Sendable {
             // Somebody new is in no group until he is placed; what another has changed meanwhile stays.
             let new = UUID.v7()
             try await school.school.hear([], [school.school.pupil(new, in: school.school.one)])
-            #expect(try await deputy.get(school.page).body.contains("Без группы: И"))
-            #expect(try await deputy.get("/journal/groups").body.contains("1 без группы"))
+            try await expect(deputy.get(school.page).body.contains("Без группы: И"))
+            try await expect(deputy.get("/journal/groups").body.contains("1 без группы"))
             // To look at them: ZVONOK_TEST_PAGES names a folder for the pages.
             if let folder = ProcessInfo.processInfo.environment["ZVONOK_TEST_PAGES"] {
                 for (name, path) in [("groups", "/journal/groups"), ("class", school.page), ("group", "/journal/groups/\(first.id.text)")] {
@@ -160,20 +160,20 @@ private struct Gymnasium: Sendable {
                 ("place-\(moved.text)", second.id.text), ("was-place-\(moved.text)", second.id.text),
                 ("teacher-\(first.id.text)", school.school.english.text), ("was-teacher-\(first.id.text)", ""),
             ]
-            for _ in 1...2 { #expect(try await deputy.post(school.page, placing).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(deputy.post(school.page, placing).status, .seeOther) }
             let placed = try await school.groups()
             #expect(placed["1 группа"]?.members == first.members && placed["2 группа"]?.members == second.members.union([new]))
-            #expect(try await !deputy.get(school.page).body.contains("Без группы: И"))
+            try await expect(!deputy.get(school.page).body.contains("Без группы: И"))
 
             let teacher = try await school.visitor(school.school.english, client)
             let own = try await teacher.get("/journal/groups")
             #expect(own.body.contains("1 группа") && !own.body.contains("2 группа") && !own.body.contains("Разделить"))
             let members = try await teacher.get("/journal/groups/\(first.id.text)")
             #expect(members.status == .ok && members.body.contains("Агапов") && !members.body.contains("Ежова"))
-            #expect(try await teacher.get("/journal/groups/\(second.id.text)").status == .notFound)
-            #expect(try await teacher.get(school.page).status == .notFound)
-            #expect(try await teacher.get("/journal/children/\(moved.text)/remarks").status == .ok)
-            #expect(try await teacher.get("/journal/children/\(new.text)/remarks").status == .notFound)
+            try await expectEqual(teacher.get("/journal/groups/\(second.id.text)").status, .notFound)
+            try await expectEqual(teacher.get(school.page).status, .notFound)
+            try await expectEqual(teacher.get("/journal/children/\(moved.text)/remarks").status, .ok)
+            try await expectEqual(teacher.get("/journal/children/\(new.text)/remarks").status, .notFound)
             let json = try await teacher.get("/journal/groups/\(first.id.text).json", accept: "application/json")
             #expect(json.status == .ok && json.body.contains("Агапов"))
         }
@@ -184,22 +184,22 @@ private struct Gymnasium: Sendable {
         try await school.story { [school] client in
             let deputy = try await school.visitor(school.deputy, client)
             let form = [("subject", "Труд"), ("count", "2"), ("deal", "byGender"), ("with", ""), ("from", school.school.today.iso)]
-            #expect(try await deputy.post(school.division, form).status == .seeOther)
+            try await expectEqual(deputy.post(school.division, form).status, .seeOther)
             let group = try #require(try await school.groups()["Девочки"])
             #expect(group.members == Set([1, 3, 5].map { school.pupils[$0] }))
             let paths = ["/journal/groups", school.page, "/journal/groups/\(group.id.text)"]
             for family in [
                 try await school.visitor(school.mother, client), try await school.visitor(school.pupils[1], client, isPupil: true),
             ] {
-                for path in paths { #expect(try await family.get(path).status == .notFound, "\(path)") }
+                for path in paths { try await expectEqual(family.get(path).status, .notFound, "\(path)") }
             }
             let classTeacher = try await school.visitor(school.classTeacher, client)
             for path in paths {
                 let seen = try await classTeacher.get(path)
                 #expect(seen.status == .ok && !seen.body.contains("method=\"post\""), "\(path)")
             }
-            #expect(try await classTeacher.post(school.division, form).status == .notFound)
-            #expect(try await classTeacher.post("/journal/groups/\(group.id.text)", [("title", "Моя")]).status == .notFound)
+            try await expectEqual(classTeacher.post(school.division, form).status, .notFound)
+            try await expectEqual(classTeacher.post("/journal/groups/\(group.id.text)", [("title", "Моя")]).status, .notFound)
         }
     }
 
@@ -213,10 +213,10 @@ private struct Gymnasium: Sendable {
             let merged = [("kind", "merged"), ("title", "7А + 7Б"), ("subject", "Физкультура"), ("class", one)]
             let alone = try await deputy.post(address, merged)
             #expect(alone.status == .unprocessableContent && alone.body.contains("хотя бы два класса") && alone.body.contains("7А + 7Б"))
-            #expect(try await deputy.post(address, merged + [("class", other)]).status == .seeOther)
+            try await expectEqual(deputy.post(address, merged + [("class", other)]).status, .seeOther)
             let club = [("id", UUID.v7().text), ("kind", "club"), ("title", "Шахматы"), ("subject", "Шахматы")]
             let page = try #require(try await deputy.post(address, club).location)
-            #expect(try await deputy.post(address, club).location == page)
+            try await expectEqual(deputy.post(address, club).location, page)
             let chosen = try await deputy.get("\(page)?class=\(one)")
             #expect(chosen.status == .ok && chosen.body.contains("Белова"))
             let late = try await deputy.post("\(page)/pupils", [("from", "завтра"), ("home", one), ("pupil", school.pupils[0].text)])
@@ -225,16 +225,16 @@ private struct Gymnasium: Sendable {
             let nobody = try await deputy.post("\(page)/pupils", [("from", school.school.today.iso), ("home", one)])
             #expect(nobody.status == .unprocessableContent && nobody.body.contains("Отметьте, кого добавить в группу"))
             let joining = [("from", school.school.today.iso), ("home", one)] + school.pupils.prefix(2).map { ("pupil", $0.text) }
-            for _ in 1...2 { #expect(try await deputy.post("\(page)/pupils", joining).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(deputy.post("\(page)/pupils", joining).status, .seeOther) }
             var groups = try await school.groups()
             #expect(groups.count == 2 && groups["7А + 7Б"]?.members == Set(school.pupils))
             #expect(groups["Шахматы"]?.members == Set(school.pupils.prefix(2)))
-            #expect(try await deputy.post("\(page)/pupils/\(school.pupils[0].text)/end", []).status == .seeOther)
+            try await expectEqual(deputy.post("\(page)/pupils/\(school.pupils[0].text)/end", []).status, .seeOther)
             groups = try await school.groups()
             #expect(groups["Шахматы"]?.members == [school.pupils[1]])
-            #expect(try await deputy.post("\(page)/end", []).location == "/journal/groups")
-            #expect(try await school.groups()["Шахматы"] == nil)
-            #expect(try await deputy.post(address, [("kind", "club"), ("title", " "), ("subject", "x")]).status == .unprocessableContent)
+            try await expectEqual(deputy.post("\(page)/end", []).location, "/journal/groups")
+            try await expect(school.groups()["Шахматы"] == nil)
+            try await expectEqual(deputy.post(address, [("kind", "club"), ("title", " "), ("subject", "x")]).status, .unprocessableContent)
         }
     }
 

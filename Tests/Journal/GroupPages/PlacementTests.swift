@@ -48,7 +48,7 @@ import Web
             let head = try await school.reader(school.director, client)
             let words: String = "1 ученик без подгруппы"
             for page in [root + "/today", "/journal/periods?part=1", reported.ofClass + "/view?part=1"] {
-                #expect(try await head.get(page).body.replacing("\u{A0}", with: " ").contains(words), "\(page)")
+                try await expect(head.get(page).body.replacing("\u{A0}", with: " ").contains(words), "\(page)")
             }
             let report = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=class-teacher&part=1")
             #expect(report.figure("Отличники")?.text == "1")
@@ -60,17 +60,17 @@ import Web
                 #expect(body.contains(second.text) && body.contains("Белова") && !body.contains("[["), "\(page)")
             }
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.post(root + "/placement" + own, ["group-0": second.text]).status == .notFound)
-            #expect(try await head.post(root + "/placement" + own, ["group-0": UUID.v7().text]).status == .seeOther)
-            #expect(try await members().isEmpty)
+            try await expectEqual(teacher.post(root + "/placement" + own, ["group-0": second.text]).status, .notFound)
+            try await expectEqual(head.post(root + "/placement" + own, ["group-0": UUID.v7().text]).status, .seeOther)
+            try await expect(members().isEmpty)
             for _ in 1...2 {
-                #expect(try await head.post(root + "/placement" + own, ["group-0": second.text]).status == .seeOther)
+                try await expectEqual(head.post(root + "/placement" + own, ["group-0": second.text]).status, .seeOther)
             }
             let first: UUID = try #require(try await divided.groups()["1 группа"])
             _ = try await head.post(root + "/placement" + own, ["group-0": first.text])
-            #expect(try await members() == ["Английский язык, 2 группа"], "the form moves nobody")
-            #expect(try await head.get(root + "/placement/part" + own).body.isEmpty)
-            #expect(try await !head.get("/journal/periods?part=1").body.contains("без подгруппы"))
+            try await expectEqual(members(), ["Английский язык, 2 группа"], "the form moves nobody")
+            try await expect(head.get(root + "/placement/part" + own).body.isEmpty)
+            try await expect(!head.get("/journal/periods?part=1").body.contains("без подгруппы"))
         }
     }
 
@@ -89,11 +89,11 @@ import Web
             let head = try await school.reader(school.director, client)
             let taken: String = try await head.get(root + "/timetable-files?taken=1").body
             #expect(taken.contains("поровну, по алфавиту") && !taken.contains("уже видят") && !taken.contains("[["))
-            for _ in 1...2 { #expect(try await head.post(root + "/placement/even").status == .seeOther) }
-            #expect(try await members() == ["Английский язык, 2 группа", "Информатика, 1 группа"])
-            #expect(try await !head.get("/journal/groups").body.contains("поровну, по алфавиту"))
+            for _ in 1...2 { try await expectEqual(head.post(root + "/placement/even").status, .seeOther) }
+            try await expectEqual(members(), ["Английский язык, 2 группа", "Информатика, 1 группа"])
+            try await expect(!head.get("/journal/groups").body.contains("поровну, по алфавиту"))
             for page in [root + "/today", "/journal/periods"] {
-                #expect(try await !head.get(page).body.contains("без подгруппы"), "\(page)")
+                try await expect(!head.get(page).body.contains("без подгруппы"), "\(page)")
             }
         }
     }
@@ -107,7 +107,7 @@ import Web
         try await school.database.transaction { try WhenOrderChanges.remember([Received(order)], in: $0) }
         try await school.serve { [self] client in
             let head = try await school.reader(school.director, client)
-            #expect(try await head.post(root + "/placement/even").status == .seeOther)
+            try await expectEqual(head.post(root + "/placement/even").status, .seeOther)
             let file = try await head.bytes("\(root)/leavers/\(school.masha.text)/marks.pdf")
             let printed: String = try await PrintedText.pages(of: file).joined()
             #expect(printed.contains("Химия") && !printed.contains("Латынь"))

@@ -91,11 +91,11 @@ struct TwoClasses: Sendable {
     @Test("A class is a group as soon as Journal hears of it; whom the timetable names teaches it, that subject and no longer")
     func classesAndTimetable() async throws {
         try await school.open()
-        #expect(try await !school.may(school.english, teach: "Английский язык", to: school.one))
+        try await expect(!school.may(school.english, teach: "Английский язык", to: school.one))
         try await school.importTimetable("7А,mon,1,Английский язык,S1,1\n7А,mon,2,Физкультура,S2,2\n7Б,mon,1,Физкультура,S2,2\n")
-        #expect(try await school.may(school.english, teach: "Английский язык", to: school.one))
-        #expect(try await !school.may(school.english, teach: "Физкультура", to: school.one))
-        #expect(try await !school.may(school.english, teach: "Английский язык", to: school.other))
+        try await expect(school.may(school.english, teach: "Английский язык", to: school.one))
+        try await expect(!school.may(school.english, teach: "Физкультура", to: school.one))
+        try await expect(!school.may(school.english, teach: "Английский язык", to: school.other))
         let told = try await school.told()
         #expect(told.count == 2 && told[school.one]?.title == "7А" && told[school.one]?.kind == .wholeClass)
         #expect(
@@ -109,10 +109,10 @@ struct TwoClasses: Sendable {
         let before = try await school.database.rows("select count(*) from outbox", as: Int.self)
         try await school.importTimetable("7А,mon,1,Английский язык,S1,1\n7А,mon,2,Физкультура,S2,2\n")
         _ = try await school.told()
-        #expect(try await school.database.rows("select count(*) from outbox", as: Int.self) == before)
+        try await expectEqual(school.database.rows("select count(*) from outbox", as: Int.self), before)
         try await school.importTimetable("7А,mon,1,Английский язык,S2,1\n7А,mon,2,Физкультура,S2,2\n")
-        #expect(try await !school.may(school.english, teach: "Английский язык", to: school.one))
-        #expect(try await school.may(school.sport, teach: "Английский язык", to: school.one))
+        try await expect(!school.may(school.english, teach: "Английский язык", to: school.one))
+        try await expect(school.may(school.sport, teach: "Английский язык", to: school.one))
         let teachers = try await school.told()[school.one]?.teachers.filter { $0.subject == "Английский язык" } ?? []
         #expect(
             Set(teachers) == [
@@ -144,16 +144,16 @@ struct TwoClasses: Sendable {
             try await school.database.read { Set(try Directory.members(of: group, on: day, in: $0).map(\.id)) }
         }
         try await school.hear([], [school.pupil(school.masha, in: school.other, version: 2)])
-        #expect(try await members(of: half, on: school.today) == [school.egor])
-        #expect(try await members(of: half, on: school.today - 1) == [school.masha, school.egor])
-        #expect(try await members(of: club, on: school.today) == [school.masha, school.egor])
-        #expect(try await members(of: school.one, on: school.today) == [school.egor])
-        #expect(try await members(of: school.one, on: school.today - 1) == [school.masha, school.egor])
-        #expect(try await school.told()[half]?.members.first { $0.personID == school.masha }?.until == school.today - 1)
+        try await expectEqual(members(of: half, on: school.today), [school.egor])
+        try await expectEqual(members(of: half, on: school.today - 1), [school.masha, school.egor])
+        try await expectEqual(members(of: club, on: school.today), [school.masha, school.egor])
+        try await expectEqual(members(of: school.one, on: school.today), [school.egor])
+        try await expectEqual(members(of: school.one, on: school.today - 1), [school.masha, school.egor])
+        try await expectEqual(school.told()[half]?.members.first { $0.personID == school.masha }?.until, school.today - 1)
         // Who leaves the school leaves everything.
         try await school.hear([], [school.pupil(school.egor, in: school.one, version: 2, ended: true)])
-        #expect(try await members(of: club, on: school.today) == [school.masha])
-        #expect(try await members(of: half, on: school.today) == [])
+        try await expectEqual(members(of: club, on: school.today), [school.masha])
+        try await expectEqual(members(of: half, on: school.today), [])
         // The last class of a group ends, and the group with it.
         try await school.hear([school.schoolClass(school.one, "А", version: 2, ended: true)])
         let told = try await school.told()
@@ -190,15 +190,15 @@ private let before = JournalService.migrations.map { series in
             """)
         try await Migrations.apply(JournalService.migrations, to: database)
         let undated: SQL = "select count(*) from timetable_line where from_on is null and until_on is null"
-        #expect(try await database.rows(undated, as: Int.self) == [5], "lines stored without dates have no beginning")
-        #expect(try await school.may(school.english, teach: "Английский язык", to: school.one))
-        #expect(try await !school.may(school.english, teach: "Английский язык", to: school.other))
+        try await expectEqual(database.rows(undated, as: Int.self), [5], "lines stored without dates have no beginning")
+        try await expect(school.may(school.english, teach: "Английский язык", to: school.one))
+        try await expect(!school.may(school.english, teach: "Английский язык", to: school.other))
         let told = try await school.told()
         #expect(told.count == 2 && told[school.one]?.teachers.count == 2 && told[school.one]?.title == "7А")
         let count = try await database.rows("select count(*) from outbox", as: Int.self)
         _ = try await school.told()
-        #expect(try await database.rows("select count(*) from outbox", as: Int.self) == count)
+        try await expectEqual(database.rows("select count(*) from outbox", as: Int.self), count)
         // What was told holds here too, though the owner said it first.
-        #expect(try await school.may(school.english, teach: "Английский язык", to: school.one))
+        try await expect(school.may(school.english, teach: "Английский язык", to: school.one))
     }
 }

@@ -60,7 +60,7 @@ import Web
             let egor = "cell-\(school.egor.text)"
             for (lesson, hers, his) in [("2026-11-06/3", "4", "н"), ("2026-11-11/2", "5", "3")] {
                 let form = ["topic": "Листья", masha: hers, egor: his]
-                #expect(try await teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status == .seeOther)
+                try await expectEqual(teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status, .seeOther)
             }
             // Маша moves on the day of her second mark, and gets a 2 in the new class that day and another later.
             try await place(school.masha, in: otherClass, since: "2026-11-11", after: [(school.schoolClass, nil, "2026-11-10")])
@@ -83,16 +83,16 @@ import Web
             let old = school.gradebook + School.biology + "&day=2026-11-11"
             let listed = try await rows(teacher, old)
             #expect(listed.map(\.gone) == ["выбыла 16.11", "выбыла 11.11"] && listed.map(\.average) == ["3,00", "4,50"])
-            #expect(try await !teacher.get(old).body.contains("/journal/children/"))
-            #expect(try await rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").map(\.name) == ["Агапов Егор"])
-            #expect(try await rows(teacher, "/journal/classes/\(school.schoolClass.text)/results" + School.biology).isEmpty)
+            try await expect(!teacher.get(old).body.contains("/journal/children/"))
+            try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").map(\.name), ["Агапов Егор"])
+            try await expect(rows(teacher, "/journal/classes/\(school.schoolClass.text)/results" + School.biology).isEmpty)
 
             // An old lesson is corrected for who was there; a later one takes nothing for him.
             for lesson in ["2026-11-13/3", "2026-11-18/2"] {
                 let form = ["topic": "Корни", egor: "5", masha: "5"]
-                #expect(try await teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status == .seeOther)
+                try await expectEqual(teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status, .seeOther)
             }
-            #expect(try await rows(teacher, register).map { $0.cells?.map(\.text) } == [["н", "3", "5", ""], ["4", "5", "", ""]])
+            try await expectEqual(rows(teacher, register).map { $0.cells?.map(\.text) }, [["н", "3", "5", ""], ["4", "5", "", ""]])
             let missed = try await rows(school.reader(school.classTeacher, client), "/journal/classes/\(school.schoolClass.text)/missed")
             #expect(missed.map(\.name) == ["Агапов Егор"] && missed.map(\.gone) == ["выбыла 16.11"])
         }
@@ -105,7 +105,7 @@ import Web
             let cell = "cell-\(school.egor.text)"
             let before = school.lesson.replacing("2026-11-20/3", with: "2026-11-06/3")
             let after = school.lesson.replacing("2026-11-20/3", with: "2026-11-13/3")
-            for lesson in [before, after] { #expect(try await teacher.post(lesson, [cell: "н"]).status == .seeOther) }
+            for lesson in [before, after] { try await expectEqual(teacher.post(lesson, [cell: "н"]).status, .seeOther) }
             let moved = PupilChanged(
                 personID: school.egor, version: 2, schoolID: .v7(), classID: otherClass, accountNumber: "0270000009",
                 pupilCode: "I44F2EUE9",
@@ -115,11 +115,11 @@ import Web
             try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
             let refused = try await teacher.post(after, [cell: "2"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("можно только стереть"))
-            #expect(try await teacher.post(after, [cell: "н", "topic": "Корни"]).status == .seeOther)
-            #expect(try await teacher.post(before, [cell: "4"]).status == .seeOther)
-            #expect(try await teacher.post(after, [cell: ""]).status == .seeOther)
+            try await expectEqual(teacher.post(after, [cell: "н", "topic": "Корни"]).status, .seeOther)
+            try await expectEqual(teacher.post(before, [cell: "4"]).status, .seeOther)
+            try await expectEqual(teacher.post(after, [cell: ""]).status, .seeOther)
             let register = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
-            #expect(try await rows(teacher, register).first?.cells?.map(\.text) == ["4", ""])
+            try await expectEqual(rows(teacher, register).first?.cells?.map(\.text), ["4", ""])
         }
     }
 
@@ -133,8 +133,8 @@ import Web
             let figures = try JSONDecoder().decode(Report.self, from: Data(report.body.utf8)).figures
             #expect(figures.prefix(4).map { $0["value"] } == ["1", "2", "1", "2"])
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await rows(teacher, school.gradebook + School.biology + "&day=2026-11-11").map(\.name) == ["Агапов Егор"])
-            #expect(try await rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").count == 2)
+            try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-11").map(\.name), ["Агапов Егор"])
+            try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").count, 2)
         }
     }
 
@@ -179,11 +179,11 @@ import Web
             let question = try await add(1, asked: "-")
             #expect(question.status == .unprocessableContent && question.body.contains("«Биология»?"))
             #expect(question.body.contains("name=\"subject-asked\" value=\"Биалогия\""))
-            #expect(try await add(1, asked: "Биалогия").status == .seeOther)
+            try await expectEqual(add(1, asked: "Биалогия").status, .seeOther)
             let club = ["kind": "club", "title": "Кружок", "subject": "матиматика"]
             let groups = "/journal/schools/\(school.school.text)/groups"
-            #expect(try await director.post(groups, club.merging(["subject-asked": "-"]) { $1 }).body.contains("«Математика»?"))
-            #expect(try await director.post(groups, club).status == .seeOther)
+            try await expect(director.post(groups, club.merging(["subject-asked": "-"]) { $1 }).body.contains("«Математика»?"))
+            try await expectEqual(director.post(groups, club).status, .seeOther)
         }
     }
 }

@@ -51,27 +51,27 @@ import Web
         let first = try #require(groups["1 группа"])
         let second = try #require(groups["2 группа"])
         let new = try await enrol(26)
-        #expect(try await divisions().troubles == [school.schoolClass: 26])
+        try await expectEqual(divisions().troubles, [school.schoolClass: 26])
         try await place(Dictionary(uniqueKeysWithValues: new.enumerated().map { ($1, $0 < 14 ? first : second) }), from: begin)
         let placed = try await divisions()
         #expect([first, second].map { placed.sizes[$0] } == [15, 13] && placed.troubles.isEmpty)
         try await school.database.execute(
             "insert into study_group_member (group_id, person_id, from_on) values (\(second), \(new[0]), \(begin))")
-        #expect(try await divisions().troubles == [school.schoolClass: 1])
+        try await expectEqual(divisions().troubles, [school.schoolClass: 1])
 
         try await school.serve { [school] client in
             let deputy = try await school.reader(school.director, client)
-            #expect(try await deputy.get("/journal/classes/\(school.schoolClass.text)/groups").body.contains("В двух группах: "))
+            try await expect(deputy.get("/journal/classes/\(school.schoolClass.text)/groups").body.contains("В двух группах: "))
             let both = [
                 "3 Английский язык 1 группа · А. П. Ветрова · 214", "3 Английский язык 2 группа · И. П. Громова · 310",
             ]
             let ofClass = "?of=class-\(school.schoolClass.text)&week="
-            #expect(try await ShownTimetable.read(deputy, ofClass + "2026-12-14").lessons(on: "15") == both)
+            try await expectEqual(ShownTimetable.read(deputy, ofClass + "2026-12-14").lessons(on: "15"), both)
             let before = try await ShownTimetable.read(deputy, ofClass + "2026-12-07").lessons(on: "8")
             #expect(before == both + ["4 Информатика И. П. Чужих · 12"])
             for (pupil, lesson) in [(school.egor, both[0]), (school.masha, both[1])] {
                 let own = try await school.reader(pupil, client, isPupil: true)
-                #expect(try await ShownTimetable.read(own, "?week=2026-12-14").lessons(on: "15") == [lesson])
+                try await expectEqual(ShownTimetable.read(own, "?week=2026-12-14").lessons(on: "15"), [lesson])
             }
         }
     }
@@ -88,17 +88,17 @@ import Web
             let petrova = try await school.reader(divided.petrova, client)
             let cell = "cell-\(school.masha.text)"
             func lesson(_ group: UUID, _ day: String) -> String { "/journal/groups/\(group.text)/lessons/\(day)/3" }
-            #expect(try await petrova.post(lesson(second, "2026-11-10"), ["weight": "1", cell: "5"]).status == .seeOther)
+            try await expectEqual(petrova.post(lesson(second, "2026-11-10"), ["weight": "1", cell: "5"]).status, .seeOther)
             try await place([school.masha: first], from: day)
-            #expect(try await ivanova.post(lesson(first, "2026-11-17"), ["weight": "1", cell: "4"]).status == .seeOther)
+            try await expectEqual(ivanova.post(lesson(first, "2026-11-17"), ["weight": "1", cell: "4"]).status, .seeOther)
             let subject = "?subject=\(DividedClass.english.percentEncoded)"
             let own = try await ivanova.get("/journal/groups/\(first.text)/results\(subject)")
             #expect(own.status == .ok && own.body.contains("Белова") && own.body.contains("4,50"))
-            #expect(try await !petrova.get("/journal/groups/\(second.text)/results\(subject)").body.contains("Белова"))
+            try await expect(!petrova.get("/journal/groups/\(second.text)/results\(subject)").body.contains("Белова"))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             for (week, mark) in [("2026-11-09", "5"), ("2026-11-16", "4")] {
                 let diary = try await mother.get("\(school.diary)?week=\(week)").body
-                #expect(diary.contains(try Regex("<a class=\"mark\" href=\"[^\"]*\">\(mark)</a>")), "\(week)")
+                expect(diary.contains(try Regex("<a class=\"mark\" href=\"[^\"]*\">\(mark)</a>")), "\(week)")
             }
         }
     }
@@ -151,13 +151,13 @@ import Web
             // Another subject stands in the journal of whoever teaches it.
             let instead = "/journal/classes/\(school.schoolClass.text)/lessons/2026-11-25/2"
             let written = ["topic": "Таблицы", "weight": "1", "cell-\(school.masha.text)": "5"]
-            #expect(try await school.reader(school.biologist, client).post(instead, written).status == .notFound)
-            #expect(try await school.reader(substitute, client).post(instead, written).status == .seeOther)
-            #expect(try await school.database.rows("select subject from lesson", as: String.self) == ["Информатика"])
+            try await expectEqual(school.reader(school.biologist, client).post(instead, written).status, .notFound)
+            try await expectEqual(school.reader(substitute, client).post(instead, written).status, .seeOther)
+            try await expectEqual(school.database.rows("select subject from lesson", as: String.self), ["Информатика"])
 
             // Taken apart again, the group has its own teacher and room.
             let apart = form(divided.petrova, DividedClass.english, "310", "2026-11-24", 3).merging(["together": ""]) { $1 }
-            #expect(try await deputy.post(try lesson("2026-11-24", 3, first), apart).status == .seeOther)
+            try await expectEqual(deputy.post(try lesson("2026-11-24", 3, first), apart).status, .seeOther)
             let again = try await ShownTimetable.read(try await school.reader(school.egor, client, isPupil: true), "?week=2026-11-23")
             #expect(again.lessons(on: "24").first == "3 Английский язык 1 группа · А. П. Ветрова · 214")
         }
@@ -174,11 +174,11 @@ import Web
             let fields = page.matches(of: /name="(do-[0-9a-f-]+)"/).map { String($0.output.1) }
             let decisions = Dictionary(uniqueKeysWithValues: fields.map { ($0, "teacher-\(school.stranger.text)") })
             #expect(fields.count == 3 && !page.contains("[["))
-            #expect(try await deputy.post(list, decisions).status == .seeOther)
+            try await expectEqual(deputy.post(list, decisions).status, .seeOther)
             let held = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
             let written = ["weight": "1", "cell-\(school.masha.text)": "5"]
             let substitute = try await school.reader(school.stranger, client)
-            #expect(try await substitute.post("/journal/lessons/\(held.text)", written).status == .seeOther)
+            try await expectEqual(substitute.post("/journal/lessons/\(held.text)", written).status, .seeOther)
 
             func state() async throws -> [String] {
                 try await school.database.rows(
@@ -188,13 +188,13 @@ import Web
             }
             let wrong = try await deputy.post(list + "/return", ["back": "завтра"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"back-wrong\""))
-            #expect(try await deputy.post(list + "/return", ["back": "2026-12-01"]).status == .seeOther)
-            #expect(try await state() == ["2026-11-24", "2026-11-25", "2026-11-27", "until 2026-11-30"])
-            for _ in 1...2 { #expect(try await deputy.post(list + "/return", ["back": "2026-11-25"]).location == list + "?saved=1") }
-            #expect(try await state() == ["2026-11-24", "2026-11-25", "until 2026-11-24"])
-            for _ in 1...2 { #expect(try await deputy.post(list + "/return", ["back": "2026-11-24"]).status == .seeOther) }
-            #expect(try await state() == ["2026-11-25"])
-            #expect(try await deputy.get(list).status == .notFound)
+            try await expectEqual(deputy.post(list + "/return", ["back": "2026-12-01"]).status, .seeOther)
+            try await expectEqual(state(), ["2026-11-24", "2026-11-25", "2026-11-27", "until 2026-11-30"])
+            for _ in 1...2 { try await expectEqual(deputy.post(list + "/return", ["back": "2026-11-25"]).location, list + "?saved=1") }
+            try await expectEqual(state(), ["2026-11-24", "2026-11-25", "until 2026-11-24"])
+            for _ in 1...2 { try await expectEqual(deputy.post(list + "/return", ["back": "2026-11-24"]).status, .seeOther) }
+            try await expectEqual(state(), ["2026-11-25"])
+            try await expectEqual(deputy.get(list).status, .notFound)
         }
     }
 

@@ -58,13 +58,13 @@ import Web
         }
         let list = "class,day,number,subject\n7Б,mon,0,Разговоры о важном\n7Б,mon,3,Химия\n7Б,mon,2,Физика\n"
         _ = try await school.take(try FileTimetable(Data(list.utf8)), from: Self.monday)
-        #expect(try await school.timetable().slots(of: school.schoolClass, on: Self.monday).map(\.number) == [2, 3, 0])
+        try await expectEqual(school.timetable().slots(of: school.schoolClass, on: Self.monday).map(\.number), [2, 3, 0])
         let senior = try #require(try await school.classes()["9А"])
         try await school.serve { client in
             let deputy = try await school.reader(school.director, client)
             let year = "/journal/schools/\(school.school.text)/school-year"
-            #expect(try await deputy.post("\(year)/shifts", ["late": senior.text]).status == .seeOther)
-            #expect(try await deputy.get(year).body.contains("должны учиться в первую смену: 9\u{A0}«А»"))
+            try await expectEqual(deputy.post("\(year)/shifts", ["late": senior.text]).status, .seeOther)
+            try await expect(deputy.get(year).body.contains("должны учиться в первую смену: 9\u{A0}«А»"))
         }
     }
 
@@ -78,16 +78,16 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let lesson = { (place: String) in "/journal/classes/\(school.schoolClass.text)/lessons/\(place)" }
-            #expect(try await teacher.post(lesson("2026-11-25/2"), ["homework": "§ 20", "weight": "1"]).status == .seeOther)
-            #expect(try await mother.get(school.diary + "?week=2026-11-23").body.contains("§ 20"))
+            try await expectEqual(teacher.post(lesson("2026-11-25/2"), ["homework": "§ 20", "weight": "1"]).status, .seeOther)
+            try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("§ 20"))
             let friday = LessonKey(classID: school.schoolClass, day: Self.monday + 4, number: 3).lessonID
             let change = "/journal/schools/\(school.school.text)/substitutions/2026-11-27/\(friday.text)"
-            #expect(try await deputy.post(change + "/cancellation").status == .seeOther)
-            #expect(try await !mother.get(school.diary + "?week=2026-11-23").body.contains("§ 20"))
-            #expect(try await mother.get(school.diary + "?week=2026-11-30").body.contains("§ 20"))
+            try await expectEqual(deputy.post(change + "/cancellation").status, .seeOther)
+            try await expect(!mother.get(school.diary + "?week=2026-11-23").body.contains("§ 20"))
+            try await expect(mother.get(school.diary + "?week=2026-11-30").body.contains("§ 20"))
             let marks = ["weight": "1", "cell-\(school.masha.text)": "5"]
-            #expect(try await teacher.post(lesson("2026-11-27/3"), marks).status != .seeOther)
-            #expect(try await school.database.rows("select count(*) from mark", as: Int.self) == [0])
+            try await expect(teacher.post(lesson("2026-11-27/3"), marks).status != .seeOther)
+            try await expectEqual(school.database.rows("select count(*) from mark", as: Int.self), [0])
         }
     }
 
@@ -104,7 +104,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let given = "/journal/classes/\(school.schoolClass.text)/lessons/2026-11-25/2"
-            #expect(try await teacher.post(given, ["homework": "§ 20", "weight": "1"]).status == .seeOther)
+            try await expectEqual(teacher.post(given, ["homework": "§ 20", "weight": "1"]).status, .seeOther)
             let before = try await mother.get(school.diary + "?week=2026-11-23").body.ranges(of: "§ 20").count
             try await school.database.transaction { tx in
                 try ChangeLessons(school: school.school, changes: [change], person: school.director)
@@ -135,8 +135,8 @@ import Web
         try await school.serve { client in
             let teacher = try await school.reader(divided.petrova, client)
             let marks = ["weight": "1", "cell-\(school.egor.text)": "4"]
-            #expect(try await teacher.post("/journal/lessons/\(change.lesson.text)", marks).status == .seeOther)
-            #expect(try await school.database.rows("select group_id from lesson", as: UUID.self) == [first])
+            try await expectEqual(teacher.post("/journal/lessons/\(change.lesson.text)", marks).status, .seeOther)
+            try await expectEqual(school.database.rows("select group_id from lesson", as: UUID.self), [first])
             let pupil = try await school.reader(school.egor, client, isPupil: true)
             let diary = try await pupil.get("/journal/children/\(school.egor.text)/diary?week=2026-11-23").body
             #expect(diary.contains("группы вместе") && diary.contains(/<a class="mark" href="[^"]*">4<\/a>/))

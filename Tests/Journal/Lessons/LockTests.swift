@@ -33,23 +33,23 @@ import Web
             func lesson(_ place: String) -> String { school.lesson.replacing("2026-11-20/3", with: place) }
             let opening = "/journal/schools/\(school.school.text)/openings?year=2026&part=1&grade=7"
             let form = ["until": "2026-11-23", "reason": "болел учитель", "class": school.schoolClass.text]
-            #expect(try await director.post(opening, form).status == .badRequest, "nothing is closed")
-            #expect(try await director.post(rules, Self.usual.merging(["lessonDays": "0"]) { $1 }).body.contains("id=\"lessonDays-wrong\""))
-            #expect(try await director.post(rules, Self.usual.merging(["lessonDays": "7"]) { $1 }).status == .seeOther)
+            try await expectEqual(director.post(opening, form).status, .badRequest, "nothing is closed")
+            try await expect(director.post(rules, Self.usual.merging(["lessonDays": "0"]) { $1 }).body.contains("id=\"lessonDays-wrong\""))
+            try await expectEqual(director.post(rules, Self.usual.merging(["lessonDays": "7"]) { $1 }).status, .seeOther)
             // A form that does not ask about it leaves it as it is.
-            #expect(try await director.post(rules, Self.usual).status == .seeOther)
+            try await expectEqual(director.post(rules, Self.usual).status, .seeOther)
 
-            #expect(try await teacher.post(lesson("2026-11-13/3"), mark).status == .seeOther)
+            try await expectEqual(teacher.post(lesson("2026-11-13/3"), mark).status, .seeOther)
             let shut = try await teacher.post(lesson("2026-11-11/2"), mark)
             #expect(shut.status == .unprocessableContent && shut.body.contains("value=\"5\""))
             let page = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-11&number=2").body
             #expect(page.contains("Урок закрывается через 7 дней") && !page.contains("data-save"))
 
-            #expect(try await director.post(opening, form).status == .seeOther)
-            #expect(try await director.get("/journal/periods").body.contains("болел учитель"))
-            #expect(try await teacher.post(lesson("2026-11-11/2"), mark).status == .seeOther)
-            #expect(try await director.post(rules, Self.usual.merging(["lessonDays": ""]) { $1 }).status == .seeOther)
-            #expect(try await teacher.post(lesson("2026-11-06/3"), mark).status == .seeOther, "it never closes")
+            try await expectEqual(director.post(opening, form).status, .seeOther)
+            try await expect(director.get("/journal/periods").body.contains("болел учитель"))
+            try await expectEqual(teacher.post(lesson("2026-11-11/2"), mark).status, .seeOther)
+            try await expectEqual(director.post(rules, Self.usual.merging(["lessonDays": ""]) { $1 }).status, .seeOther)
+            try await expectEqual(teacher.post(lesson("2026-11-06/3"), mark).status, .seeOther, "it never closes")
         }
     }
 
@@ -63,14 +63,14 @@ import Web
             let form = ["subject": "Биология", "year": "2026", "part": "1", "cell-\(school.masha.text)": "5 олимпиада"]
             // The period ends on 28 December.
             let around = Self.usual.merging(["resultsBefore": "5", "resultsAfter": "2"]) { $1 }
-            #expect(try await director.post(rules, around).status == .seeOther)
+            try await expectEqual(director.post(rules, around).status, .seeOther)
             let page = try await teacher.get(results + School.biology).body.replacing("\u{A0}", with: " ")
             #expect(page.contains("с 23 декабря по 30 декабря"))
-            #expect(try await teacher.post(results, form).status == .unprocessableContent)
-            #expect(try await director.post(results, form).status == .seeOther)
-            #expect(try await director.post(rules, Self.usual.merging(["resultsBefore": "38"]) { $1 }).status == .seeOther)
+            try await expectEqual(teacher.post(results, form).status, .unprocessableContent)
+            try await expectEqual(director.post(results, form).status, .seeOther)
+            try await expectEqual(director.post(rules, Self.usual.merging(["resultsBefore": "38"]) { $1 }).status, .seeOther)
             let again = form.merging(["was-cell-\(school.masha.text)": "5 олимпиада", "cell-\(school.masha.text)": "4 пересчёт"]) { $1 }
-            #expect(try await teacher.post(results, again).status == .seeOther, "20 November is the first day")
+            try await expectEqual(teacher.post(results, again).status, .seeOther, "20 November is the first day")
         }
     }
 }

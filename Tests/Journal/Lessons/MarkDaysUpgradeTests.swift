@@ -54,8 +54,8 @@ private let before = JournalService.migrations.map { series in
         #expect(attempts.withLock { $0 } == 1)
         let copied = try await database.rows("select lesson_day::text || ' ' || lesson_subject from mark", as: String.self)
         #expect(copied == ["2026-11-16 Алгебра"])
-        #expect(try await database.rows("select lesson_day::text from attendance", as: String.self) == ["2026-11-16"])
+        try await expectEqual(database.rows("select lesson_day::text from attendance", as: String.self), ["2026-11-16"])
         try await database.execute("update lesson set day = '2026-11-17'")
-        #expect(try await database.rows("select lesson_day::text from attendance", as: String.self) == ["2026-11-17"])
+        try await expectEqual(database.rows("select lesson_day::text from attendance", as: String.self), ["2026-11-17"])
     }
 }

@@ -36,15 +36,15 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
-            #expect(try await teacher.post(wednesday, [cell: "зачёт"]).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, [cell: "17/20", "work": "Тест", "weight": "2"]).status == .seeOther)
+            try await expectEqual(teacher.post(wednesday, [cell: "зачёт"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [cell: "17/20", "work": "Тест", "weight": "2"]).status, .seeOther)
             let page = try await mother.get(card + "?open=all").body
             for text in ["зач", "17 из 20", "4,00", "2 оценки по 1 предмету"] { #expect(page.contains(text), "\(text)") }
             // Nothing has changed: nothing is told again.
             let told = try await school.database.rows("select count(*) from outbox where type = 'journal.mark.changed.v1'", as: Int.self)
-            #expect(try await teacher.post(school.lesson, [cell: "4 17 из 20", "work": "Тест", "weight": "2"]).status == .seeOther)
-            #expect(
-                try await school.database.rows("select count(*) from outbox where type = 'journal.mark.changed.v1'", as: Int.self) == told)
+            try await expectEqual(teacher.post(school.lesson, [cell: "4 17 из 20", "work": "Тест", "weight": "2"]).status, .seeOther)
+            try await expectEqual(
+                school.database.rows("select count(*) from outbox where type = 'journal.mark.changed.v1'", as: Int.self), told)
         }
     }
 
@@ -52,7 +52,7 @@ import Web
         try await school.story { [school, cell] client in
             let teacher = try await school.reader(school.biologist, client)
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
-            #expect(try await teacher.post(wednesday, [cell: "5"]).status == .seeOther)
+            try await expectEqual(teacher.post(wednesday, [cell: "5"]).status, .seeOther)
             let days = try await school.database.rows(
                 "select day || ' ' || (given_at at time zone 'Europe/Moscow')::date from mark join lesson on lesson.id = lesson_id",
                 as: String.self)
@@ -68,14 +68,14 @@ import Web
             for (typed, shown, words) in [
                 ("+", "+", "домашнее задание сделано"), ("+-", "±", "сделано частично"), ("-", "−", "домашнее задание не сделано"),
             ] {
-                #expect(try await teacher.post(school.lesson, [cell: typed]).status == .seeOther)
-                #expect(try await teacher.get(school.gradebook + School.biology).body.contains("value=\"\(shown)\""), "\(typed)")
-                #expect(try await mother.get(card + "/homework").body.contains(words), "\(typed)")
-                #expect(try await mother.get(school.diary).body.contains(words), "\(typed)")
-                #expect(try await mother.get(card + ".json").body.contains("\"isEmpty\":true"), "\(typed)")
+                try await expectEqual(teacher.post(school.lesson, [cell: typed]).status, .seeOther)
+                try await expect(teacher.get(school.gradebook + School.biology).body.contains("value=\"\(shown)\""), "\(typed)")
+                try await expect(mother.get(card + "/homework").body.contains(words), "\(typed)")
+                try await expect(mother.get(school.diary).body.contains(words), "\(typed)")
+                try await expect(mother.get(card + ".json").body.contains("\"isEmpty\":true"), "\(typed)")
             }
-            #expect(try await teacher.post(school.lesson, [cell: ""]).status == .seeOther)
-            #expect(try await school.database.rows("select count(*) from owed_mark", as: Int.self) == [0])
+            try await expectEqual(teacher.post(school.lesson, [cell: ""]).status, .seeOther)
+            try await expectEqual(school.database.rows("select count(*) from owed_mark", as: Int.self), [0])
         }
     }
 
@@ -89,7 +89,9 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let refused = try await teacher.post(school.lesson, [cell: "5"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("В первом классе оценок нет"))
-            for typed in ["+", "н", "зач"] { #expect(try await teacher.post(school.lesson, [cell: typed]).status == .seeOther, "\(typed)") }
+            for typed in ["+", "н", "зач"] {
+                try await expectEqual(teacher.post(school.lesson, [cell: typed]).status, .seeOther, "\(typed)")
+            }
         }
     }
 
@@ -98,7 +100,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let other = "cell-\(school.egor.text)"
             let form = [cell: ". 23.11", other: ". 24.11", "work": "Самостоятельная", "weight": "2"]
-            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
             for expected in [1, 0] {
                 let count = try await school.database.transaction { [school] tx in
                     try RemindOfOwed(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
@@ -109,7 +111,7 @@ import Web
             #expect(said == ["До 23.11 нужно сдать: Самостоятельная."])
             // The teacher takes it back, and it does not come again.
             let id = try await school.database.rows("select id from comment", as: UUID.self)[0]
-            #expect(try await teacher.post("\(school.remarks)/\(id.text)/withdrawal").status == .seeOther)
+            try await expectEqual(teacher.post("\(school.remarks)/\(id.text)/withdrawal").status, .seeOther)
             let again = try await school.database.transaction { [school] tx in
                 try RemindOfOwed(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
             }
@@ -124,15 +126,15 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let path = "/journal/children/\(school.masha.text)/earlier-marks"
             let form = ["subject": "Биология", "marks": "5, 4 4", "school": "Лицей № 5", "day": "2026-11-10"]
-            #expect(try await teacher.get(path).status == .ok)
+            try await expectEqual(teacher.get(path).status, .ok)
             for (field, value) in [
                 ("subject", "История"), ("marks", "5 6"), ("school", " "), ("day", "2026-11-21"), ("day", "2025-11-10"),
             ] {
                 let wrong = try await teacher.post(path, form.merging([field: value]) { $1 })
                 #expect(wrong.status == .unprocessableContent && wrong.body.contains("id=\"\(field)-wrong\""), "\(field)")
             }
-            for _ in 1...2 { #expect(try await teacher.post(path, form).status == .seeOther) }
-            #expect(try await teacher.post(school.lesson, [cell: "2"]).status == .seeOther)
+            for _ in 1...2 { try await expectEqual(teacher.post(path, form).status, .seeOther) }
+            try await expectEqual(teacher.post(school.lesson, [cell: "2"]).status, .seeOther)
             let page = try await mother.get(card + "?open=all").body
             for text in ["(5 + 4 + 4 + 2) : 4 = 15 : 4 = 3,75", "Лицей № 5", "другая школа"] { #expect(page.contains(text), "\(text)") }
             // Who sets the mark of the period sees them in its average.
@@ -140,12 +142,12 @@ import Web
             #expect(results.body.contains("3,75"))
             let gradebook = try await teacher.get(school.gradebook + School.biology)
             #expect(gradebook.body.contains("(5 + 4 + 4 + 2) : 4 = 15 : 4"))
-            #expect(try await mother.get(path).status == .notFound)
+            try await expectEqual(mother.get(path).status, .notFound)
 
             let director = try await school.reader(school.director, client)
             let closing = "/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7"
-            #expect(try await director.post(closing).status == .seeOther)
-            #expect(try await teacher.post(path, form.merging(["marks": "5"]) { $1 }).body.contains("Этот период закрыт"))
+            try await expectEqual(director.post(closing).status, .seeOther)
+            try await expect(teacher.post(path, form.merging(["marks": "5"]) { $1 }).body.contains("Этот период закрыт"))
         }
     }
 }

@@ -31,13 +31,13 @@ import Web
         ])
     func signs(typed: String, meant: String) throws {
         let entry = try CellEntry(typed)
-        #expect(try entry.text == meant && CellEntry(meant) == entry)
+        try expect(entry.text == meant && CellEntry(meant) == entry)
     }
 
     @Test("a sign belongs to a mark of five that the school gives, and a column in one cell is no mark") func refused() throws {
         for wrong in ["зач+", "5+-", "5++", "1+", "+5"] { #expect(throws: CellEntry.Refused.self, "\(wrong)") { try CellEntry(wrong) } }
         for column in ["5 4 3 5", "5 4- н 3", "н 4 5"] { #expect(throws: CellEntry.Refused.column, "\(column)") { try CellEntry(column) } }
-        #expect(try CellEntry("4 5 ошибок").comment == "5 ошибок")
+        try expectEqual(CellEntry("4 5 ошибок").comment, "5 ошибок")
         #expect(throws: ResultEntry.NotUnderstood.self) { try ResultEntry("5 4 н/а 3") }
         #expect(EarlierMarks.read("5- 4+, 3", by: AssessmentRules()) == ["5-", "4+", "3"])
         #expect(CellMarks.shown("4", "5-") == "4", "an older version has corrected the value")
@@ -49,14 +49,14 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let wednesday = school.lesson.replacing("2026-11-20/3", with: "2026-11-18/2")
             for (lesson, mark) in [(school.lesson, "3+"), (school.lesson, "5-"), (wednesday, "4"), (wednesday, "4+")] {
-                #expect(try await teacher.post(lesson, [masha: mark]).status == .seeOther)
+                try await expectEqual(teacher.post(lesson, [masha: mark]).status, .seeOther)
             }
-            #expect(try await stored() == ["4 4+", "5 5-"])
+            try await expectEqual(stored(), ["4 4+", "5 5-"])
             let book = try await teacher.get(school.gradebook + School.biology).body
             #expect(book.contains("value=\"5-\"") && book.contains(">4+</td>") && book.contains("4,50"))
             let register = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
-            #expect(try await teacher.get(register).body.contains(">5-</td>"))
-            #expect(try await teacher.get(register, accept: "application/json").body.contains(#""text":"5""#))
+            try await expect(teacher.get(register).body.contains(">5-</td>"))
+            try await expect(teacher.get(register, accept: "application/json").body.contains(#""text":"5""#))
             let card = "/journal/children/\(school.masha.text)/results"
             for path in [school.diary, card] {
                 let page = try await mother.get(path).body
@@ -85,7 +85,7 @@ import Web
                 let time = try ListedTime(School.noon, SchoolTimetable.of(school: school.school, in: tx), in: tx)
                 try WriteLessons(school: school.school, lessons: [lesson], time: time).run(in: tx, outbox: school.outbox)
             }
-            #expect(try await stored() == [expected])
+            try await expectEqual(stored(), [expected])
         }
     }
 
@@ -93,16 +93,16 @@ import Web
         try await school.story { [school, masha] client in
             let teacher = try await school.reader(school.biologist, client)
             let next = school.lesson.replacing("2026-11-20/3", with: "2026-11-25/2")
-            #expect(try await teacher.get(school.gradebook + School.biology).body.contains("name=\"ask\""))
-            #expect(try await teacher.post(next, ["ask": "1", "topic": "Корень", masha: "б"]).status == .seeOther, "no mark")
+            try await expect(teacher.get(school.gradebook + School.biology).body.contains("name=\"ask\""))
+            try await expectEqual(teacher.post(next, ["ask": "1", "topic": "Корень", masha: "б"]).status, .seeOther, "no mark")
             let asked = try await teacher.post(next, ["ask": "1", masha: "5"])
             #expect(asked.status == .unprocessableContent && asked.body.contains("ещё не начался") && asked.body.contains("value=\"5\""))
             #expect(asked.body.contains("начался: среда, 25"))
-            #expect(try await stored() == [])
-            #expect(try await teacher.post(next, ["ask": "1", "ahead": "1", masha: "5"]).status == .seeOther)
-            #expect(try await teacher.post(next, [masha: "4"]).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, ["ask": "1", masha: "3"]).status == .seeOther, "it began at 10:30")
-            #expect(try await stored() == ["3 ", "4 "])
+            try await expectEqual(stored(), [])
+            try await expectEqual(teacher.post(next, ["ask": "1", "ahead": "1", masha: "5"]).status, .seeOther)
+            try await expectEqual(teacher.post(next, [masha: "4"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["ask": "1", masha: "3"]).status, .seeOther, "it began at 10:30")
+            try await expectEqual(stored(), ["3 ", "4 "])
         }
         try await school.serve(at: School.noon.addingTimeInterval(-3 * 3600)) { [school, masha] client in
             let asked = try await school.reader(school.biologist, client).post(school.lesson, ["ask": "1", masha: "5"])

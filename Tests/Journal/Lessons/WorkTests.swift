@@ -23,9 +23,9 @@ import Web
             ("б • 10.10", "б • 10.10"), ("оп 10 4/3 за доску", "оп 10 4/3 за доску"), ("зачёт", "зач"), ("незач-зач", "незач→зач"),
             ("17/20", "4 17 из 20"), ("н 8/10 молодец", "н 4 8 из 10, молодец"), ("+", "+"), ("+-", "±"), ("-", "−"),
         ] {
-            #expect(try CellEntry(typed, on: Self.lesson).text == meant, "\(typed)")
+            try expectEqual(CellEntry(typed, on: Self.lesson).text, meant, "\(typed)")
         }
-        #expect(try CellEntry(". 9.1", on: Self.lesson).owed?.due == Day(year: 2027, month: 1, day: 9), "the next one")
+        try expectEqual(CellEntry(". 9.1", on: Self.lesson).owed?.due, Day(year: 2027, month: 1, day: 9), "the next one")
         for wrong in ["4/", "/4", "4--", "2-3-4-5", "4/3/2/5", "4/6", ". 31.02", ". скоро", "5/8", "21/20", "+ 5"] {
             #expect(throws: CellEntry.Refused.self, "\(wrong)") { try CellEntry(wrong, on: Self.lesson) }
         }
@@ -39,7 +39,7 @@ import Web
             mark: isOwed ? nil : Self.marks(&dice).text, comment: isOwed || Bool.random(using: &dice) ? nil : "за 5 минут",
             attendance: attendance, lateMinutes: attendance == .late && Bool.random(using: &dice) ? 10 : nil,
             owed: isOwed ? OwedMark(due: Bool.random(using: &dice) ? nil : Self.lesson + Int.random(in: 0...300, using: &dice)) : nil)
-        #expect(try CellEntry(entry.text, on: Self.lesson) == entry, "\(entry.text)")
+        try expectEqual(CellEntry(entry.text, on: Self.lesson), entry, "\(entry.text)")
     }
 
     static func marks(_ dice: inout SeededGenerator) -> CellMarks {
@@ -143,15 +143,15 @@ import Web
         }
         let before = begin + 11
         let after = begin + 13
-        #expect(try await average(from: begin, on: after).text(.russian) == "4,25", "off unless the school decides")
+        try await expectEqual(average(from: begin, on: after).text(.russian), "4,25", "off unless the school decides")
         try await rule(.newer, countsOwed: true)
-        #expect(try await average(from: begin, on: before).text(.russian) == "4,25")
-        #expect(try await average(from: begin, on: after).text(.russian) == "3,50")
+        try await expectEqual(average(from: begin, on: before).text(.russian), "4,25")
+        try await expectEqual(average(from: begin, on: after).text(.russian), "3,50")
         // The mark that comes takes its place.
         let late = [school.masha: try CellEntry("4")]
         try await record([1: .init(work: LessonWork(title: "Самостоятельная", tenths: 20), cells: late)], on: begin + 2)
-        #expect(try await average(from: begin, on: after).text(.russian) == "4,17")
-        #expect(try await school.database.rows("select count(*) from owed_mark", as: Int.self) == [0])
+        try await expectEqual(average(from: begin, on: after).text(.russian), "4,17")
+        try await expectEqual(school.database.rows("select count(*) from owed_mark", as: Int.self), [0])
     }
 
     @Test("MK-1: a second work of a lesson gets its column; both count, and the family sees what each is for") func twoWorks() async throws
@@ -162,9 +162,9 @@ import Web
             let first = "cell-\(school.masha.text)"
             let second = "cell-2-\(school.masha.text)"
             let plain = ["topic": "Листья", "work": "", "weight": "1", "was-weight": "1", first: "5"]
-            #expect(try await teacher.post(school.lesson, plain).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, plain).status, .seeOther)
             let page = school.gradebook + School.biology + "&day=2026-11-20&number=3"
-            #expect(try await !teacher.get(page).body.contains(second))
+            try await expect(!teacher.get(page).body.contains(second))
             let known = try await school.database.rows("select id from mark", as: UUID.self)
             // Nobody has said what it weighs: a control work weighs 3.
             let adding = ["was-work-2": "", "work-2": "Контрольная «Клетка»", "was-weight-2": "", "weight-2": ""]
@@ -172,23 +172,23 @@ import Web
             #expect(added.status == .seeOther)
             let open = try await teacher.get(added.location ?? "")
             #expect(open.body.contains("name=\"\(second)\"") && open.body.contains("value=\"Контрольная «Клетка»\""))
-            #expect(try await school.database.rows("select tenths from further_work", as: Int.self) == [30])
-            #expect(try await teacher.post(school.lesson, ["was-2-\(school.masha.text)": "", second: "4/3"]).status == .seeOther)
+            try await expectEqual(school.database.rows("select tenths from further_work", as: Int.self), [30])
+            try await expectEqual(teacher.post(school.lesson, ["was-2-\(school.masha.text)": "", second: "4/3"]).status, .seeOther)
             for text in ["(5 + 4 × 3 + 3 × 3) : (1 + 3 + 3) = 26 : 7 = 3,71", "Контрольная «Клетка»", "3 оценки по 1 предмету"] {
-                #expect(try await mother.get(card + "?open=all").body.contains(text), "\(text)")
+                try await expect(mother.get(card + "?open=all").body.contains(text), "\(text)")
             }
-            #expect(try await teacher.get(page).body.contains("(5 + 4 × 3 + 3 × 3) : (1 + 3 + 3) = 26 : 7 = 3,71"))
-            #expect(try await mother.get(school.diary).body.contains("5; 4/3: Контрольная «Клетка»"))
+            try await expect(teacher.get(page).body.contains("(5 + 4 × 3 + 3 × 3) : (1 + 3 + 3) = 26 : 7 = 3,71"))
+            try await expect(mother.get(school.diary).body.contains("5; 4/3: Контрольная «Клетка»"))
 
             // Another writes there meanwhile: he is asked, as in any cell.
             let director = try await school.reader(school.director, client)
             let retake = ["was-2-\(school.masha.text)": "4/3", second: "4/3-5"]
-            #expect(try await director.post(school.lesson, retake).status == .seeOther)
+            try await expectEqual(director.post(school.lesson, retake).status, .seeOther)
             let asked = try await teacher.post(school.lesson, ["was-2-\(school.masha.text)": "4/3", second: "4/4"])
             #expect(asked.status == .conflict && asked.body.contains("«4/3→5»") && asked.body.contains("name=\"take-\(second)\""))
             // The gradebook counts a lesson with a retake by the school's rule, and once.
-            #expect(try await teacher.get(page).body.contains("(5 + 4 × 3 + 5 × 3) : (1 + 3 + 3) = 32 : 7 = 4,57"))
-            #expect(try await teacher.get(page.replacing("/gradebook", with: "/register")).body.contains(">4,57<"))
+            try await expect(teacher.get(page).body.contains("(5 + 4 × 3 + 5 × 3) : (1 + 3 + 3) = 32 : 7 = 4,57"))
+            try await expect(teacher.get(page.replacing("/gradebook", with: "/register")).body.contains(">4,57<"))
             let read = try await mother.get(card + "?open=all").body
             #expect(read.contains("3→5") && read.contains("пересдача") && read.contains("не считается") && read.contains("32 : 7 = 4,57"))
             let told = try await school.database.rows(
@@ -200,9 +200,9 @@ import Web
             // A work with marks keeps its name; without them it goes.
             let nameless = try await teacher.post(school.lesson, ["work-2": ""])
             #expect(nameless.status == .unprocessableContent && nameless.body.contains("id=\"work-2-wrong\""))
-            #expect(try await teacher.post(school.lesson, ["work-2": "", second: ""]).status == .seeOther)
-            #expect(try await school.database.rows("select count(*) from further_work", as: Int.self) == [0])
-            #expect(try await mother.get(card).body.contains("1 оценка по 1 предмету"))
+            try await expectEqual(teacher.post(school.lesson, ["work-2": "", second: ""]).status, .seeOther)
+            try await expectEqual(school.database.rows("select count(*) from further_work", as: Int.self), [0])
+            try await expect(mother.get(card).body.contains("1 оценка по 1 предмету"))
         }
     }
 
@@ -222,8 +222,8 @@ import Web
                     again.status == .unprocessableContent && again.body.contains("value=\"\(value)\"")
                         && again.body.contains("value=\"Тест\""))
             }
-            #expect(try await teacher.post(school.lesson, [second: "4"]).status == .unprocessableContent, "a mark for nothing")
-            #expect(try await school.database.rows("select count(*) from mark", as: Int.self) == [0])
+            try await expectEqual(teacher.post(school.lesson, [second: "4"]).status, .unprocessableContent, "a mark for nothing")
+            try await expectEqual(school.database.rows("select count(*) from mark", as: Int.self), [0])
         }
     }
 
@@ -231,19 +231,19 @@ import Web
         try await school.story { [school, card] client in
             let teacher = try await school.reader(school.biologist, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get(card + "/homework").body.contains("За домашнюю работу в этом периоде оценок нет"))
+            try await expect(mother.get(card + "/homework").body.contains("За домашнюю работу в этом периоде оценок нет"))
             let form = [
                 "cell-\(school.masha.text)": "5", "work-2": "Домашняя работа", "weight-2": "0",
                 "cell-2-\(school.masha.text)": "2 нет рисунка",
             ]
-            #expect(try await teacher.post(school.lesson, form).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, form).status, .seeOther)
             let page = try await mother.get(card + "/homework")
             #expect(page.status == .ok && page.body.contains("нет рисунка") && page.body.contains("mark--2"))
             let report = try await mother.get(card + "?open=all").body
             #expect(!report.contains("нет рисунка") && report.contains("1 оценка по 1 предмету"))
             let pupil = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await pupil.get(card + "/homework").status == .ok)
-            #expect(try await school.reader(school.otherMother, client).get(card + "/homework").status == .notFound)
+            try await expectEqual(pupil.get(card + "/homework").status, .ok)
+            try await expectEqual(school.reader(school.otherMother, client).get(card + "/homework").status, .notFound)
         }
     }
 }

@@ -94,8 +94,9 @@ import Testing
             """
         let first = try await lessons(list)
         #expect(first.taken == 4 && first.bad.isEmpty && first.notes.isEmpty, "\(first)")
-        #expect(
-            try await told() == [
+        try await expectEqual(
+            told(),
+            [
                 "lesson history 2026-09-04", "lesson history 2026-11-18", "lesson news 2026-11-20", "lesson news 2026-11-25",
             ])
         let written = try await database.rows(
@@ -105,14 +106,15 @@ import Testing
             """, as: String.self)
         #expect(written.first == "2026-09-04|3|Биология|Клетка|§ 1|2026-09-09|09-04 11:15")
         #expect(written[2].hasSuffix("Корень|11-20 12:47"))
-        #expect(try await lessons(list) == first)
+        try await expectEqual(lessons(list), first)
         // An empty cell contradicts nothing, a full one replaces.
-        #expect(try await lessons("class,date,number,topic,homework\n7Б,2026-09-04,3,,§ 2\n").taken == 1)
-        #expect(
-            try await database.rows("select topic || homework || version from lesson order by day limit 1", as: String.self) == [
+        try await expectEqual(lessons("class,date,number,topic,homework\n7Б,2026-09-04,3,,§ 2\n").taken, 1)
+        try await expectEqual(
+            database.rows("select topic || homework || version from lesson order by day limit 1", as: String.self),
+            [
                 "Клетка§ 22"
             ])
-        #expect(try await told().count == 5)
+        try await expectEqual(told().count, 5)
     }
 
     @Test(
@@ -152,8 +154,8 @@ import Testing
             """, as: String.self)
         // No bell rings for a fifth lesson: its marks stand at noon.
         #expect(given == ["Физика 5 2 Контрольная 09-04 11:15", "Физика 4 2 Контрольная 09-04 11:15", "Химия 4 1 09-03 12:00"])
-        #expect(try await told().allSatisfy { $0.contains("history") })
-        #expect(try await take(.absences, "pupil_number,date,number,state\nP1,2026-09-04,3,absent\nP2,2026-11-18,,excused\n").taken == 2)
+        try await expect(told().allSatisfy { $0.contains("history") })
+        try await expectEqual(take(.absences, "pupil_number,date,number,state\nP1,2026-09-04,3,absent\nP2,2026-11-18,,excused\n").taken, 2)
     }
 
     @Test("a cell has one mark: another one in the same list is refused, not lost without a word; a later list corrects it")
@@ -162,11 +164,11 @@ import Testing
         let first = try await take(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,4\nP1,2026-11-18,2,3\nP1,2026-11-18,2,4\n")
         #expect(first.taken == 2 && first.bad.map(\.line) == [3], "\(first)")
         _ = try await take(.marks, "pupil_number,date,number,value,comment\nP1,2026-11-18,2,5,пересдал\n")
-        #expect(try await database.rows("select value || previous || version || comment from mark", as: String.self) == ["542пересдал"])
+        try await expectEqual(database.rows("select value || previous || version || comment from mark", as: String.self), ["542пересдал"])
         // Everything that is known of a mark is told anew when its work gets a name.
         _ = try await take(.marks, "pupil_number,date,number,value,work\nP2,2026-11-18,2,3,Опыт\n")
-        #expect(try await database.rows("select version from mark order by value desc", as: Int.self) == [3, 1])
-        #expect(try await told().filter { $0.hasPrefix("mark") }.count == 4)
+        try await expectEqual(database.rows("select version from mark order by value desc", as: Int.self), [3, 1])
+        try await expectEqual(told().filter { $0.hasPrefix("mark") }.count, 4)
     }
 
     @Test("MK-1: two marks of a pupil in one lesson are two works where the list names them") func severalWorks() async throws {
@@ -181,12 +183,13 @@ import Testing
             let report = try await take(.marks, list)
             #expect(report.taken == 3 && report.bad.isEmpty, "\(report)")
         }
-        #expect(
-            try await database.rows("select concat_ws(' ', place, value, version) from mark order by place, value", as: String.self) == [
+        try await expectEqual(
+            database.rows("select concat_ws(' ', place, value, version) from mark order by place, value", as: String.self),
+            [
                 "1 3 1", "1 4 1", "2 5 1",
             ])
-        #expect(try await database.rows("select title || tenths from further_work", as: String.self) == ["Задание к диктанту15"])
-        #expect(try await told().count == 3)
+        try await expectEqual(database.rows("select title || tenths from further_work", as: String.self), ["Задание к диктанту15"])
+        try await expectEqual(told().count, 3)
     }
 
     @Test(
@@ -206,7 +209,7 @@ import Testing
             """
         let first = try await take(.remarks, list)
         #expect(first.taken == 4 && first.waiting == 1 && first.bad.map(\.line) == [4, 5], "\(first)")
-        #expect(try await take(.remarks, list) == first)
+        try await expectEqual(take(.remarks, list), first)
         let said = try await database.rows(
             """
             select concat_ws('|', body, subject, written_by_name, to_char(written_at at time zone 'Europe/Moscow', 'HH24:MI')) from remark
@@ -219,8 +222,9 @@ import Testing
                 "Помог на субботнике|Мария Ивановна|12:00",
                 "Сегодня молодец|А. И. Ветрова|12:47",
             ])
-        #expect(
-            try await told() == [
+        try await expectEqual(
+            told(),
+            [
                 "comment history 2026-10-07", "comment history 2026-10-08", "comment news 2026-11-20", "remark history 2026-10-06",
             ])
         let seventh = ListedPupil(id: .v7(), school: school, schoolClass: schoolClass)

@@ -95,7 +95,7 @@ import Testing
         }
         #expect(days.contains("Перенос): Row 3 names the same day and replaces it."))
         let absences = "Номер ученика;Дата;Пропуск\nP1;18.11.2026;absent\nP1;18.11.2026;late"
-        #expect(try await said(ListKind.absences, absences, pupils(.absences)).contains("(absent): A later row replaces it."))
+        try await expect(said(ListKind.absences, absences, pupils(.absences)).contains("(absent): A later row replaces it."))
         let lessons = try await said(ListKind.lessons, "Класс;Дата;Урок;Группа;Тема\n7Б;18.11.2026;2;Сильные;Корень") {
             try ImportLessons(table: $0).run(school: id, at: now, in: $1, outbox: outbox)
         }
@@ -116,16 +116,16 @@ import Testing
             let address = try #require(try await deputy.post(files, form, file: "file", named: "list.csv", list).location)
             let asked = try await deputy.get(address).body
             #expect(asked.contains("Халаты") && asked.contains(address + "/columns") && !asked.contains("name=\"take\""))
-            #expect(try await deputy.get(address + "/columns").body.contains("Преподаватель"))
+            try await expect(deputy.get(address + "/columns").body.contains("Преподаватель"))
             let meanings = ["class", "day", "number", "subject", "", "teacher", ""].enumerated().map { ("column-\($0)", $1) }
-            #expect(try await deputy.post(address + "/columns", Dictionary(uniqueKeysWithValues: meanings)).location == address)
+            try await expectEqual(deputy.post(address + "/columns", Dictionary(uniqueKeysWithValues: meanings)).location, address)
             let answered = try await deputy.get(address).body
             #expect(answered.contains("name=\"take\"") && !answered.contains("по-разному") && !answered.contains("[["))
             #expect(answered.contains(address + "/columns"))
-            #expect(try await deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location == files + "?taken=1")
+            try await expectEqual(deputy.post(address, ["from": "2026-11-23", "take": "yes"]).location, files + "?taken=1")
         }
         let thursday = try #require(Day("2026-11-26"))
-        #expect(try await school.timetable().slots(of: school.schoolClass, on: thursday).map(\.teachers) == [[school.classTeacher]])
+        try await expectEqual(school.timetable().slots(of: school.schoolClass, on: thursday).map(\.teachers), [[school.classTeacher]])
     }
 
     @Test("A list of lessons with a column of an unknown name is asked about") func unknownColumn() async throws {
@@ -139,7 +139,7 @@ import Testing
             #expect(question.hasSuffix("/columns"))
             let meanings = ["column-0": "class", "column-1": "day", "column-2": "number", "column-3": "subject"]
             let preview = try #require(try await deputy.post(question, meanings).location)
-            #expect(try await deputy.get(preview).body.contains("Химия"))
+            try await expect(deputy.get(preview).body.contains("Химия"))
         }
     }
 
@@ -156,7 +156,7 @@ import Testing
             #expect(question.hasSuffix("/columns"))
             let meanings = ["column-0": "class", "column-1": "day", "column-2": "number", "column-3": "subject"]
             let preview = try #require(try await deputy.post(question, meanings).location)
-            #expect(try await deputy.get(preview).body.contains("История"))
+            try await expect(deputy.get(preview).body.contains("История"))
         }
     }
 
@@ -185,10 +185,10 @@ import Testing
             let address = "\(files)/\(id.text)"
             let preview = try await deputy.get(address).body
             #expect(preview.contains("Химия") && preview.contains("2026-11-23"))
-            #expect(try await deputy.get(address + "/columns").status == (hasItsFile ? .ok : .notFound))
+            try await expectEqual(deputy.get(address + "/columns").status, hasItsFile ? .ok : .notFound)
             let taken = try await deputy.post(address, ["from": "2026-11-23", "take": "yes"])
             #expect(taken.location == files + "?taken=1")
-            #expect(try await deputy.get(address).status == .notFound)
+            try await expectEqual(deputy.get(address).status, .notFound)
         }
     }
 }

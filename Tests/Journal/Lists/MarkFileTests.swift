@@ -66,7 +66,7 @@ import Testing
             ),
             ("ФИО;Ноябрь;;\n;27;30;2\nАгеев И.;5;;3", ["Агеев И. 2026-11-27 5"]),
         ])
-    func shapes(text: String, expected: [String]) throws { #expect(cells(try read(text)) == expected) }
+    func shapes(text: String, expected: [String]) throws { expectEqual(cells(try read(text)), expected) }
 
     @Test("A list without days or periods is refused") func noTable() {
         #expect(throws: FileRefused.self) { try read("ФИО;Телефон\nАгеев Иван;5") }

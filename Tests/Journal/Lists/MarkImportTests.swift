@@ -32,7 +32,7 @@ import Web
         let address: String = try await upload(sheet, text, by: head)
         let preview: String = try await head.get(address).body
         #expect(!preview.contains("[[") && !preview.contains("{{"))
-        #expect(try await head.post(address, ["take": "yes"]).location == address)
+        try await expectEqual(head.post(address, ["take": "yes"]).location, address)
         return preview
     }
 
@@ -104,25 +104,25 @@ import Web
                 #expect(preview.contains(said), "\(said)")
             }
             #expect(preview.contains("взят из названия листа"))
-            #expect(try await stored() == [])
+            try await expectEqual(stored(), [])
             try await load("Биология", text, by: head)
             let loaded: [String] = [
                 "11-11 7Б Егор 3", "11-11 7Б Егор excused", "11-11 7Б Маша 4", "11-11 7Б Маша 5",
                 "11-18 7Б Маша absent",
             ]
-            #expect(try await stored() == loaded)
+            try await expectEqual(stored(), loaded)
             let told: [Int] = try await school.database.rows("select count(*)::int from outbox", as: Int.self)
-            #expect(try await !load("Биология", text, by: head).contains("name=\"take\""))
-            #expect(try await school.database.rows("select count(*)::int from outbox", as: Int.self) == told)
+            try await expect(!load("Биология", text, by: head).contains("name=\"take\""))
+            try await expectEqual(school.database.rows("select count(*)::int from outbox", as: Int.self), told)
             // A new answer is previewed before it is loaded.
             let answer: [String: String] = [field("missing lessons"): "add", "take": "yes"]
             _ = try await head.post(address, answer)
-            #expect(try await stored() == loaded)
+            try await expectEqual(stored(), loaded)
             _ = try await head.post(address, answer)
-            #expect(try await stored() == (loaded + ["11-17 7Б Маша 3"]).sorted())
-            #expect(try await news() == [])
+            try await expectEqual(stored(), (loaded + ["11-17 7Б Маша 3"]).sorted())
+            try await expectEqual(news(), [])
             let teacher: Browser = try await school.reader(school.biologist, client)
-            #expect(try await teacher.get(address).status != .ok)
+            try await expect(teacher.get(address).status != .ok)
         }
     }
 
@@ -131,8 +131,8 @@ import Web
             let head: Browser = try await school.reader(school.director, client)
             _ = try await command(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,3\n")
             let text: String = "ФИО;18.11.2026\nБелова Маша;5\nАгапов Егор;4"
-            #expect(try await load("Биология", text, by: head).contains("здесь стоит «3»"))
-            #expect(try await stored() == ["11-18 7Б Егор 4", "11-18 7Б Маша 3"])
+            try await expect(load("Биология", text, by: head).contains("здесь стоит «3»"))
+            try await expectEqual(stored(), ["11-18 7Б Егор 4", "11-18 7Б Маша 3"])
             let report: ImportReport = try await command(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,5\n")
             #expect(report.account.lines.joined().contains("P1, Биология, 2026-11-18: the 3 by"))
         }
@@ -145,14 +145,14 @@ import Web
             if onPage {
                 let head: Browser = try await school.reader(school.director, client)
                 let text: String = "ФИО;11.11;13.11;18.11\nБелова Маша;5;н;4\nАгапов Егор;3;;"
-                #expect(try await load("7Б Биология", text, by: head).contains("более позднего дня: Агапов Егор"))
+                try await expect(load("7Б Биология", text, by: head).contains("более позднего дня: Агапов Егор"))
             } else {
                 let lines: String = "P1,2026-11-11,Биология,5\nP1,2026-11-18,Биология,4\nP2,2026-11-11,Биология,3\n"
-                #expect(try await command(.marks, "pupil_number,date,subject,value\n" + lines).taken == 3)
-                #expect(try await command(.absences, "pupil_number,date,number,state\nP1,2026-11-13,3,н\n").taken == 1)
+                try await expectEqual(command(.marks, "pupil_number,date,subject,value\n" + lines).taken, 3)
+                try await expectEqual(command(.absences, "pupil_number,date,number,state\nP1,2026-11-13,3,н\n").taken, 1)
             }
-            #expect(
-                try await stored() == ["11-11 7Б Егор 3", "11-11 7Б Маша 5", "11-13 7Б Маша absent", "11-18 7А Маша 4"])
+            try await expectEqual(
+                stored(), ["11-11 7Б Егор 3", "11-11 7Б Маша 5", "11-13 7Б Маша absent", "11-18 7А Маша 4"])
         }
     }
 
@@ -161,13 +161,13 @@ import Web
             let head: Browser = try await school.reader(school.director, client)
             let grid: String = "Предмет;13.11.2026\nБиология;5\nИстория;4\nЧерчение;3"
             try await load("Лист1", "Ученица: Белова Маша, 7Б класс\n" + grid, by: head)
-            #expect(try await stored() == ["11-13 7Б Маша 4", "11-13 7Б Маша 5"])
+            try await expectEqual(stored(), ["11-13 7Б Маша 4", "11-13 7Б Маша 5"])
             let address: String = try await upload("Лист1", grid, by: head)
             let preview: String = try await head.get(address).body
             #expect(
                 preview.contains("Чьи оценки") && preview.contains("Черчение") && !preview.contains("name=\"take\""))
             for _ in 1...2 { _ = try await head.post(address, [field("pupil 0"): "Агапов Егор", "take": "yes"]) }
-            #expect(try await stored().count == 4)
+            try await expectEqual(stored().count, 4)
         }
     }
 
@@ -178,10 +178,10 @@ import Web
                 accent: .sea, rosterNumber: "P2", schoolID: school.school, isPupil: true, ended: false)
             try await school.database.transaction { try Directory.apply([Told(twin)], in: $0) }
             let head: Browser = try await school.reader(school.director, client)
-            #expect(try await load("Биология", "ФИО;18.11\nБелова М.;5", by: head).contains("несколько учеников"))
-            #expect(try await stored() == [])
+            try await expect(load("Биология", "ФИО;18.11\nБелова М.;5", by: head).contains("несколько учеников"))
+            try await expectEqual(stored(), [])
             try await load("Биология", "ФИО;18.11\nБелова М. (P1);5", by: head)
-            #expect(try await stored() == ["11-18 7Б Маша 5"])
+            try await expectEqual(stored(), ["11-18 7Б Маша 5"])
         }
     }
 
@@ -190,13 +190,13 @@ import Web
         try await school.serve(at: School.noon + 40 * 86_400) { client in
             let head: Browser = try await school.reader(school.director, client)
             let quarters: String = "ФИО;1 четверть;2 четверть\nБелова Маша;3;5"
-            #expect(try await load("История", quarters, by: head).contains("нет такого периода"))
+            try await expect(load("История", quarters, by: head).contains("нет такого периода"))
             try await load("Лист1", "Годовые оценки 6Б, 2025/2026\nФИО;Биология\nАгапов Егор;4", by: head)
             let results: [String] = try await school.database.rows(
                 "select concat_ws(' ', year, grade, title, subject, value, set_on) from result order by year",
                 as: String.self)
             #expect(results == ["2025 6 год Биология 4 2026-05-31", "2026 7 2-я четверть История 5 2026-12-28"])
-            #expect(try await news() == [])
+            try await expectEqual(news(), [])
         }
     }
 
@@ -222,8 +222,8 @@ import Web
             let preview: String = try await load("Биология", text, by: head)
             #expect(preview.contains("не учебный, не загружается: 28.10") && preview.contains("в журнал: 10.11, 11.11"))
             try await load("Биология", text, by: head)
-            #expect(try await stored() == ["11-10 7Б Маша 4", "11-11 7Б Маша 5"])
-            #expect(try await school.database.rows("select number from lesson order by day", as: Int.self) == [1, 2])
+            try await expectEqual(stored(), ["11-10 7Б Маша 4", "11-11 7Б Маша 5"])
+            try await expectEqual(school.database.rows("select number from lesson order by day", as: Int.self), [1, 2])
         }
     }
 }

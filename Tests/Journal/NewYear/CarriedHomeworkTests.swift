@@ -57,15 +57,15 @@ import Web
             let second: String = try await head.get(lesson + "2026-09-08").body
             #expect(second.contains("Гербарий") && !second.contains("Наблюдения"))
         }
-        #expect(try await due(school.masha, in: turning.eighth) == ["Наблюдения", "Гербарий"])
-        #expect(try await due(turning.younger[0], in: turning.seventh) == [])
+        try await expectEqual(due(school.masha, in: turning.eighth), ["Наблюдения", "Гербарий"])
+        try await expectEqual(due(turning.younger[0], in: turning.seventh), [])
     }
 
     @Test("it does so before the day of a scheduled change") func ahead() async throws {
         try await open()
         try await turning.scheduleWithPlaces(on: turn, version: 1)
-        #expect(try await due(school.masha, in: turning.eighth).contains("Гербарий"))
-        #expect(try await due(turning.younger[0], in: turning.seventh) == [])
+        try await expect(due(school.masha, in: turning.eighth).contains("Гербарий"))
+        try await expectEqual(due(turning.younger[0], in: turning.seventh), [])
     }
 
     @Test("a task with files may be set in spring for September") func lastDue() {

@@ -73,34 +73,34 @@ extension TurningSchool {
     @Test("answers wait for the change, follow its day, and an undo takes them back") func answeredAhead() async throws {
         try await open()
         let all: Set<UUID> = [school.masha, school.egor, school.biologist]
-        #expect(try await unanswered(on: day - 20) == 0)
+        try await expectEqual(unanswered(on: day - 20), 0)
         try await turning.scheduleWithPlaces(on: day - 3, version: 1)
-        #expect(try await unanswered(on: day - 20) == 3)
+        try await expectEqual(unanswered(on: day - 20), 3)
         try await school.serve(at: TurningSchool.noon(day - 20)) { client in
             let head = try await school.reader(school.director, client)
-            #expect(try await head.get(list).body.contains("3 кружка ждут ответа"))
-            #expect(try await head.get(page(of: chess)).body.contains("8Б"))
-            #expect(
-                try await head.post(page(of: chess), ["teacher": school.mother.text]).status == .unprocessableContent)
+            try await expect(head.get(list).body.contains("3 кружка ждут ответа"))
+            try await expect(head.get(page(of: chess)).body.contains("8Б"))
+            try await expectEqual(
+                head.post(page(of: chess), ["teacher": school.mother.text]).status, .unprocessableContent)
             let answer: [String: String] = ["teacher": turning.linguist.text, "listed": school.egor.text]
-            for _ in 1...2 { #expect(try await head.post(page(of: chess), answer).status == .seeOther) }
-            #expect(try await head.post(page(of: choir), ["closes": "yes"]).status == .seeOther)
-            #expect(try await head.post(list, [:]).status == .seeOther)
+            for _ in 1...2 { try await expectEqual(head.post(page(of: chess), answer).status, .seeOther) }
+            try await expectEqual(head.post(page(of: choir), ["closes": "yes"]).status, .seeOther)
+            try await expectEqual(head.post(list, [:]).status, .seeOther)
         }
-        #expect(try await unanswered(on: day - 20) == 0)
-        #expect(try await people(of: chess, on: day + 7) == all)
+        try await expectEqual(unanswered(on: day - 20), 0)
+        try await expectEqual(people(of: chess, on: day + 7), all)
 
         for (version, times) in [(Int64(2), 1), (4, 2)] {
             try await turning.move(on: day, version: version)
             try await turning.hear(.applied, version: version, times: times, on: day)
-            #expect(try await people(of: chess, on: day - 1) == all)
-            #expect(try await people(of: chess, on: day) == [school.masha, turning.linguist])
-            #expect(try await people(of: choir, on: day) == [])
-            #expect(try await people(of: theatre, on: day) == all)
+            try await expectEqual(people(of: chess, on: day - 1), all)
+            try await expectEqual(people(of: chess, on: day), [school.masha, turning.linguist])
+            try await expectEqual(people(of: choir, on: day), [])
+            try await expectEqual(people(of: theatre, on: day), all)
 
             try await turning.move(on: nil, version: version + 1)
             try await turning.hear(.undone, version: version + 1, times: times, on: day)
-            for club in [chess, choir, theatre] { #expect(try await people(of: club, on: day + 7) == all) }
+            for club in [chess, choir, theatre] { try await expectEqual(people(of: club, on: day + 7), all) }
         }
     }
 
@@ -110,16 +110,16 @@ extension TurningSchool {
         let all: Set<UUID> = [school.masha, school.egor, school.biologist]
         try await turning.move(on: day, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: day)
-        #expect(try await people(of: chess, on: day) == all)
+        try await expectEqual(people(of: chess, on: day), all)
         try await school.serve(at: TurningSchool.noon(day + 10)) { client in
             let head = try await school.reader(school.director, client)
-            #expect(try await head.post(page(of: chess), ["listed": school.egor.text]).status == .seeOther)
-            #expect(try await head.post(page(of: theatre), [:]).status == .seeOther)
+            try await expectEqual(head.post(page(of: chess), ["listed": school.egor.text]).status, .seeOther)
+            try await expectEqual(head.post(page(of: theatre), [:]).status, .seeOther)
         }
-        #expect(try await people(of: chess, on: day + 9) == all)
-        #expect(try await people(of: chess, on: day + 10) == [school.masha, school.biologist])
-        #expect(try await people(of: theatre, on: day + 10) == all)
-        #expect(try await unanswered(on: day + 60) == 1)
-        #expect(try await unanswered(on: day + 61) == 0)
+        try await expectEqual(people(of: chess, on: day + 9), all)
+        try await expectEqual(people(of: chess, on: day + 10), [school.masha, school.biologist])
+        try await expectEqual(people(of: theatre, on: day + 10), all)
+        try await expectEqual(unanswered(on: day + 60), 1)
+        try await expectEqual(unanswered(on: day + 61), 0)
     }
 }

@@ -46,12 +46,12 @@ import Web
                 let card = try await ShownReport.decoded(Card.self, by: mother, at: page)
                 seen.append("\(card.className) \(card.subjects)")
             }
-            #expect(try await mother.get("\(child)/diary?week=2026-05-18").body.contains("Гербарий"))
+            try await expect(mother.get("\(child)/diary?week=2026-05-18").body.contains("Гербарий"))
             return seen
         }
         let before = Kept()
         try await school.serve(at: TurningSchool.noon(day - 1)) { await before.keep(try await read($0)) }
-        #expect(await before.texts.allSatisfy { $0.hasPrefix("7") })
+        await expect(before.texts.allSatisfy { $0.hasPrefix("7") })
 
         try await turning.move(on: day, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: day)
@@ -60,7 +60,7 @@ import Web
             let earlier = await before.texts
             #expect(after == earlier)
             let head = try await school.reader(school.director, client)
-            for address in [turning.page, turning.page + "/week"] { #expect(try await head.post(address, [:]).status == .seeOther) }
+            for address in [turning.page, turning.page + "/week"] { try await expectEqual(head.post(address, [:]).status, .seeOther) }
 
             let family = try await school.reader(school.otherMother, client, kids: [turning.younger[0], turning.graduates[0]])
             let card = try await family.get("/journal/children/\(turning.graduates[0].text)/results?open=all")
@@ -79,13 +79,13 @@ import Web
             let old: [String] = paths.map { "/journal/classes/\(seventh)/\($0)" }
             for teacher in [school.classTeacher, school.stranger] {
                 let reader = try await school.reader(teacher, client)
-                for page in old { #expect(try await !reader.get(page).body.contains("Белова"), "\(page)") }
+                for page in old { try await expect(!reader.get(page).body.contains("Белова"), "\(page)") }
                 let typed = ["cell-\(masha.text)": "2", "reason": "так"]
-                #expect(try await reader.post("/journal/classes/\(seventh)/lessons/2026-05-20/2", typed).status == .notFound)
+                try await expectEqual(reader.post("/journal/classes/\(seventh)/lessons/2026-05-20/2", typed).status, .notFound)
             }
-            for page in [old[0], old[2], old[4]] { #expect(try await head.get(page).body.contains("Белова"), "\(page)") }
+            for page in [old[0], old[2], old[4]] { try await expect(head.get(page).body.contains("Белова"), "\(page)") }
             let correction = ["subject": "Биология", "year": "2025", "part": "year", "cell-\(school.egor.text)": "3 пересдал"]
-            #expect(try await head.post("/journal/classes/\(seventh)/results", correction).status == .seeOther)
+            try await expectEqual(head.post("/journal/classes/\(seventh)/results", correction).status, .seeOther)
         }
     }
 
@@ -119,18 +119,18 @@ import Web
             let (biologist, stranger) = try await (school.reader(school.biologist, client), school.reader(school.stranger, client))
             let eighth = "/journal/classes/\(turning.eighth.text)/people"
             let form = "/journal/classes/\(turning.eighth.text)/new-year"
-            for teacher in [biologist, stranger] { #expect(try await teacher.get(eighth).status == .notFound) }
+            for teacher in [biologist, stranger] { try await expectEqual(teacher.get(eighth).status, .notFound) }
             let proposed = try await head.get(form).body
             for text in ["из 7", "Агапов Егор", "Прошлогодние планы"] { #expect(proposed.contains(text), "\(text)") }
-            #expect(try await head.get(turning.page).body.contains("2 класса ждут учителей"))
+            try await expect(head.get(turning.page).body.contains("2 класса ждут учителей"))
 
             let row = "teacher-\(UUID.derived(from: turning.seventh, "book Биология").text)"
             let seventh = "/journal/classes/\(turning.seventh.text)/new-year"
-            #expect(try await head.post(seventh, [row: school.mother.text]).status == .unprocessableContent)
-            #expect(try await head.post(seventh, [row: turning.linguist.text]).status == .seeOther)
-            for address in [turning.page, turning.page + "/week"] { #expect(try await head.post(address, [:]).status == .seeOther) }
-            #expect(try await biologist.get(eighth).status == .ok)
-            #expect(try await stranger.get(eighth).status == .notFound)
+            try await expectEqual(head.post(seventh, [row: school.mother.text]).status, .unprocessableContent)
+            try await expectEqual(head.post(seventh, [row: turning.linguist.text]).status, .seeOther)
+            for address in [turning.page, turning.page + "/week"] { try await expectEqual(head.post(address, [:]).status, .seeOther) }
+            try await expectEqual(biologist.get(eighth).status, .ok)
+            try await expectEqual(stranger.get(eighth).status, .notFound)
             try await school.database.read { tx in
                 let september = Self.day("2026-09-08")
                 let timetable = try SchoolTimetable.of(school: school.school, in: tx)
@@ -138,22 +138,22 @@ import Web
                 #expect(timetable.slots(of: turning.seventh, on: september + 1).map(\.teachers) == [[turning.linguist]])
                 let group = try #require(try Directory.groups(of: school.egor, on: september, in: tx).first { $0.kind == .subgroup })
                 #expect(group.classIDs == [turning.eighth] && group.title == "1")
-                #expect(try Directory.teachers(of: [group.id], on: september, in: tx)[group.id]?.map(\.personID) == [turning.linguist])
+                try expectEqual(Directory.teachers(of: [group.id], on: september, in: tx)[group.id]?.map(\.personID), [turning.linguist])
                 let plans = try LessonPlan.of(
                     .init(school: school.school, year: 2026, grade: 8, subject: "Биология"), reader: .v7(), in: tx)
-                #expect(try plans.flatMap { try PlanLine.of($0.id, in: tx) }.map(\.topic) == ["Скелет"])
+                try expectEqual(plans.flatMap { try PlanLine.of($0.id, in: tx) }.map(\.topic), ["Скелет"])
             }
 
             let taken = try await turning.state()
-            for address in [turning.page, turning.page + "/week", form] { #expect(try await head.post(address, [:]).status == .seeOther) }
+            for address in [turning.page, turning.page + "/week", form] { try await expectEqual(head.post(address, [:]).status, .seeOther) }
             try await turning.hear(.applied, version: 3, times: 1, on: day)
             try await turning.hear(.scheduled, version: 1, on: day)
-            #expect(try await turning.state() == taken)
+            try await expectEqual(turning.state(), taken)
 
             try await turning.move(on: nil, version: 3)
             try await turning.hear(.undone, version: 4, times: 1, on: day)
-            #expect(try await turning.state() == untouched)
-            #expect(try await head.post(turning.page, [:]).status == .conflict)
+            try await expectEqual(turning.state(), untouched)
+            try await expectEqual(head.post(turning.page, [:]).status, .conflict)
             let answers = try await school.database.rows(
                 "select count(*) from outbox where type = \(JournalFollowedYear.name)", as: Int.self)
             #expect(answers == [3])
@@ -188,7 +188,7 @@ import Web
         #expect(first.lastDay == Self.day("2026-05-26") && first.nextFirstDay == nil && first.openGrades == [6, 7, 8])
         #expect(first.standings.first { $0.personID == school.masha }?.missingResults == 3)
         let round = PublishYearResults(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        #expect(try await round.round(at: TurningSchool.noon(june)) == 0)
+        try await expectEqual(round.round(at: TurningSchool.noon(june)), 0)
 
         try await turning.reported.set([.init(pupil: school.masha, year: 2025, part: "year", value: "2")])
         try await school.serve(at: TurningSchool.noon(june)) { client in
@@ -197,9 +197,9 @@ import Web
             let page = try await head.get(next).body
             for day in ["2026-09-01", "2026-10-24", "2027-05-25"] { #expect(page.contains("value=\"\(day)\""), "\(day)") }
             var terms = ["name-0": "1 четверть", "starts-0": "2026-06-02", "ends-0": "2026-10-24"]
-            #expect(try await head.post(next, terms).status == .unprocessableContent)
+            try await expectEqual(head.post(next, terms).status, .unprocessableContent)
             terms["starts-0"] = "2026-09-01"
-            #expect(try await head.post(next, terms).status == .seeOther)
+            try await expectEqual(head.post(next, terms).status, .seeOther)
         }
         try await round.round(at: TurningSchool.noon(june))
         let second = try #require(try await turning.told())
@@ -207,10 +207,10 @@ import Web
         #expect(second.version == 2 && second.lastDay == first.lastDay && second.nextFirstDay == Self.day("2026-09-01"))
 
         try await turning.hear(.applied, version: 2, times: 1, on: Self.day("2026-08-25"))
-        #expect(try await turning.told().map { $0.openGrades.isEmpty && !$0.hasNewMarks } == true)
+        try await expectEqual(turning.told().map { $0.openGrades.isEmpty && !$0.hasNewMarks }, true)
         try await turning.record([school.masha: "5"], in: turning.seventh, on: Self.day("2026-09-02"))
         try await round.round(at: TurningSchool.noon(Self.day("2026-09-02")))
-        #expect(try await turning.told()?.hasNewMarks == true)
+        try await expectEqual(turning.told()?.hasNewMarks, true)
     }
 
     @Test("YR-3: a year that no change has closed closes on 1 November, once") func closesByItself() async throws {
@@ -218,8 +218,8 @@ import Web
         try await turning.open()
         let round = CloseOldYears(database: turning.school.database, logger: Logger(label: "test"))
         for (day, count) in [("2026-10-31", 0), ("2026-11-01", 1), ("2026-11-02", 0)] {
-            #expect(try await round.round(at: TurningSchool.noon(Self.day(day))) == count, "\(day)")
+            try await expectEqual(round.round(at: TurningSchool.noon(Self.day(day))), count, "\(day)")
         }
-        #expect(try await turning.state().count { $0.hasPrefix("closed 2025") } == 15)
+        try await expectEqual(turning.state().count { $0.hasPrefix("closed 2025") }, 15)
     }
 }

@@ -29,10 +29,10 @@ import Testing
             return Dictionary(uniqueKeysWithValues: standings.filter { !$0.debts.isEmpty }.map { ($0.personID, $0.debts) })
         }
         try await turning.hear(.prepared, version: 1, on: june)
-        #expect(try await debts() == [school.masha: ["Биология (2024/25)"]])
+        try await expectEqual(debts(), [school.masha: ["Биология (2024/25)"]])
 
         try await turning.reported.set([.init(pupil: school.masha, grade: 6, year: 2024, part: "final", value: "3")])
         try await round.round(at: TurningSchool.noon(june))
-        #expect(try await debts().isEmpty)
+        try await expect(debts().isEmpty)
     }
 }

@@ -41,7 +41,7 @@ import Web
         try await turning.school.serve(at: Self.eve) { client in
             let head = try await turning.school.reader(turning.school.director, client)
             for address in [turning.page, turning.page + "/week"] {
-                #expect(try await head.post(address, [:]).status == .seeOther)
+                try await expectEqual(head.post(address, [:]).status, .seeOther)
             }
         }
     }
@@ -72,10 +72,10 @@ import Web
             let gone = try await family.get("/journal/children/\(turning.graduates[0].text)/diary")
             #expect(gone.status == .ok && !gone.body.contains("Биология"))
             let biologist = try await school.reader(school.biologist, client)
-            #expect(try await biologist.get(people).status == .notFound)
-            #expect(try await biologist.get("/journal/gradebook").body.contains("Мои уроки завтра"))
+            try await expectEqual(biologist.get(people).status, .notFound)
+            try await expect(biologist.get("/journal/gradebook").body.contains("Мои уроки завтра"))
         }
-        #expect(try await prepared(for: turning.younger[0], turning) == ["7Б 2026-09-01"])
+        try await expectEqual(prepared(for: turning.younger[0], turning), ["7Б 2026-09-01"])
 
         try await turning.move(on: Self.first, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: Self.first)
@@ -107,19 +107,19 @@ import Web
         try await school.database.transaction { tx in
             try WhenPlacesChange.react(to: .init(classes: [], pupils: [school.masha]), in: tx, school.outbox)
         }
-        #expect(try await prepared(for: school.masha, turning) == ["8Б 2026-09-01"])
+        try await expectEqual(prepared(for: school.masha, turning), ["8Б 2026-09-01"])
 
         let others: [UUID: UUID] = [school.egor: turning.seventh, turning.younger[0]: turning.eighth]
         try await schedule(turning, version: 2, on: Self.first + 2, others: others)
-        #expect(try await prepared(for: school.masha, turning) == ["8Б 2026-09-03"])
-        #expect(try await prepared(for: school.egor, turning) == [])
-        #expect(try await prepared(for: turning.younger[0], turning) == ["8Б 2026-09-03"])
+        try await expectEqual(prepared(for: school.masha, turning), ["8Б 2026-09-03"])
+        try await expectEqual(prepared(for: school.egor, turning), [])
+        try await expectEqual(prepared(for: turning.younger[0], turning), ["8Б 2026-09-03"])
         let begins: [Day] = try await school.database.rows(
             "select distinct from_on from timetable_line where taken_with_change = \(turning.change)", as: Day.self)
         #expect(begins == [Self.first + 2])
 
         try await turning.hear(.prepared, version: 3, on: Self.first - 1)
-        #expect(try await turning.state() == untouched)
+        try await expectEqual(turning.state(), untouched)
     }
 
     @Test("MV-11: a class with a new letter borrows the week of its grade, with subgroups of its own")
@@ -139,7 +139,7 @@ import Web
             return [Self.first, Self.first + 2].flatMap { timetable.slots(of: fresh, on: $0).map(\.subject) }
         }
         #expect(subjects == ["Биология", "Английский", "Английский"])
-        #expect(try await prepared(for: school.masha, turning) == ["8В 2026-09-01"])
+        try await expectEqual(prepared(for: school.masha, turning), ["8В 2026-09-01"])
     }
 
     @Test("TI-1: a file for the new year is compared with that year's week, not with last year's") func file()
@@ -212,15 +212,15 @@ import Web
             return kept.withLock { $0 }
         }
         try await turning.open()
-        #expect(try await read("/journal/schools/\(school.school.text)/today").contains(needs))
-        #expect(try await read(needs).contains("Назначьте день"))
+        try await expect(read("/journal/schools/\(school.school.text)/today").contains(needs))
+        try await expect(read(needs).contains("Назначьте день"))
         try await schedule(turning, version: 1)
-        #expect(try await read(needs).contains("2 класса ждут учителей"))
-        #expect(try await read("/journal/children/\(school.masha.text)/diary").contains("Расписания ещё нет"))
+        try await expect(read(needs).contains("2 класса ждут учителей"))
+        try await expect(read("/journal/children/\(school.masha.text)/diary").contains("Расписания ещё нет"))
         try await acceptAll(turning)
         let ready: String = try await read(needs)
         for key in ["yearChange", "newTimetable", "newGroups"] {
-            #expect(ready.contains(try Regex("data-need=\"\(key)\" data-place=\"[0-9]+\" data-done")), "\(key)")
+            expect(ready.contains(try Regex("data-need=\"\(key)\" data-place=\"[0-9]+\" data-done")), "\(key)")
         }
     }
 }

@@ -89,7 +89,8 @@ import Web
             // The teacher of both classes prints all of his group.
             let sport = try await school.reader(school.biologist, client).bytes(
                 "/journal/groups/\(year.sportGroup.text)/register.pdf?period=2026-3")
-            #expect(try await PrintedSpreads(sport, surnames: Set(year.pupils.keys)).spreads.map(\.surnames) == [year.pupils.keys.sorted()])
+            try await expectEqual(
+                PrintedSpreads(sport, surnames: Set(year.pupils.keys)).spreads.map(\.surnames), [year.pupils.keys.sorted()])
         }
         // A year later its groups have ended, and another may lead the class.
         try await school.database.transaction { tx in
@@ -148,10 +149,10 @@ import Web
         }
         for title in ["Английский язык, 2 группа", "Общие сведения об учениках", "Пропущенные дни и уроки", "Сводная ведомость"] {
             let line = try #require(book.pages[1].split(separator: "\n").first { $0.contains(title) }, "\(title)")
-            #expect(line.split(separator: " ").last == number(of: try sheet(title)), "\(title)")
+            expectEqual(line.split(separator: " ").last, number(of: try sheet(title)), "\(title)")
         }
-        #expect(try sheet("Общие сведения").contains(/Агапов Саша Ивановна +ж +07\.03\.2013/))
-        #expect(try sheet("Общие сведения").contains("Б-14") && !book.pages.joined().contains("Я-99"))
+        try expect(sheet("Общие сведения").contains(/Агапов Саша Ивановна +ж +07\.03\.2013/))
+        try expect(sheet("Общие сведения").contains("Б-14") && !book.pages.joined().contains("Я-99"))
         let total = try #require(try sheet("Пропущенные дни").split(separator: "\n").first { $0.contains("Весь класс") })
         #expect(total.split(separator: " ").dropLast().last == "\(absences)")
         let last = try #require(book.pages.last)
@@ -182,19 +183,19 @@ import Web
                 return page.gaps.first { $0.subject == "Биология" }?.gaps ?? []
             }
             let lesson = { school.lesson.replacing("2026-11-20/3", with: $0 as String) }
-            #expect(try await teacher.post(lesson("2026-11-06/3"), ["cell-\(school.masha.text)": "5"]).status == .seeOther)
-            #expect(
-                try await teacher.post(lesson("2026-11-11/2"), ["topic": "Корни", "cell-\(school.egor.text)": "."]).status == .seeOther)
+            try await expectEqual(teacher.post(lesson("2026-11-06/3"), ["cell-\(school.masha.text)": "5"]).status, .seeOther)
+            try await expectEqual(
+                teacher.post(lesson("2026-11-11/2"), ["topic": "Корни", "cell-\(school.egor.text)": "."]).status, .seeOther)
             let found = try await biology()
             // Today's lesson is not late yet.
             #expect(found.map { $0.links.map(\.title) } == [["04.11", "13.11", "18.11"], ["06.11"], ["11.11"], ["2-я четверть"]])
             #expect(found.map(\.count) == [3, 1, 1, 2])
-            for link in found.flatMap(\.links) { #expect(try await teacher.get(link.address).status == .ok, "\(link)") }
-            #expect(try await teacher.post(lesson("2026-11-06/3"), ["topic": "Листья"]).status == .seeOther)
-            #expect(try await !biology().contains { $0.what == "Записано без темы" })
+            for link in found.flatMap(\.links) { try await expectEqual(teacher.get(link.address).status, .ok, "\(link)") }
+            try await expectEqual(teacher.post(lesson("2026-11-06/3"), ["topic": "Листья"]).status, .seeOther)
+            try await expect(!biology().contains { $0.what == "Записано без темы" })
             let page = try await teacher.get(path).body
             #expect(page.contains("book.pdf?period=2026-1") && page.contains("не завершён") && !page.contains("[["))
-            #expect(try await teacher.get("/journal/classes/\(school.schoolClass.text)/today").body.contains(path))
+            try await expect(teacher.get("/journal/classes/\(school.schoolClass.text)/today").body.contains(path))
         }
     }
 
@@ -205,7 +206,7 @@ import Web
         try await school.story { client in
             let teacher = try await school.reader(school.classTeacher, client)
             let cells = ["cell-\(school.masha.text)": "н 2→4 Шпаргалка", "cell-\(school.egor.text)": "3", "weight": "1,5"]
-            #expect(try await teacher.post(school.lesson.replacing("11-20", with: "11-13"), cells).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson.replacing("11-20", with: "11-13"), cells).status, .seeOther)
             try await Self.set("5", for: school.masha, "Биология", .period(1), at: school)
             let ofClass = "/journal/classes/\(school.schoolClass.text)/"
             let sheets = try await PrintedText.pages(of: try await teacher.bytes(ofClass + "report-cards.pdf"))
@@ -223,13 +224,15 @@ import Web
                 }
                 #expect(sheet.contains(/Биология +2 ?→ ?4×1,5 +4,00 +5\n/) && !sheet.contains("Агапов") && !sheet.contains("Шпаргалка"))
             }
-            #expect(try await mother.get("/journal/children/\(school.egor.text)/results.pdf").status == .notFound)
+            try await expectEqual(mother.get("/journal/children/\(school.egor.text)/results.pdf").status, .notFound)
             for reader in [mother, try await school.reader(school.biologist, client)] {
-                for file in ["papers", "book.pdf", "report-cards.pdf"] { #expect(try await reader.get(ofClass + file).status == .notFound) }
+                for file in ["papers", "book.pdf", "report-cards.pdf"] {
+                    try await expectEqual(reader.get(ofClass + file).status, .notFound)
+                }
             }
             let history = ofClass + "register.pdf?subject=" + "История".percentEncoded
-            #expect(try await school.reader(school.biologist, client).get(history).status == .notFound)
-            #expect(try await PrintedText.pages(of: try await teacher.bytes(history)).map { $0.contains("записей нет") } == [true])
+            try await expectEqual(school.reader(school.biologist, client).get(history).status, .notFound)
+            try await expectEqual(PrintedText.pages(of: try await teacher.bytes(history)).map { $0.contains("записей нет") }, [true])
         }
     }
 
@@ -250,11 +253,11 @@ import Web
                 return texts.map { $0.contains("не завершён") }
             }
             let summary = "/journal/schools/\(school.school.text)/reports/view?kind=summary"
-            #expect(try await unfinished() == [true, true, true, true, true])
-            #expect(try await head.get(summary).body.contains("четверть (идёт)"))
-            #expect(try await head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status == .seeOther)
+            try await expectEqual(unfinished(), [true, true, true, true, true])
+            try await expect(head.get(summary).body.contains("четверть (идёт)"))
+            try await expectEqual(head.post("/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7").status, .seeOther)
             // The year goes on.
-            #expect(try await unfinished() == [false, false, false, false, true])
+            try await expectEqual(unfinished(), [false, false, false, false, true])
             let report = try await head.get(summary).body
             #expect(!report.contains("четверть (идёт)") && report.contains("Год (идёт)"))
         }
@@ -277,10 +280,10 @@ import Web
                 return try Birthdays.of([id], in: tx)[id]
             }
         }
-        #expect(try await after((2, nil)) == nil)
-        #expect(try await after((2, day), (1, day + 1)) == day)
-        #expect(try await after((2, nil)) == day)
-        #expect(try await after((3, nil), (2, day)) == nil)
-        #expect(try await after((2, day)) == nil)
+        try await expect(after((2, nil)) == nil)
+        try await expectEqual(after((2, day), (1, day + 1)), day)
+        try await expectEqual(after((2, nil)), day)
+        try await expect(after((3, nil), (2, day)) == nil)
+        try await expect(after((2, day)) == nil)
     }
 }

@@ -80,19 +80,19 @@ import Web
         func known() async throws -> [PupilOrder] { try await school.database.read { try PupilOrders.lines(of: [school.masha], in: $0) } }
         try await hear([line(3, id: id), line(1, id: id), line(3, id: id)])
         try await hear([line(2, id: id)])
-        #expect(try await known().map(\.paper?.number) == ["3"])
+        try await expectEqual(known().map(\.paper?.number), ["3"])
         try await hear([line(5, id: id, ended: true)])
         try await hear([line(4, id: id)])
-        #expect(try await known().isEmpty)
+        try await expect(known().isEmpty)
 
         try await hear([line(1, id: .v7())])
         try await school.database.transaction { try WhatIsKept.book.forget(school.masha, in: $0) }
         try await hear([line(2, id: .v7())])
-        #expect(try await known().map { $0.reason == nil && $0.elsewhere == nil && $0.fileNumber == nil } == [true, true])
+        try await expectEqual(known().map { $0.reason == nil && $0.elsewhere == nil && $0.fileNumber == nil }, [true, true])
 
         try await school.database.execute("update pupil_order set told_at = told_at - interval '1 minute'")
         try await school.database.transaction { try WhenOrderChanges.endUnnamed(in: .v7(), $0) }
-        #expect(try await known().isEmpty)
+        try await expect(known().isEmpty)
     }
 
     @Test(
@@ -147,7 +147,7 @@ import Web
             let left = report.lines("Кто выбыл за лето")
             #expect(left.count == 75 && left.count { $0.hasSuffix("окончание школы | 90 от 28.05.2026") } == 69)
             let ofSixth = "/journal/classes/\(sixth.text)/reports/view?kind=summary"
-            #expect(try await !ShownReport.read(by: head, at: ofSixth).lines().joined().contains("выбыл"))
+            try await expect(!ShownReport.read(by: head, at: ofSixth).lines().joined().contains("выбыл"))
             guard changeDay < "2026-09" else { return }
             let debts = try await head.get("/journal/schools/\(reported.school.school.text)/debts").body
             #expect(debts.components(separatedBy: "<li>Ученик").count == 5, "the four who were promoted on condition")
@@ -175,12 +175,12 @@ import Web
         try await school.serve { [self] client in
             let reader = try await school.reader(secretary, client)
             let path: String = "/journal/schools/\(school.school.text)/movement"
-            #expect(try await reader.get("/journal/movement").location == path)
+            try await expectEqual(reader.get("/journal/movement").location, path)
             let page: String = try await reader.get(path).body
             #expect(page.contains("Тверь, лицей") && page.contains("/leavers/\(school.masha.text)"))
             #expect(page.contains(path + ".pdf") && !page.contains("/\(school.school.text)/reports"))
-            #expect(try await reader.get(path + ".xlsx").status == .ok)
-            #expect(try await reader.get(reported.ofSchool + "/view?kind=summary").status == .notFound)
+            try await expectEqual(reader.get(path + ".xlsx").status, .ok)
+            try await expectEqual(reader.get(reported.ofSchool + "/view?kind=summary").status, .notFound)
         }
     }
 
@@ -196,7 +196,7 @@ import Web
             #expect(own.lines("Кто выбыл") == ["Белова Маша | 16.11 | Тверь, лицей | 114-у от 13.11.2026"])
             let summary = try await ShownReport.read(by: head, at: reported.ofClass + "/view?kind=summary")
             #expect(summary.lines().last == "Белова Маша | выбыла 16.11 | приказ № 114-у от 13.11.2026")
-            #expect(try await printed(head, "/journal/classes/\(school.schoolClass.text)/book.pdf").contains("№ 114-у от"))
+            try await expect(printed(head, "/journal/classes/\(school.schoolClass.text)/book.pdf").contains("№ 114-у от"))
         }
     }
 
@@ -212,7 +212,7 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             for (day, mark) in [("2026-11-06", "5"), ("2026-11-13", "3")] {
                 let lesson = "/journal/classes/\(school.schoolClass.text)/lessons/\(day)/3"
-                #expect(try await teacher.post(lesson, ["topic": "Мхи", "cell-\(school.masha.text)": mark]).status == .seeOther)
+                try await expectEqual(teacher.post(lesson, ["topic": "Мхи", "cell-\(school.masha.text)": mark]).status, .seeOther)
             }
         }
         let lyceum = try await transferMasha()
@@ -224,8 +224,8 @@ import Web
             let leavers = "/journal/schools/\(school.school.text)/leavers/"
             let hers = leavers + school.masha.text
             let family = "/journal/children/\(school.masha.text)/leaving"
-            #expect(try await head.get(hers).body.contains("\(hers)/study.pdf"))
-            #expect(try await mother.get("/journal/children/\(school.masha.text)/results").body.contains(family))
+            try await expect(head.get(hers).body.contains("\(hers)/study.pdf"))
+            try await expect(mother.get("/journal/children/\(school.masha.text)/results").body.contains(family))
             for (reader, home) in [(mother, family), (head, hers)] {
                 let (marks, study) = try await (printed(reader, home + "/marks.pdf"), printed(reader, home + "/study.pdf"))
                 #expect(marks.contains("Биология 5 5,00") && marks.contains("Биология 4") && !marks.contains("Музыка"), "\(marks)")
@@ -240,13 +240,13 @@ import Web
             for address in [
                 hers, hers + "/marks.pdf", family + "/marks.pdf", theirs + school.masha.text + "/marks.pdf", theirs + school.egor.text,
             ] {
-                #expect(try await newHead.get(address).status == .notFound, "\(address)")
+                try await expectEqual(newHead.get(address).status, .notFound, "\(address)")
             }
-            #expect(try await !newHead.get(family).body.contains("114-у"))
+            try await expect(!newHead.get(family).body.contains("114-у"))
 
             // Egor has no papers until an order says that he will leave.
             let his = leavers + school.egor.text + "/study.pdf"
-            #expect(try await head.get(his).status == .notFound)
+            try await expectEqual(head.get(his).status, .notFound)
             try await hear([
                 PupilOrderChanged(
                     lineID: .v7(), version: 1, schoolID: school.school, personID: school.egor, kind: .leaving,
@@ -264,7 +264,7 @@ import Web
         }
         #expect(lastDay(since: since, typed: 14, ill: [200]) == "2028-06-09")
         #expect(lastDay(since: since, ill: [-3, 0] + Array(200..<213) + [379, 381]) == "2028-06-09")
-        #expect(try lastDay(since: day("2028-02-29")) == "2029-02-28")
+        try expectEqual(lastDay(since: day("2028-02-29")), "2029-02-28")
     }
 
     @Test("MV-8, MV-9: school and family see a debt's last day, and after two failures what the parents choose") func debt() async throws {
@@ -280,20 +280,20 @@ import Web
                 let pages = try await [head.get(home), mother.get("/journal/children/\(school.masha.text)/results/all-years")]
                 return pages.allSatisfy { $0.body.replacing("\u{A0}", with: " ").contains(words) }
             }
-            #expect(try await bothSay("Последний день — 26 мая 2027"))
+            try await expect(bothSay("Последний день — 26 мая 2027"))
             for wrong in [["ill-days": "-1"], ["ill-days": "9999999999999999999999"], ["since": "2027-01-01"], ["since": "2020-01-01"]] {
-                #expect(try await head.post(debt, wrong).status == .unprocessableContent, "\(wrong)")
+                try await expectEqual(head.post(debt, wrong).status, .unprocessableContent, "\(wrong)")
             }
-            #expect(try await head.post(debt, ["ill-days": "14", "since": ""]).status == .seeOther)
+            try await expectEqual(head.post(debt, ["ill-days": "14", "since": ""]).status, .seeOther)
             var attempts = ["day-1": "2026-09-15", "value-1": "2", "day-2": "2026-11-19"]
-            #expect(try await head.post(debt, attempts).status == .seeOther)
-            #expect(try await bothSay("Последний день — 9 июня 2027"))
-            #expect(try await bothSay("перед комиссией"))
-            #expect(try await !head.get(home).body.contains("Родители выбирают"))
+            try await expectEqual(head.post(debt, attempts).status, .seeOther)
+            try await expect(bothSay("Последний день — 9 июня 2027"))
+            try await expect(bothSay("перед комиссией"))
+            try await expect(!head.get(home).body.contains("Родители выбирают"))
             attempts["value-2"] = "2"
-            #expect(try await head.post(debt, attempts).status == .seeOther)
-            #expect(try await bothSay("Родители выбирают"))
-            #expect(try await head.get(home).body.contains("/identity/schools/\(school.school.text)/orders"))
+            try await expectEqual(head.post(debt, attempts).status, .seeOther)
+            try await expect(bothSay("Родители выбирают"))
+            try await expect(head.get(home).body.contains("/identity/schools/\(school.school.text)/orders"))
         }
     }
 }

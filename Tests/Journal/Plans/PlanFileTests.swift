@@ -59,11 +59,11 @@ import Testing
         let plan = try PlanFile(Data(text.utf8), name: "plan.csv", grade: 7)
         #expect(shown(plan) == ["Школа", "Весенние каникулы", "Спорт", "Летние каникулы | Море"])
         #expect(says(plan, "Осенние каникулы") && says(plan, "Зимние каникулы"))
-        #expect(shown(try pasted("Тема\nШкола\nЗимние каникулы\nСпорт")).count == 3)
+        expectEqual(shown(try pasted("Тема\nШкола\nЗимние каникулы\nСпорт")).count, 3)
     }
 
     @Test("KT-1: only «Тема» is required, and a pasted list needs no head") func bare() throws {
-        #expect(shown(try pasted("Тема\nДроби, доли\nИтоговый урок\nМодуль числа")) == ["Дроби, доли", "Итоговый урок", "Модуль числа"])
+        expectEqual(shown(try pasted("Тема\nДроби, доли\nИтоговый урок\nМодуль числа")), ["Дроби, доли", "Итоговый урок", "Модуль числа"])
         let list = try pasted("1. Дроби\n2) Проценты\n1812 год")
         #expect(shown(list) == ["Дроби", "Проценты", "1812 год"] && says(list, "no head"))
     }

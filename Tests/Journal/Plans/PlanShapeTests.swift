@@ -72,12 +72,12 @@ import Testing
             #expect(topics(plan) == ["Доли", "Сравнение", "Сравнение", "Углы"] && says(plan, "rows under it"))
             #expect(plan.lines.map(\.section) == ["Дроби", "Дроби", "Дроби", nil] && plan.totals.differing == 0)
         }
-        #expect(try read("Тема;Часов\nДроби;2\nДоли;1\nУглы;1\nИтого;4").lines.count == 4)
+        try expectEqual(read("Тема;Часов\nДроби;2\nДоли;1\nУглы;1\nИтого;4").lines.count, 4)
     }
 
     @Test("hours that are merged over several topics are shared by them") func mergedHours() throws {
         let book: SampleBook = SampleBook("Тема;Часов\nДроби;2\nДоли\nУглы;1", merges: ["B2:B3"])
-        #expect(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)) == ["Дроби", "Доли", "Углы"])
+        expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Доли", "Углы"])
     }
 
     @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {

@@ -74,13 +74,13 @@ import Web
             let desk: Desk = try await history(school, client)
             let (plan, _) = try await desk.bring(8)
             // History is on Fridays: today has the third line, and 27 November the fourth, which is the control work.
-            #expect(try await desk.send("/preview", ["plan": plan, "line": "3"]) == .seeOther)
+            try await expectEqual(desk.send("/preview", ["plan": plan, "line": "3"]), .seeOther)
             let title: String = "Контрольная работа: Тема 4"
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(
-                try await mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(
+            try await expect(
+                mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(
                     title))
-            #expect(try await desk.browser.get(root + "/control-works").body.contains(title))
+            try await expect(desk.browser.get(root + "/control-works").body.contains(title))
             let head = try await school.reader(school.director, client)
             let file = try await head.bytes(
                 "/journal/schools/\(school.school.text)/reports/view.pdf?kind=control-works")
@@ -90,7 +90,7 @@ import Web
             }
 
             let typed = ["subject": "История", "lesson": "2026-12-04/4", "title": "Смута"]
-            #expect(try await desk.browser.post(root + "/control-works", typed).status == .seeOther)
+            try await expectEqual(desk.browser.post(root + "/control-works", typed).status, .seeOther)
             let page: String = try await desk.browser.get(root + "/control-works").body
             #expect(page.contains("Смута") && !page.contains(title))
         }
@@ -115,22 +115,22 @@ import Web
             let desk = try await history(school, client)
             let (plan, preview) = try await desk.bring(34)
             #expect(preview.contains("Уроков в плане: 34. В расписании на год: 34.") && !preview.contains("не хватает"))
-            #expect(try await desk.topic("2026-11-20/4") == nil, "a preview changes nothing")
-            #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
-            #expect(try await desk.topic("2026-12-04/4") == "Тема 13")
+            try await expect(desk.topic("2026-11-20/4") == nil, "a preview changes nothing")
+            try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther)
+            try await expectEqual(desk.topic("2026-12-04/4"), "Тема 13")
 
             try await school.database.transaction { tx in
                 _ = try tx.execute("insert into unusual_day (school_id, day, name) values (\(school.school), '2026-11-27', 'Праздник')")
             }
-            #expect(try await desk.topic("2026-12-04/4") == "Тема 12")
+            try await expectEqual(desk.topic("2026-12-04/4"), "Тема 12")
             let page = try await desk.browser.get(desk.address())
             Palace.isWhole(page)
             for text in ["не хватает 1 урока", "Объединить темы 33 и 34", "name=\"join\" value=\"34\""] {
                 #expect(page.body.replacing("\u{A0}", with: " ").contains(text), "\(text)")
             }
-            for _ in 1...2 { #expect(try await desk.send("/joins", ["plan": plan, "join": "34"]) == .seeOther) }
-            #expect(try await !desk.browser.get(desk.address()).body.contains("не хватает"))
-            #expect(try await desk.topic("2027-05-14/4") == "Тема 33. Тема 34")
+            for _ in 1...2 { try await expectEqual(desk.send("/joins", ["plan": plan, "join": "34"]), .seeOther) }
+            try await expect(!desk.browser.get(desk.address()).body.contains("не хватает"))
+            try await expectEqual(desk.topic("2027-05-14/4"), "Тема 33. Тема 34")
         }
         let begin = try #require(Day("2026-07-01"))
         let end = try #require(Day("2027-08-31"))
@@ -180,14 +180,14 @@ import Web
             try await desk.write("2026-11-13/3", offered)
             let figures = try await desk.browser.get(desk.address(".json"), accept: "application/json").body
             #expect(figures.contains(/"held" ?: ?1\b/) && figures.contains(/"topics" ?: ?4\b/), "the lessons before the first are on paper")
-            #expect(try await stored("2026-11-13") == ["1"], "saving alone takes nothing")
+            try await expectEqual(stored("2026-11-13"), ["1"], "saving alone takes nothing")
             for _ in 1...2 { try await desk.write("2026-11-13/3", offered.merging(["plan": "1"]) { $1 }) }
-            #expect(try await stored("2026-11-13") == ["Тема 4|§ 4|20|Контрольная работа|3"])
+            try await expectEqual(stored("2026-11-13"), ["Тема 4|§ 4|20|Контрольная работа|3"])
 
             try await desk.write("2026-11-18/2", ["cell-\(school.masha.text)": "5"])
             try await desk.write("2026-11-18/2", offered.merging(["plan": "1", "homework": "Своё"]) { $1 })
-            #expect(try await stored("2026-11-18") == ["Тема 4|Своё|1"])
-            #expect(try await school.database.rows("select title from further_work", as: String.self) == ["Контрольная работа"])
+            try await expectEqual(stored("2026-11-18"), ["Тема 4|Своё|1"])
+            try await expectEqual(school.database.rows("select title from further_work", as: String.self), ["Контрольная работа"])
 
             try await desk.write("2026-11-13/3", ["topic": "Другая тема"])
             let lines = try await school.database.rows("select topic from plan_line order by number", as: String.self)
@@ -202,9 +202,9 @@ import Web
             Palace.isWhole(try await classTeacher.browser.get(desk.address()))
             let form = ["plan": plan, "line": "1", "topic": "Чужая", "text": "Тема\nЧужая", "join": "2", "lesson": "2026-11-20/3"]
             for path in ["/new", "/preview", "/line", "/joins", "/place", "/withdrawal", "/deletion"] {
-                #expect(try await classTeacher.send(path, form) == .forbidden, "\(path)")
+                try await expectEqual(classTeacher.send(path, form), .forbidden, "\(path)")
             }
-            #expect(try await desk.browser.get(try await history(school, client).address()).status == .notFound)
+            try await expectEqual(desk.browser.get(try await history(school, client).address()).status, .notFound)
         }
     }
 
@@ -214,10 +214,10 @@ import Web
             let desk = try await biology(school, client)
             let plan = try await desk.bring(20).plan
             try await desk.send("/preview", ["plan": plan])
-            #expect(try await desk.topic("2026-11-13/3") == "Тема 4")
-            for _ in 1...2 { #expect(try await desk.send("/deletion", ["plan": plan, "line": "4"]) == .seeOther) }
-            #expect(try await desk.send("/deletion", ["plan": plan, "line": "5"]) == .conflict)
-            #expect(try await desk.topic("2026-11-13/3") == "Тема 5")
+            try await expectEqual(desk.topic("2026-11-13/3"), "Тема 4")
+            for _ in 1...2 { try await expectEqual(desk.send("/deletion", ["plan": plan, "line": "4"]), .seeOther) }
+            try await expectEqual(desk.send("/deletion", ["plan": plan, "line": "5"]), .conflict)
+            try await expectEqual(desk.topic("2026-11-13/3"), "Тема 5")
             let lines = try await school.database.rows("select topic from plan_line order by number", as: String.self)
             let left = (1...20).filter { $0 != 4 }.map { "Тема \($0)" }
             #expect(lines == left)
@@ -237,14 +237,14 @@ import Web
             let first = try await desk(divided.ivanova, "1 группа")
             let second = try await desk(divided.petrova, "2 группа")
             let plan = try await first.bring(12).plan
-            #expect(try await second.send("/preview", ["plan": plan]) == .notFound, "a preview is its author's")
+            try await expectEqual(second.send("/preview", ["plan": plan]), .notFound, "a preview is its author's")
             try await first.send("/preview", ["plan": plan, "also": second.group.text])
-            #expect(try await second.topic("2026-11-24/3") == nil, "nobody plans a colleague's group")
-            #expect(try await second.browser.get(second.address("/new")).body.contains(plan))
+            try await expect(second.topic("2026-11-24/3") == nil, "nobody plans a colleague's group")
+            try await expect(second.browser.get(second.address("/new")).body.contains(plan))
             try await second.write("2026-11-17/3", ["topic": "Тема 5"])
             try await second.send("/preview", ["plan": plan])
             func topics() async throws -> [String?] { [try await first.topic("2026-12-01/3"), try await second.topic("2026-12-01/3")] }
-            #expect(try await topics() == ["Тема 5", "Тема 7"])
+            try await expectEqual(topics(), ["Тема 5", "Тема 7"])
 
             try await first.write("2026-11-24/3", ["topic": "Записано заранее"])
             let deputy = try await school.reader(school.director, client)
@@ -252,18 +252,18 @@ import Web
             let absent = ["teacher": divided.ivanova.text, "from": "2026-11-24", "until": "2026-11-24"]
             let list = try #require(try await deputy.post("\(root)/absent-teachers", absent).location)
             let lesson = try #require(try await deputy.get(list).body.firstMatch(of: /name="(do-[0-9a-f-]+)"/))
-            #expect(try await deputy.post(list, [String(lesson.1): "cancelled"]).status == .seeOther)
-            #expect(try await topics() == ["Тема 4", "Тема 7"])
+            try await expectEqual(deputy.post(list, [String(lesson.1): "cancelled"]).status, .seeOther)
+            try await expectEqual(topics(), ["Тема 4", "Тема 7"])
 
             try await second.send("/place", ["plan": plan, "line": "4", "lesson": "2026-12-01/3"])
             try await first.send("/line", ["plan": plan, "line": "4", "topic": "Артикли"])
-            #expect(try await topics() == ["Артикли", "Артикли"])
-            for _ in 1...2 { #expect(try await second.send("/line", ["plan": plan, "line": "4", "topic": "Предлоги"]) == .seeOther) }
-            #expect(try await topics() == ["Артикли", "Предлоги"])
-            #expect(try await school.database.rows("select count(*) from lesson_plan", as: Int.self) == [2])
-            #expect(try await second.send("/joins", ["plan": plan, "join": "5"]) == .conflict)
+            try await expectEqual(topics(), ["Артикли", "Артикли"])
+            for _ in 1...2 { try await expectEqual(second.send("/line", ["plan": plan, "line": "4", "topic": "Предлоги"]), .seeOther) }
+            try await expectEqual(topics(), ["Артикли", "Предлоги"])
+            try await expectEqual(school.database.rows("select count(*) from lesson_plan", as: Int.self), [2])
+            try await expectEqual(second.send("/joins", ["plan": plan, "join": "5"]), .conflict)
             try await first.send("/withdrawal", [:])
-            #expect(try await topics() == [nil, "Предлоги"])
+            try await expectEqual(topics(), [nil, "Предлоги"])
         }
     }
 
@@ -279,26 +279,26 @@ import Web
             let answer = ["kind": "lesson plan", "column-0": "topic", "column-1": "homework"]
 
             let head = try await biology(school, client, as: school.director)
-            #expect(try await head.browser.get(question).status == .notFound)
-            #expect(try await head.browser.post(question, answer).status == .notFound)
+            try await expectEqual(head.browser.get(question).status, .notFound)
+            try await expectEqual(head.browser.post(question, answer).status, .notFound)
             let classTeacher = try await biology(school, client, as: school.classTeacher)
-            #expect(try await classTeacher.browser.post(question, answer).status == .forbidden)
+            try await expectEqual(classTeacher.browser.post(question, answer).status, .forbidden)
 
-            #expect(try await desk.browser.post(question, ["column-1": "homework"]).status == .unprocessableContent)
+            try await expectEqual(desk.browser.post(question, ["column-1": "homework"]).status, .unprocessableContent)
             let address = try #require(try await desk.browser.post(question, answer).location)
             let preview = try await desk.browser.get(address).body
             #expect(preview.contains("Клетка") && preview.contains("Кабинет") && preview.contains("/columns"))
-            #expect(try await school.database.rows("select count(*) from lesson_plan", as: Int.self) == [0])
-            for _ in 1...2 { #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther) }
+            try await expectEqual(school.database.rows("select count(*) from lesson_plan", as: Int.self), [0])
+            for _ in 1...2 { try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther) }
             let lines = try await school.database.rows(
                 "select topic || ' ' || homework from plan_line order by number", as: String.self)
             #expect(lines == ["Клетка § 1", "Ткани § 2"])
-            #expect(try await school.database.rows("select count(*) from brought_list", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from brought_list", as: Int.self), [0])
 
             let next = try #require(try await head.browser.post(head.address("/new"), text).location)
             #expect(next.contains("/plan/preview"))
             let otherSubject = Desk(browser: head.browser, group: school.schoolClass, subject: "История")
-            #expect(try await otherSubject.send("/preview", ["plan": String(next.suffix(36))]) == .notFound)
+            try await expectEqual(otherSubject.send("/preview", ["plan": String(next.suffix(36))]), .notFound)
         }
     }
 
@@ -311,8 +311,8 @@ import Web
             let sent = try await desk.browser.post(desk.address("/new"), [:], file: "file", named: "план.xlsx", book)
             let preview = try #require(sent.location)
             let plan = String(preview.suffix(36))
-            #expect(try await desk.browser.get(preview).body.contains("4 ч, а прочитано уроков: 3"))
-            #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
+            try await expect(desk.browser.get(preview).body.contains("4 ч, а прочитано уроков: 3"))
+            try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther)
             let topics = try await school.database.rows("select topic from plan_line order by number", as: String.self)
             #expect(topics == ["Техника безопасности", "Клетка", "Ткани"])
         }
@@ -328,10 +328,10 @@ import Web
             try await desk.send("/withdrawal", [:])
             _ = try await school.database.execute("update lesson_plan set account = \(JSON(CellAccount()))")
             let head = try await biology(school, client, as: school.director)
-            #expect(try await head.send("/preview", ["plan": plan]) == .notFound)
+            try await expectEqual(head.send("/preview", ["plan": plan]), .notFound)
             Palace.isWhole(try await desk.browser.get(desk.address("/preview") + "&plan=\(plan)"))
-            #expect(try await desk.send("/preview", ["plan": plan]) == .seeOther)
-            #expect(try await desk.topic("2026-11-13/3") == "Тема 4")
+            try await expectEqual(desk.send("/preview", ["plan": plan]), .seeOther)
+            try await expectEqual(desk.topic("2026-11-13/3"), "Тема 4")
         }
     }
 
@@ -344,11 +344,11 @@ import Web
             _ = try await desk.browser.post(
                 "\(root)/divisions", ["subject": "Биология", "count": "2", "deal": "bySurname", "from": "2026-09-01"])
             let groups = try await school.database.rows("select id from study_group where kind = 'subgroup'", as: UUID.self)
-            #expect(
-                try await desk.browser.post("\(root)/divided-lessons", ["subject": "Биология", "from": "2026-11-23"]).status == .seeOther)
+            try await expectEqual(
+                desk.browser.post("\(root)/divided-lessons", ["subject": "Биология", "from": "2026-11-23"]).status, .seeOther)
             #expect(groups.count == 2)
             for group in groups {
-                #expect(try await Desk(browser: desk.browser, group: group, subject: "Биология").topic("2026-11-25/2") == "Тема 7")
+                try await expectEqual(Desk(browser: desk.browser, group: group, subject: "Биология").topic("2026-11-25/2"), "Тема 7")
             }
         }
     }
@@ -362,20 +362,20 @@ import Web
             let head = try await school.reader(school.director, client)
             let whole = Desk(browser: head, group: school.schoolClass, subject: "")
             for id in groups.values {
-                #expect(
-                    try await Desk(browser: head, group: id, subject: "").write("2026-11-17/3", ["homework": "Слова", "minutes": "100"])
-                        == [])
+                try await expectEqual(
+                    Desk(browser: head, group: id, subject: "").write("2026-11-17/3", ["homework": "Слова", "minutes": "100"]),
+                    [])
             }
-            #expect(try await whole.write("2026-11-18/2", ["homework": "§ 1", "minutes": "50 мин", "due": "2026-11-24"]) == [])
+            try await expectEqual(whole.write("2026-11-18/2", ["homework": "§ 1", "minutes": "50 мин", "due": "2026-11-24"]), [])
             let warning = "На 24 ноября ученикам задано до 151 мин по всем предметам. Норма для 7 класса — 150 мин."
-            #expect(try await whole.write("2026-11-18/2", ["minutes": "51"]) == [warning])
-            #expect(try await whole.write("2026-11-18/2", ["due": ""]) == [])
+            try await expectEqual(whole.write("2026-11-18/2", ["minutes": "51"]), [warning])
+            try await expectEqual(whole.write("2026-11-18/2", ["due": ""]), [])
 
             let task = ["text": "Доклад", "minutes": "120", "pupil": school.masha.text]
             let tasks = try #require(
                 try await head.post("/journal/groups/\(school.schoolClass.text)/lessons/2026-11-13/4/homework", task).location)
-            #expect(try await head.get(tasks).body.replacing("\u{A0}", with: " ").contains("На 20 ноября ученикам задано до 171 мин"))
-            #expect(try await head.post(school.lesson, ["minutes": "много"]).status == .unprocessableContent)
+            try await expect(head.get(tasks).body.replacing("\u{A0}", with: " ").contains("На 20 ноября ученикам задано до 171 мин"))
+            try await expectEqual(head.post(school.lesson, ["minutes": "много"]).status, .unprocessableContent)
         }
     }
 
@@ -390,21 +390,21 @@ import Web
                     classID: school.schoolClass, schoolID: school.school, version: version, grade: grade, letter: "Б", ended: false)
                 try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
             }
-            #expect(try await desk.write("2026-11-20/3", ["homework": "§ 1"]) == [])
-            #expect(try await desk.write("2026-12-25/3", ["homework": "§ 9", "due": "2027-01-13"]).first?.contains("каникулы") == true)
-            #expect(try await desk.write("2026-12-25/3", ["homework": "Не задано"]) == [])
+            try await expectEqual(desk.write("2026-11-20/3", ["homework": "§ 1"]), [])
+            try await expectEqual(desk.write("2026-12-25/3", ["homework": "§ 9", "due": "2027-01-13"]).first?.contains("каникулы"), true)
+            try await expectEqual(desk.write("2026-12-25/3", ["homework": "Не задано"]), [])
             try await setGrade(6, version: 2)
-            #expect(try await desk.write("2026-11-20/3", ["due": "2026-11-23"]).first?.contains("выходные") == true)
-            #expect(try await desk.write("2026-11-18/2", ["homework": "§ 2", "minutes": "30"]) == [])
+            try await expectEqual(desk.write("2026-11-20/3", ["due": "2026-11-23"]).first?.contains("выходные"), true)
+            try await expectEqual(desk.write("2026-11-18/2", ["homework": "§ 2", "minutes": "30"]), [])
 
             try await setGrade(1, version: 3)
-            #expect(try await desk.write("2026-11-18/2", [:]).first?.contains("не задают") == true)
+            try await expectEqual(desk.write("2026-11-18/2", [:]).first?.contains("не задают"), true)
             let limit = "/journal/schools/\(school.school.text)/homework-limit"
-            #expect(try await school.reader(school.biologist, client).post(limit, ["minutes": "60"]).status != .seeOther)
-            #expect(try await desk.browser.post(limit, ["minutes": "600"]).status == .unprocessableContent)
-            #expect(try await desk.browser.post(limit, ["minutes": "60"]).status == .seeOther)
-            #expect(try await desk.write("2026-11-18/2", [:]) == [])
-            #expect(try await desk.write("2026-11-18/2", ["minutes": "61"]).first?.contains("60 мин") == true)
+            try await expect(school.reader(school.biologist, client).post(limit, ["minutes": "60"]).status != .seeOther)
+            try await expectEqual(desk.browser.post(limit, ["minutes": "600"]).status, .unprocessableContent)
+            try await expectEqual(desk.browser.post(limit, ["minutes": "60"]).status, .seeOther)
+            try await expectEqual(desk.write("2026-11-18/2", [:]), [])
+            try await expectEqual(desk.write("2026-11-18/2", ["minutes": "61"]).first?.contains("60 мин"), true)
         }
     }
 }

@@ -48,7 +48,7 @@ import Web
         try await school.story { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             Self.isWhole(try await mother.visit("/journal/portfolio"))
-            #expect(try await !mother.get(page).body.contains("Разделы портфолио"))
+            try await expect(!mother.get(page).body.contains("Разделы портфолио"))
             let form = try await mother.get("\(adding)?section=\(section("olympiad"))")
             Self.isWhole(form)
             #expect(form.body.contains("Муниципальный") && form.body.contains("Ветрова Анна Петровна"))
@@ -57,21 +57,21 @@ import Web
                 let added = try await mother.post(adding, olympiad(["once": "1"]), file: "files", named: "диплом.xyz", diploma)
                 #expect(added.status == .seeOther && added.location?.contains("done=added") == true)
             }
-            #expect(try await mother.get(page).body.components(separatedBy: "<details id=\"section-").count == 2, "no empty section")
+            try await expectEqual(mother.get(page).body.components(separatedBy: "<details id=\"section-").count, 2, "no empty section")
             let id = try await newest()
             let after = olympiad(["once": "1", "title": "Олимпиада по физике", "subject": "Физика"])
-            #expect(try await mother.post(adding, after).status == .seeOther)
-            #expect(try await mother.get(page).body.contains(">Олимпиада по физике</a>"), "written into the same form after Back")
+            try await expectEqual(mother.post(adding, after).status, .seeOther)
+            try await expect(mother.get(page).body.contains(">Олимпиада по физике</a>"), "written into the same form after Back")
             try await school.database.execute("delete from achievement where subject = 'Физика'")
             let waiting = try await mother.get(page)
             Self.isWhole(waiting)
             #expect(waiting.body.contains("ноября 2026</small>"), "paper has the date")
             #expect(waiting.body.contains("н/п") && waiting.body.components(separatedBy: ">Олимпиада по биологии</a>").count == 2)
-            #expect(try await rating(mother) == "0 баллов")
+            try await expectEqual(rating(mother), "0 баллов")
 
             let biologist = try await school.reader(school.biologist, client)
             let teacher = try await school.reader(school.classTeacher, client)
-            #expect(try await teacher.get("/journal/classes/\(school.schoolClass.text)/today").body.contains("1 достижение ждёт"))
+            try await expect(teacher.get("/journal/classes/\(school.schoolClass.text)/today").body.contains("1 достижение ждёт"))
             for (browser, list) in [(teacher, ofClass), (biologist, "/journal/achievements")] {
                 let seen = try await browser.get(list)
                 Self.isWhole(seen)
@@ -80,25 +80,25 @@ import Web
                 }
             }
             let link = try #require(try await teacher.get(one(id)).body.firstMatch(of: /href="([^"]+\/files\/[^"]+)"/)?.output.1)
-            #expect(try await biologist.bytes(String(link)) == diploma)
+            try await expectEqual(biologist.bytes(String(link)), diploma)
 
-            #expect(try await teacher.post("\(one(id))/return", ["reason": " "]).status == .unprocessableContent)
-            #expect(try await teacher.post("\(one(id))/return", ["reason": "Это было в прошлом году"]).status == .seeOther)
-            #expect(try await !teacher.get(ofClass).body.contains("\(one(id))/confirmation"))
-            #expect(try await mother.get(one(id)).body.contains("Это было в прошлом году"))
-            #expect(try await mother.post(one(id), olympiad(["day": "2025-11-12"])).status == .seeOther)
+            try await expectEqual(teacher.post("\(one(id))/return", ["reason": " "]).status, .unprocessableContent)
+            try await expectEqual(teacher.post("\(one(id))/return", ["reason": "Это было в прошлом году"]).status, .seeOther)
+            try await expect(!teacher.get(ofClass).body.contains("\(one(id))/confirmation"))
+            try await expect(mother.get(one(id)).body.contains("Это было в прошлом году"))
+            try await expectEqual(mother.post(one(id), olympiad(["day": "2025-11-12"])).status, .seeOther)
             // Nobody confirms what he has not read.
             let old = try await biologist.post("\(one(id))/confirmation", ["version": "1", "from": "teacher"])
             #expect(old.location == "/journal/achievements?done=changed")
-            #expect(try await rating(mother) == "0 баллов")
+            try await expectEqual(rating(mother), "0 баллов")
             for _ in 1...2 {
                 let confirmed = try await biologist.post("\(one(id))/confirmation", ["version": "2", "from": "teacher"])
                 #expect(confirmed.location == "/journal/achievements?done=confirmed")
             }
-            #expect(try await rating(mother) == "5 баллов")
+            try await expectEqual(rating(mother), "5 баллов")
             let own = try await biologist.get("/journal/achievements")
             #expect(own.body.contains("1 достижение") && own.body.contains("Белова Маша") && !own.body.contains("/confirmation"))
-            #expect(try await !teacher.get("/journal/achievements").body.contains("Белова"))
+            try await expect(!teacher.get("/journal/achievements").body.contains("Белова"))
         }
     }
 
@@ -107,9 +107,9 @@ import Web
         try await school.story { [school] client in
             let pupil = try await school.reader(school.masha, client, isPupil: true)
             let teacher = try await school.reader(school.classTeacher, client)
-            #expect(try await teacher.post(adding, olympiad()).status == .seeOther)
+            try await expectEqual(teacher.post(adding, olympiad()).status, .seeOther)
             let id = try await newest()
-            #expect(try await rating(pupil) == "5 баллов", "what a teacher adds stands")
+            try await expectEqual(rating(pupil), "5 баллов", "what a teacher adds stands")
             func fill(_ browser: Browser, _ round: Int, _ result: String) async throws -> Browser.Seen {
                 try await browser.post("\(one(id))/rounds/\(round)", ["result": result])
             }
@@ -121,14 +121,14 @@ import Web
             for (browser, round, result, done, sum) in changes {
                 let filled = try await fill(browser, round, result)
                 #expect(filled.status == .seeOther && filled.location?.contains("done=\(done)") == true, "\(round) \(result)")
-                #expect(try await rating(pupil) == sum, "\(round) \(result)")
+                try await expectEqual(rating(pupil), sum, "\(round) \(result)")
             }
-            #expect(try await fill(teacher, 1, "4").status == .badRequest)
-            #expect(try await fill(teacher, 9, "1").status == .notFound)
-            #expect(try await pupil.post(one(id), olympiad(["title": "Другая"])).location?.hasSuffix("done=locked") == true)
-            #expect(try await pupil.post("\(one(id))/withdrawal").location?.hasSuffix("done=locked") == true)
-            for _ in 1...2 { #expect(try await teacher.post("\(one(id))/withdrawal").location?.hasSuffix("done=removed") == true) }
-            #expect(try await school.database.rows("select count(*) from achievement_result", as: Int.self) == [0])
+            try await expectEqual(fill(teacher, 1, "4").status, .badRequest)
+            try await expectEqual(fill(teacher, 9, "1").status, .notFound)
+            try await expectEqual(pupil.post(one(id), olympiad(["title": "Другая"])).location?.hasSuffix("done=locked"), true)
+            try await expectEqual(pupil.post("\(one(id))/withdrawal").location?.hasSuffix("done=locked"), true)
+            for _ in 1...2 { try await expectEqual(teacher.post("\(one(id))/withdrawal").location?.hasSuffix("done=removed"), true) }
+            try await expectEqual(school.database.rows("select count(*) from achievement_result", as: Int.self), [0])
         }
     }
 
@@ -141,14 +141,14 @@ import Web
             #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"Скрипка\""))
             #expect(refused.body.contains("Напишите название") && refused.body.contains("Укажите прошедший день"))
             #expect(refused.body.contains("value=\"\(section("outside"))\""))
-            #expect(try await mother.post(adding, club.merging(["defence": "yes"]) { $1 }).status == .seeOther)
+            try await expectEqual(mother.post(adding, club.merging(["defence": "yes"]) { $1 }).status, .seeOther)
             let kept = try await school.database.rows("select count(*) from achievement where prepared_by is null", as: Int.self)
             #expect(kept == [1])
             let id = try await newest()
             let teacher = try await school.reader(school.classTeacher, client)
-            #expect(try await teacher.post("\(one(id))/confirmation", ["version": "1"]).status == .seeOther)
-            #expect(try await rating(mother) == "6 баллов")
-            #expect(try await !school.reader(school.biologist, client).get("/journal/achievements").body.contains("Музыкальная"))
+            try await expectEqual(teacher.post("\(one(id))/confirmation", ["version": "1"]).status, .seeOther)
+            try await expectEqual(rating(mother), "6 баллов")
+            try await expect(!school.reader(school.biologist, client).get("/journal/achievements").body.contains("Музыкальная"))
         }
     }
 
@@ -157,24 +157,24 @@ import Web
         try await school.story { [school] client in
             let teacher = try await school.reader(school.classTeacher, client)
             let director = try await school.reader(school.director, client)
-            #expect(try await teacher.post(adding, olympiad()).status == .seeOther)
-            #expect(try await teacher.get(points).status == .notFound)
+            try await expectEqual(teacher.post(adding, olympiad()).status, .seeOther)
+            try await expectEqual(teacher.get(points).status, .notFound)
             Self.isWhole(try await director.get(points))
             let form = [
                 "section": section("olympiad"), "title": "Предметные олимпиады", "round-1": "Школа", "points-1-1": "11", "points-1-2": "7",
                 "points-1-3": "5", "points-1-part": "2", "round-2": "Город", "points-2-1": "30", "forms": "очно, онлайн", "open": "yes",
             ]
-            #expect(try await teacher.post(points, form).status == .notFound)
+            try await expectEqual(teacher.post(points, form).status, .notFound)
             let unnamed = try await director.post(points, form.merging(["round-1": "", "points-2-1": "много"]) { $1 })
             #expect(unnamed.status == .unprocessableContent && unnamed.body.contains("уже есть результаты"))
             #expect(unnamed.body.contains("value=\"много\""))
-            #expect(try await rating(teacher) == "5 баллов")
-            #expect(try await director.post(points, form).status == .seeOther)
-            #expect(try await rating(teacher) == "11 баллов")
+            try await expectEqual(rating(teacher), "5 баллов")
+            try await expectEqual(director.post(points, form).status, .seeOther)
+            try await expectEqual(rating(teacher), "11 баллов")
             let seen = try await teacher.get(page).body
             #expect(seen.contains("Предметные олимпиады"))
             let new = ["section": "", "once": "7", "kind": "presence", "title": "Волонтёрство", "round-1": "Участие", "points-1-part": "3"]
-            for _ in 1...2 { #expect(try await director.post(points, new).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(director.post(points, new).status, .seeOther) }
             // Sections without an achievement stand in the JSON alone.
             let whole = try await teacher.get(page + ".json").body
             #expect(whole.contains("Конкурсы"), "the others stay as they were proposed")
@@ -187,17 +187,17 @@ import Web
         try await school.story { [school] client in
             let director = try await school.reader(school.director, client)
             for day in ["2026-05-12", "2026-11-12"] {
-                #expect(try await director.post(adding, olympiad(["day": day, "title": "Олимпиада \(day)"])).status == .seeOther)
+                try await expectEqual(director.post(adding, olympiad(["day": day, "title": "Олимпиада \(day)"])).status, .seeOther)
             }
             for (first, sum) in [("40", "45 баллов"), ("11", "16 баллов")] {
-                #expect(try await director.post(points, table.merging(["points-1-1": first]) { $1 }).status == .seeOther)
-                #expect(try await rating(director) == sum)
+                try await expectEqual(director.post(points, table.merging(["points-1-1": first]) { $1 }).status, .seeOther)
+                try await expectEqual(rating(director), sum)
             }
         }
         try await school.serve(at: School.noon.addingTimeInterval(365 * 86_400)) { [school] client in
             let director = try await school.reader(school.director, client)
-            #expect(try await director.post(points, table.merging(["points-1-1": "100"]) { $1 }).status == .seeOther)
-            #expect(try await rating(director) == "16 баллов")
+            try await expectEqual(director.post(points, table.merging(["points-1-1": "100"]) { $1 }).status, .seeOther)
+            try await expectEqual(rating(director), "16 баллов")
         }
     }
 
@@ -207,11 +207,11 @@ import Web
             let biologist = try await school.reader(school.biologist, client)
             let teacher = try await school.reader(school.classTeacher, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await biologist.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status == .seeOther)
-            #expect(try await teacher.post(adding, olympiad()).status == .seeOther)
+            try await expectEqual(biologist.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status, .seeOther)
+            try await expectEqual(teacher.post(adding, olympiad()).status, .seeOther)
             let small = try await mother.get(page).body
             #expect(small.contains("5,00") && small.contains("100\u{a0}%") && !small.contains("В среднем по классу"))
-            #expect(try await !biologist.get(page).body.contains("5,00"), "who teaches one subject reads no other marks here")
+            try await expect(!biologist.get(page).body.contains("5,00"), "who teaches one subject reads no other marks here")
             try await school.database.transaction { tx in
                 try Directory.apply((3...5).map { Told(school.pupil(.v7(), $0)) }, in: tx)
             }
@@ -256,7 +256,7 @@ import Web
                     let round = 1 + dice.below(2)
                     let value = values[dice.below(4)]
                     let form = olympiad(["once": "\(step)", "round": "\(round)", "result": value])
-                    #expect(try await who.post(adding, form).status == .seeOther)
+                    try await expectEqual(who.post(adding, form).status, .seeOther)
                     let person = isTeacher ? school.classTeacher : school.mother
                     let id = UUID.derived(from: person, "achievement \(school.masha.text) Олимпиада по биологии Биология \(step)")
                     all.append(
@@ -272,7 +272,7 @@ import Web
                     let round = 1 + dice.below(2)
                     let value = (values + [""])[dice.below(5)]
                     let known = all[place]
-                    #expect(try await who.post("\(one(known.id))/rounds/\(round)", ["result": value]).status == .seeOther)
+                    try await expectEqual(who.post("\(one(known.id))/rounds/\(round)", ["result": value]).status, .seeOther)
                     let old = known.rounds[round]
                     let isLocked = !isTeacher && known.isConfirmed && old?.isConfirmed == true
                     let isSame = (old?.value ?? "") == value && !(isTeacher && old?.isConfirmed == false)
@@ -285,18 +285,18 @@ import Web
                     for (index, points) in worth.enumerated() {
                         for (value, count) in points { form["points-\(index + 1)-\(value == "у" ? "part" : value)"] = "\(count)" }
                     }
-                    #expect(try await director.post(points, form).status == .seeOther)
+                    try await expectEqual(director.post(points, form).status, .seeOther)
                 }
                 let sum = all.filter(\.isConfirmed).flatMap(\.rounds).filter(\.value.isConfirmed)
                     .reduce(0) { $0 + (worth[$1.key - 1][$1.value.value] ?? 0) }
                 let shown = try await rating(mother)?.prefix { $0.isNumber }
                 #expect(shown.map { String($0) } == "\(sum)", "after step \(step)")
                 let stranger = strangers[dice.below(strangers.count)]
-                #expect(try await stranger.get(page).status == .notFound)
+                try await expectEqual(stranger.get(page).status, .notFound)
                 if let known = all.last {
-                    #expect(try await stranger.get(one(known.id)).status == .notFound)
-                    #expect(try await stranger.post("\(one(known.id))/rounds/1", ["result": "1"]).status == .notFound)
-                    #expect(try await stranger.post("\(one(known.id))/confirmation", ["version": "1"]).status == .notFound)
+                    try await expectEqual(stranger.get(one(known.id)).status, .notFound)
+                    try await expectEqual(stranger.post("\(one(known.id))/rounds/1", ["result": "1"]).status, .notFound)
+                    try await expectEqual(stranger.post("\(one(known.id))/confirmation", ["version": "1"]).status, .notFound)
                 }
             }
         }

@@ -105,7 +105,7 @@ extension QuestionList {
             "Зачем корень?\nОтвет: ______": "essay 1 Зачем корень?: ",
             "Верны ли?\nА. Раз.\nБ. Два.\n1) только А\n2) оба\nОтвет: 2": "choice 1 Верны ли?\nА. Раз.\nБ. Два.: -только А | +оба",
         ]
-        for (text, expected) in cases { #expect(try QuestionList.read(text: text).told == [expected]) }
+        for (text, expected) in cases { try expectEqual(QuestionList.read(text: text).told, [expected]) }
     }
 
     @Test("a pasted text and a file share the limit of one list") func limit() throws {
@@ -118,7 +118,7 @@ extension QuestionList {
 
     @Test("a remark about a further sheet names sheet and row") func sheets() async throws {
         let book = SampleBook([.init("Лес", "Вопрос;Ответ;Баллы\nРаз?;1;1"), .init("Луг", "Вопрос;Ответ;Баллы\nДва?;2;1,5")])
-        #expect(try await QuestionList.read(book.xlsx, name: "вопросы.xlsx").said.contains("rounded to whole ones. Rows: 2 («Луг»)."))
+        try await expect(QuestionList.read(book.xlsx, name: "вопросы.xlsx").said.contains("rounded to whole ones. Rows: 2 («Луг»)."))
     }
 
     @Test("brackets that may tell an essay's answer are named") func brackets() throws {

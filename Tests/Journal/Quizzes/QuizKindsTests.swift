@@ -51,11 +51,11 @@ import Web
                 let sent = try await teacher.post("\(quiz)/list/preview", [:], file: "file", named: name, Data(text.utf8))
                 return Self.whole(try await teacher.get(try #require(sent.location)))
             }
-            #expect(try await teacher.get("\(quiz)/list").body.contains("action=\"\(quiz)/list/preview\""))
+            try await expect(teacher.get("\(quiz)/list").body.contains("action=\"\(quiz)/list/preview\""))
             let first = try await preview(QuestionFileTests.moodleXML, named: "quiz.xml")
             #expect(first.contains("Перу → Лима") && first.contains("Строка 9") && first.contains("Карты"))
-            #expect(try await teacher.bytes(try Self.picture(in: first)) == QuestionFileTests.picture("карта"))
-            #expect(try await school.reader(school.stranger, client).get("\(quiz)/list/preview").status == .notFound)
+            try await expectEqual(teacher.bytes(try Self.picture(in: first)), QuestionFileTests.picture("карта"))
+            try await expectEqual(school.reader(school.stranger, client).get("\(quiz)/list/preview").status, .notFound)
 
             // Another list takes its place, and its picture goes.
             let doubtful = try await preview("Вопрос;Ответ;Правильный ответ\nДважды два?;5;4\n", named: "вопросы.csv")
@@ -63,24 +63,24 @@ import Web
             for page in [first, doubtful] {
                 _ = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: page)])
             }
-            #expect(try await stored().isEmpty)
-            #expect(try await files() == 0)
+            try await expect(stored().isEmpty)
+            try await expectEqual(files(), 0)
             let chosen = ["list": try Self.value("list", in: doubtful), "column-0": "Правильный ответ"]
             let settled = Self.whole(try await teacher.get(try #require(try await teacher.post("\(quiz)/list/columns", chosen).location)))
             for _ in 1...2 {
                 let added = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: settled)])
                 #expect(added.location == "\(quiz)?saved=1")
             }
-            #expect(try await stored().map(\.rightWords) == ["4"])
+            try await expectEqual(stored().map(\.rightWords), ["4"])
 
             let text = (1...12).map { "\($0). Сколько?\n= \($0)" }.joined(separator: "\n") + "\n13. Где?\n- тут\n- там"
             for _ in 1...2 {
                 let address = try #require(try await teacher.post("\(quiz)/list", ["text": text, "once": "a"]).location)
-                #expect(Self.whole(try await teacher.get(address)).contains("Строка 25"))
-                #expect(try await teacher.get(address, accept: json).body.contains("Не указан верный ответ"))
+                expect(Self.whole(try await teacher.get(address)).contains("Строка 25"))
+                try await expect(teacher.get(address, accept: json).body.contains("Не указан верный ответ"))
             }
-            #expect(try await stored().map(\.rightWords) == ["4"] + (1...12).map(String.init))
-            #expect(try await teacher.post("\(quiz)/list", ["text": "Где?\n- тут"]).status == .unprocessableContent)
+            try await expectEqual(stored().map(\.rightWords), ["4"] + (1...12).map(String.init))
+            try await expectEqual(teacher.post("\(quiz)/list", ["text": "Где?\n- тут"]).status, .unprocessableContent)
             let gift = try await QuestionList.read(try await teacher.bytes("\(quiz)/gift"), name: "Карты.gift.txt")
             #expect(gift.questions.map(\.rightWords) == ["4"] + (1...12).map(String.init))
         }
@@ -94,17 +94,17 @@ import Web
             let book = SampleBook("Спросить;Ожидаем\nДважды два?;4").xlsx
             let sent = try await teacher.post("\(quiz)/list/preview", [:], file: "file", named: "вопросы.xlsx", book)
             let question = try #require(sent.location)
-            #expect(Self.whole(try await teacher.get(question)).contains("Ожидаем"))
+            expect(Self.whole(try await teacher.get(question)).contains("Ожидаем"))
             let answer = ["column-0": "question", "column-1": "right"]
-            #expect(try await teacher.post(question.replacing(quiz, with: other), answer).status == .notFound)
-            #expect(try await school.reader(school.director, client).post(question, answer).status == .notFound)
+            try await expectEqual(teacher.post(question.replacing(quiz, with: other), answer).status, .notFound)
+            try await expectEqual(school.reader(school.director, client).post(question, answer).status, .notFound)
             let address = try #require(try await teacher.post(question, answer).location)
             let preview = Self.whole(try await teacher.get(address))
             let seen = ["list": try Self.value("list", in: preview)]
             _ = try await teacher.post("\(other)/list/confirmation", seen)
-            #expect(try await stored().isEmpty)
+            try await expect(stored().isEmpty)
             _ = try await teacher.post("\(quiz)/list/confirmation", seen)
-            #expect(try await stored().map(\.rightWords) == ["4"])
+            try await expectEqual(stored().map(\.rightWords), ["4"])
         }
     }
 
@@ -121,13 +121,13 @@ import Web
                 : try await teacher.post(path, [:], file: "file", named: "вопросы.csv", Data(text.utf8))
             let question = try #require(sent.location)
             #expect(question.hasSuffix("/columns"))
-            #expect(Self.whole(try await teacher.get(question)).contains("Формулировка"))
+            expect(Self.whole(try await teacher.get(question)).contains("Формулировка"))
             let answer = ["column-0": "question", "column-1": "right", "column-2": "points"]
             let address = try #require(try await teacher.post(question, answer).location)
             let preview = Self.whole(try await teacher.get(address))
             #expect(preview.contains("/columns"))
             _ = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: preview)])
-            #expect(try await stored().map(\.rightWords) == ["4", "кит"])
+            try await expectEqual(stored().map(\.rightWords), ["4", "кит"])
         }
     }
 
@@ -139,9 +139,9 @@ import Web
             "Решите систему;найдите корни\n= 2;3", "Столица? {=Канберра;город}\nРека? {=Лена;река}",
         ])
     func writtenQuestions(text: String) async throws {
-        #expect(TextTable(try TableFile(text: text)) == nil)
+        expect(TextTable(try TableFile(text: text)) == nil)
         let read = try await QuestionList.read(Data(text.utf8), name: "вопросы.txt")
-        #expect(read.questions.map(\.text) == (try QuestionList.read(text: text)).questions.map(\.text))
+        expectEqual(read.questions.map(\.text), (try QuestionList.read(text: text)).questions.map(\.text))
     }
 
     @Test("a table in which only the questions' column is known has a question in each row")
@@ -163,7 +163,7 @@ import Web
                 """)
             let preview = Self.whole(try await teacher.get("\(quiz)/list/preview"))
             _ = try await teacher.post("\(quiz)/list/confirmation", ["list": try Self.value("list", in: preview)])
-            #expect(try await stored().map(\.rightWords) == ["4"])
+            try await expectEqual(stored().map(\.rightWords), ["4"])
         }
     }
 
@@ -176,8 +176,8 @@ import Web
             _ = try await teacher.post(address, [:], file: "file", named: "quiz.xml", xml)
             let attached = try #require(try await files())
             #expect(attached > 0)
-            #expect(try await school.database.execute("delete from brought_list") == 1)
-            #expect(try await files() == (isAdded ? attached : 0))
+            try await expectEqual(school.database.execute("delete from brought_list"), 1)
+            try await expectEqual(files(), isAdded ? attached : 0)
         }
     }
 
@@ -198,26 +198,26 @@ import Web
                 pairs.merging(["match-1": ""]) { $1 }, number.merging(["option-0": "пи"]) { $1 },
                 capital.merging(["weight-1": "101"]) { $1 },
             ]
-            for wrong in wrongs { #expect(try await teacher.post(editor, wrong).status == .unprocessableContent, "\(wrong)") }
+            for wrong in wrongs { try await expectEqual(teacher.post(editor, wrong).status, .unprocessableContent, "\(wrong)") }
             let script = Data("<svg><script/></svg>".utf8)
-            #expect(try await teacher.post(editor, pairs, file: "pictures", named: "a.png", script).status == .unprocessableContent)
+            try await expectEqual(teacher.post(editor, pairs, file: "pictures", named: "a.png", script).status, .unprocessableContent)
             let map = QuestionFileTests.picture("карта")
-            #expect(try await teacher.post(editor, pairs, file: "pictures", named: "тайна.gif", map).status == .seeOther)
-            for form in [number, capital] { #expect(try await teacher.post(editor, form).status == .seeOther) }
+            try await expectEqual(teacher.post(editor, pairs, file: "pictures", named: "тайна.gif", map).status, .seeOther)
+            for form in [number, capital] { try await expectEqual(teacher.post(editor, form).status, .seeOther) }
             let questions = try await stored()
             try #require(questions.count == 3)
             let edited = Self.whole(try await teacher.get("\(editor)/\(questions[0].id.text)"))
             #expect(edited.contains("value=\"Сантьяго\""))
-            #expect(Self.whole(try await teacher.get("\(editor)/\(questions[1].id.text)")).contains("value=\"0,01\""))
+            expect(Self.whole(try await teacher.get("\(editor)/\(questions[1].id.text)")).contains("value=\"0,01\""))
 
             let steps = ["title": "Карты", "from-5": "65", "from-4": "50", "from-3": "30"]
-            #expect(try await teacher.post(quiz, steps.merging(["from-4": "70"]) { $1 }).status == .unprocessableContent)
-            for form in [steps, ["title": "Карты"]] { #expect(try await teacher.post(quiz, form).status == .seeOther) }
+            try await expectEqual(teacher.post(quiz, steps.merging(["from-4": "70"]) { $1 }).status, .unprocessableContent)
+            for form in [steps, ["title": "Карты"]] { try await expectEqual(teacher.post(quiz, form).status, .seeOther) }
             let given = [
                 "group": school.schoolClass.text, "subject": "Биология", "from": "2026-11-20", "from-time": "08:00", "until": "2026-11-20",
                 "until-time": "18:00", "answers": "yes",
             ]
-            #expect(try await teacher.post("\(quiz)/groups", given).status == .seeOther)
+            try await expectEqual(teacher.post("\(quiz)/groups", given).status, .seeOther)
             let assigned = try #require(try await school.database.rows("select id from assigned_quiz", as: UUID.self).first)
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let attempt = try #require(try await masha.post("/journal/tests/\(assigned.text)/attempts").location)
@@ -225,37 +225,37 @@ import Web
             let data = try await masha.get(attempt, accept: json).body
             for secret in ["тайна", "3,14", "0,01", "weight"] { #expect(!page.contains(secret) && !data.contains(secret), "\(secret)") }
             let picture = try Self.picture(in: page)
-            #expect(try await masha.bytes(picture) == map)
-            #expect(try await masha.get(picture).type == "image/gif")
-            #expect(try await masha.get(try Self.picture(in: edited)).status == .notFound)
-            #expect(try await school.reader(school.egor, client, isPupil: true).get(picture).status == .notFound)
+            try await expectEqual(masha.bytes(picture), map)
+            try await expectEqual(masha.get(picture).type, "image/gif")
+            try await expectEqual(masha.get(try Self.picture(in: edited)).status, .notFound)
+            try await expectEqual(school.reader(school.egor, client, isPupil: true).get(picture).status, .notFound)
 
             // What a pupil gets does not depend on which match belongs to which option.
             var turned = questions[0].options
             (turned[0].match, turned[1].match, turned[2].match) = (turned[2].match, turned[0].match, turned[1].match)
             for options in [turned, questions[0].options] {
                 try await school.database.execute("update quiz_question set options = \(JSON(options)) where id = \(questions[0].id)")
-                #expect(try await masha.get(attempt, accept: json).body == data)
+                try await expectEqual(masha.get(attempt, accept: json).body, data)
             }
 
             let peru = QuizQuestion.pair(questions[0].pairs[0], questions[0].matches[0])
             for (question, answer) in zip(questions, ["\(peru)", "3,15", "\(questions[2].options[1].id)"]) {
                 let form = ["shown": question.id.text, "answer-\(question.id.text)": answer]
-                #expect(try await masha.post("\(attempt)/answers", form, accept: json).status == .noContent)
+                try await expectEqual(masha.post("\(attempt)/answers", form, accept: json).status, .noContent)
             }
-            #expect(try await masha.get(attempt).body.contains("value=\"\(peru)\" selected"))
-            #expect(try await masha.post(attempt).location == attempt)
-            #expect(try await masha.get(picture).status == .notFound, "others are still writing")
+            try await expect(masha.get(attempt).body.contains("value=\"\(peru)\" selected"))
+            try await expectEqual(masha.post(attempt).location, attempt)
+            try await expectEqual(masha.get(picture).status, .notFound, "others are still writing")
 
             let results = "/journal/quiz-results/\(assigned.text)"
             let table = Self.whole(try await teacher.get(results))
             #expect(table.contains("2,75 из 4"))
-            #expect(try Self.value("mark-\(school.masha.text)", in: table) == "5")
-            #expect(Self.whole(try await teacher.get("\(results)/answers?pupil=\(school.masha.text)")).contains("засчитывается 0,5"))
+            try expectEqual(Self.value("mark-\(school.masha.text)", in: table), "5")
+            expect(Self.whole(try await teacher.get("\(results)/answers?pupil=\(school.masha.text)")).contains("засчитывается 0,5"))
             let field = "points-\(attempt.suffix(36))-\(questions[0].id.text)"
             for (typed, sum) in [("", "2,75"), ("1", "3,25"), ("", "2,75")] {
-                #expect(try await teacher.post("\(results)/answers", [field: typed]).status == .seeOther)
-                #expect(try await teacher.get(results).body.contains("\(sum) из 4"))
+                try await expectEqual(teacher.post("\(results)/answers", [field: typed]).status, .seeOther)
+                try await expect(teacher.get(results).body.contains("\(sum) из 4"))
             }
 
             try await school.database.execute("update assigned_quiz set closes_at = \(School.noon - 60)")
@@ -263,10 +263,10 @@ import Web
             for shown in ["Перу → Лима; Чили → …", "Чили → Сантьяго", "3,14 ± 0,01", "0,25 из 1", picture] {
                 #expect(review.contains(shown), "\(shown)")
             }
-            #expect(try await masha.bytes(picture) == map)
+            try await expectEqual(masha.bytes(picture), map)
             let removal = pairs.merging(["remove-picture": String(picture.suffix(36))]) { $1 }
-            #expect(try await teacher.post("\(editor)/\(questions[0].id.text)", removal).status == .seeOther)
-            #expect(try await files() == 0)
+            try await expectEqual(teacher.post("\(editor)/\(questions[0].id.text)", removal).status, .seeOther)
+            try await expectEqual(files(), 0)
         }
     }
 }

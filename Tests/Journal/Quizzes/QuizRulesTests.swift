@@ -58,11 +58,11 @@ import Testing
         let cases: [([String], String)] = [
             (["Фет", "Блок"], "3"), (["Фет"], "1,5"), (["Фет", "Репин"], "0"), (["Репин"], "0"), (["Фет", "Блок", "Глинка"], "3"),
         ]
-        for (chosen, expected) in cases { #expect(try points(poets, chosen) == expected, "\(chosen)") }
-        #expect(try points("Три? {~%33.33333%а ~%33.33333%б ~%33.33333%в ~%-100%г}", ["а", "б", "в"]) == "1")
+        for (chosen, expected) in cases { try expectEqual(points(poets, chosen), expected, "\(chosen)") }
+        try expectEqual(points("Три? {~%33.33333%а ~%33.33333%б ~%33.33333%в ~%-100%г}", ["а", "б", "в"]), "1")
         let capital = "Столица Бразилии? {=Бразилиа ~%25%Рио ~Лима}"
-        #expect(try ["Бразилиа", "Рио", "Лима"].map { try points(capital, [$0]) } == ["1", "0,25", "0"])
-        #expect(try !Self.question(capital).hasSeveralRight)
+        try expectEqual(["Бразилиа", "Рио", "Лима"].map { try points(capital, [$0]) }, ["1", "0,25", "0"])
+        try expect(!Self.question(capital).hasSeveralRight)
     }
 
     @Test("TS-03: a number is right within its tolerance, to the last digit, and the best of several answers counts") func tolerance()
@@ -124,8 +124,8 @@ import Testing
             Self.told(list) == [
                 "choice 2 Где хлорофилл?: +в листе -в корне", "typed 1 Сколько ног у паука?: +8 +восемь", "essay 1 Зачем корень?: ",
             ])
-        #expect(try QuestionList.read(text: "Где?\n- тут\n- там").refused.map(\.beginning) == ["Где?"], "none is right")
-        #expect(try QuestionList.read(text: " \n\n") == QuestionList())
+        try expectEqual(QuestionList.read(text: "Где?\n- тут\n- там").refused.map(\.beginning), ["Где?"], "none is right")
+        try expectEqual(QuestionList.read(text: " \n\n"), QuestionList())
     }
 
     @Test("GIFT: choices, words, numbers, true or false, gaps, pairs and signs that mean themselves") func gift() throws {

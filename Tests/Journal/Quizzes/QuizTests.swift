@@ -18,7 +18,8 @@ import Web
     /// A test of one choice, one word and one essay, made by the biologist's own forms; its address.
     private func make(_ teacher: Browser) async throws -> String {
         let made = try #require(try await teacher.post("/journal/quizzes", ["title": "Листья", "once": "a"]).location)
-        #expect(try await teacher.post("/journal/quizzes", ["title": "Листья", "once": "a"]).location == made, "sent twice it is one test")
+        try await expectEqual(
+            teacher.post("/journal/quizzes", ["title": "Листья", "once": "a"]).location, made, "sent twice it is one test")
         let other = try await teacher.post("/journal/quizzes", ["title": "Корни", "once": "a"]).location
         #expect(other != made, "another name, written into the form after Back")
         let questions: [[String: String]] = [
@@ -29,7 +30,7 @@ import Web
             ["kind": "typed", "text": "Сколько долей у клевера?", "option-0": "3", "option-1": "три", "points": "1"],
             ["kind": "essay", "text": "Зачем листу устьица?", "points": "3"],
         ]
-        for question in questions { #expect(try await teacher.post("\(made)/questions", question).status == .seeOther) }
+        for question in questions { try await expectEqual(teacher.post("\(made)/questions", question).status, .seeOther) }
         return made
     }
 
@@ -38,7 +39,7 @@ import Web
             "group": school.schoolClass.text, "subject": "Биология", "from": "2026-11-20", "from-time": "08:00", "until": "2026-11-20",
             "until-time": "18:00", "answers": "yes",
         ].merging(more) { $1 }
-        #expect(try await teacher.post("\(quiz)/groups", form).status == .seeOther)
+        try await expectEqual(teacher.post("\(quiz)/groups", form).status, .seeOther)
         return try #require(try await school.database.rows("select id from assigned_quiz order by id desc limit 1", as: UUID.self).first)
     }
 
@@ -61,27 +62,27 @@ import Web
             let open = try await masha.get("/journal/tests")
             Self.isWhole(open)
             #expect(open.body.contains("Листья") && open.body.contains("3 вопроса"))
-            #expect(try await mother.get("/journal/tests").status == .notFound)
-            #expect(try await !mother.get(school.diary).body.contains("/journal/tests"))
+            try await expectEqual(mother.get("/journal/tests").status, .notFound)
+            try await expect(!mother.get(school.diary).body.contains("/journal/tests"))
 
             let begin = "/journal/tests/\(assigned.text)/attempts"
-            #expect(try await mother.post(begin, ["number": "1"]).status == .notFound)
+            try await expectEqual(mother.post(begin, ["number": "1"]).status, .notFound)
             let attempt = try #require(try await masha.post(begin, ["number": "1"]).location)
-            #expect(try await masha.post(begin, ["number": "1"]).location == attempt)
+            try await expectEqual(masha.post(begin, ["number": "1"]).location, attempt)
             let page = try await masha.get(attempt)
             Self.isWhole(page)
-            #expect(try await mother.get(attempt).status == .notFound)
-            #expect(try await school.reader(school.egor, client, isPupil: true).get(attempt).status == .notFound)
+            try await expectEqual(mother.get(attempt).status, .notFound)
+            try await expectEqual(school.reader(school.egor, client, isPupil: true).get(attempt).status, .notFound)
 
             // Answers come one by one; a late repeat of an older one changes nothing.
             let questions = try await school.database.rows("select id from quiz_question order by place", as: UUID.self)
             let right = try #require(
                 page.body.firstMatch(of: /value="([0-9]+)"[^>]*>\s*<label[^>]*>в листе</)?.output.1)
             let leaf = ["shown": questions[0].text, "answer-\(questions[0].text)": String(right), "device": "a", "step": "5"]
-            #expect(try await masha.post("\(attempt)/answers", leaf, accept: "application/json").status == .noContent)
+            try await expectEqual(masha.post("\(attempt)/answers", leaf, accept: "application/json").status, .noContent)
             let late = ["shown": questions[0].text, "device": "a", "step": "4"]
-            #expect(try await masha.post("\(attempt)/answers", late, accept: "application/json").status == .noContent)
-            #expect(try await masha.get(attempt).body.contains("value=\"\(right)\" checked"), "a reload keeps what was answered")
+            try await expectEqual(masha.post("\(attempt)/answers", late, accept: "application/json").status, .noContent)
+            try await expect(masha.get(attempt).body.contains("value=\"\(right)\" checked"), "a reload keeps what was answered")
 
             // With questions left out he is asked once more, and nothing is lost.
             let typed = ["shown": questions[1].text, "answer-\(questions[1].text)": " ТРИ "]
@@ -92,13 +93,13 @@ import Web
             #expect(
                 again.body.contains("name=\"sure\"") && again.body.contains("Вопросы без ответа") && again.body.contains("value=\" ТРИ \""))
             let essay = ["shown": questions[2].text, "answer-\(questions[2].text)": "чтобы дышать"]
-            for _ in 1...2 { #expect(try await masha.post(attempt, essay).status == .seeOther) }
-            #expect(try await masha.post("\(attempt)/answers", typed, accept: "application/json").status == .conflict)
+            for _ in 1...2 { try await expectEqual(masha.post(attempt, essay).status, .seeOther) }
+            try await expectEqual(masha.post("\(attempt)/answers", typed, accept: "application/json").status, .conflict)
             let over = try await masha.get(attempt)
             Self.isWhole(over)
             #expect(!over.body.contains("в листе"))
-            #expect(try await masha.post(begin, ["number": "1"]).location == attempt, "the same form once more is no second attempt")
-            #expect(try await masha.post(begin, ["number": "2"]).status == .conflict)
+            try await expectEqual(masha.post(begin, ["number": "1"]).location, attempt, "the same form once more is no second attempt")
+            try await expectEqual(masha.post(begin, ["number": "2"]).status, .conflict)
 
             let results = "/journal/quiz-results/\(assigned.text)"
             let table = try await teacher.get(results)
@@ -107,28 +108,28 @@ import Web
             let reading = try await teacher.get("\(results)/answers")
             Self.isWhole(reading)
             let field = try #require(reading.body.firstMatch(of: /name="(points-[^"]+)"/)?.output.1)
-            #expect(try await teacher.post("\(results)/answers", [String(field): "4"]).status == .unprocessableContent)
-            #expect(try await teacher.post("\(results)/answers", [String(field): "3"]).status == .seeOther)
-            #expect(try await teacher.get(results).body.contains("6 из 6"))
+            try await expectEqual(teacher.post("\(results)/answers", [String(field): "4"]).status, .unprocessableContent)
+            try await expectEqual(teacher.post("\(results)/answers", [String(field): "3"]).status, .seeOther)
+            try await expect(teacher.get(results).body.contains("6 из 6"))
 
             let mark = "mark-\(school.masha.text)"
             for wrong in ["семь", "1"] {
-                #expect(try await teacher.post("\(results)/marks", [mark: wrong]).status == .unprocessableContent, "\(wrong)")
+                try await expectEqual(teacher.post("\(results)/marks", [mark: wrong]).status, .unprocessableContent, "\(wrong)")
             }
             let form = [mark: "5", "to": "gradebook", "lesson": "2026-11-20/3"]
-            for _ in 1...2 { #expect(try await teacher.post("\(results)/marks", form).status == .seeOther) }
-            #expect(
-                try await school.database.rows("select value || ' ' || comment from mark where not ended", as: String.self) == ["5 6 из 6"])
-            #expect(try await school.database.rows("select version from mark", as: Int64.self) == [Int64(1)], "once")
-            #expect(try await mother.get(school.diary).body.contains("Контрольная работа: Листья"))
+            for _ in 1...2 { try await expectEqual(teacher.post("\(results)/marks", form).status, .seeOther) }
+            try await expectEqual(
+                school.database.rows("select value || ' ' || comment from mark where not ended", as: String.self), ["5 6 из 6"])
+            try await expectEqual(school.database.rows("select version from mark", as: Int64.self), [Int64(1)], "once")
+            try await expect(mother.get(school.diary).body.contains("Контрольная работа: Листья"))
             let works = try await teacher.get(
                 "/journal/classes/\(school.schoolClass.text)/control-works?subject=\("Биология".percentEncoded)")
             #expect(works.body.contains("Контрольная работа: Листья"))
             Self.isWhole(try await teacher.get(results))
             // What stood in the lesson stays: another mark of it is corrected by the same form.
-            #expect(try await teacher.post("\(results)/marks", [mark: "4", "to": "gradebook"]).status == .seeOther)
-            #expect(try await school.database.rows("select value || previous from mark", as: String.self) == ["45"])
-            #expect(try await school.reader(school.stranger, client).get(results).status == .notFound)
+            try await expectEqual(teacher.post("\(results)/marks", [mark: "4", "to": "gradebook"]).status, .seeOther)
+            try await expectEqual(school.database.rows("select value || previous from mark", as: String.self), ["45"])
+            try await expectEqual(school.reader(school.stranger, client).get(results).status, .notFound)
         }
     }
 
@@ -145,7 +146,7 @@ import Web
                 "group": school.schoolClass.text, "subject": "Биология", "from": "2026-11-20", "from-time": "8:00", "until": "2026-11-20",
                 "until-time": "18:00", "pupil": "Маша",
             ]
-            #expect(try await teacher.post("\(quiz)/groups", forOne).status == .badRequest)
+            try await expectEqual(teacher.post("\(quiz)/groups", forOne).status, .badRequest)
 
             let assigned = try await give(quiz, teacher)
             let masha = try await school.reader(school.masha, client, isPupil: true)
@@ -154,9 +155,9 @@ import Web
                 try await school.database.rows("select id from quiz_question where kind = 'essay'", as: UUID.self).first)
             for (count, status) in [(4000, HTTPResponse.Status.noContent), (4001, .unprocessableContent)] {
                 let form = ["shown": essay.text, "answer-\(essay.text)": String(repeating: "я", count: count)]
-                #expect(try await masha.post("\(attempt)/answers", form, accept: "application/json").status == status)
+                try await expectEqual(masha.post("\(attempt)/answers", form, accept: "application/json").status, status)
             }
-            #expect(try await school.database.rows("select count(*) from quiz_answer", as: Int.self) == [1])
+            try await expectEqual(school.database.rows("select count(*) from quiz_answer", as: Int.self), [1])
         }
     }
 
@@ -168,13 +169,13 @@ import Web
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let egor = try await school.reader(school.egor, client, isPupil: true)
             let begin = "/journal/tests/\(assigned.text)/attempts"
-            #expect(try await !egor.get("/journal/tests").body.contains("Листья"))
-            #expect(try await egor.post(begin).status == .notFound)
+            try await expect(!egor.get("/journal/tests").body.contains("Листья"))
+            try await expectEqual(egor.post(begin).status, .notFound)
             let attempt = try #require(try await masha.post(begin).location)
             let question = try #require(
                 try await school.database.rows("select id from quiz_question where kind = 'typed'", as: UUID.self).first)
             let answer = ["shown": question.text, "answer-\(question.text)": "3"]
-            #expect(try await masha.post("\(attempt)/answers", answer, accept: "application/json").status == .noContent)
+            try await expectEqual(masha.post("\(attempt)/answers", answer, accept: "application/json").status, .noContent)
 
             let hour: TimeInterval = 3600
             try await school.database.execute("update assigned_quiz set closes_at = \(School.noon - hour)")
@@ -182,20 +183,22 @@ import Web
                 "update quiz_attempt set started_at = \(School.noon - 2 * hour), ends_at = \(School.noon - hour)")
             let late = try await masha.post(attempt, ["shown": question.text, "answer-\(question.text)": "4"])
             #expect(late.status == .conflict && late.body.contains("Тест уже закончился"))
-            #expect(try await masha.post(begin, ["number": "2"]).status == .conflict)
-            #expect(
-                try await school.database.rows("select words from quiz_answer", as: String.self) == ["3"], "what was saved in time counts")
-            #expect(try await teacher.get("/journal/quiz-results/\(assigned.text)").body.contains("1 из 6"))
+            try await expectEqual(masha.post(begin, ["number": "2"]).status, .conflict)
+            try await expectEqual(
+                school.database.rows("select words from quiz_answer", as: String.self), ["3"], "what was saved in time counts")
+            try await expect(teacher.get("/journal/quiz-results/\(assigned.text)").body.contains("1 из 6"))
 
             // One more attempt, with a reason, for whoever lost the connection.
             let more = ["person": school.masha.text, "reason": "Пропала связь", "once": "b"]
-            for _ in 1...2 { #expect(try await teacher.post("/journal/quiz-results/\(assigned.text)/attempts", more).status == .seeOther) }
+            for _ in 1...2 {
+                try await expectEqual(teacher.post("/journal/quiz-results/\(assigned.text)/attempts", more).status, .seeOther)
+            }
             let days = ["from": "2026-11-20", "from-time": "8:00", "until": "2026-11-21", "until-time": "8:00", "answers": "no"]
-            #expect(try await teacher.post("/journal/quiz-results/\(assigned.text)", days).status == .seeOther)
+            try await expectEqual(teacher.post("/journal/quiz-results/\(assigned.text)", days).status, .seeOther)
             let second = try #require(try await masha.post(begin, ["number": "2"]).location)
             #expect(second != attempt)
-            #expect(try await masha.post(second, ["sure": "1"]).status == .seeOther)
-            #expect(try await masha.post(begin, ["number": "3"]).status == .conflict)
+            try await expectEqual(masha.post(second, ["sure": "1"]).status, .seeOther)
+            try await expectEqual(masha.post(begin, ["number": "3"]).status, .conflict)
         }
     }
 
@@ -206,8 +209,8 @@ import Web
             let quiz = try await make(teacher)
             let assigned = try await give(quiz, teacher, ["once": "c"])
             let masha = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await masha.post("/journal/tests/\(assigned.text)/attempts").status == .seeOther)
-            #expect(try await give(quiz, teacher, ["once": "c", "until-time": "15:30", "answers": "no"]) == assigned)
+            try await expectEqual(masha.post("/journal/tests/\(assigned.text)/attempts").status, .seeOther)
+            try await expectEqual(give(quiz, teacher, ["once": "c", "until-time": "15:30", "answers": "no"]), assigned)
             let given = try await school.database.rows(
                 "select to_char(closes_at at time zone 'Europe/Moscow', 'HH24:MI') from assigned_quiz where not shows_answers",
                 as: String.self)
@@ -223,14 +226,14 @@ import Web
         try await school.story { [self] client in
             let teacher = try await school.reader(school.biologist, client)
             let quiz = try await make(teacher)
-            #expect(try await teacher.post(quiz, ["title": "Листья", "minutes": "20"]).status == .seeOther)
+            try await expectEqual(teacher.post(quiz, ["title": "Листья", "minutes": "20"]).status, .seeOther)
             let assigned = try await give(quiz, teacher)
             for pupil in [school.masha, school.egor] {
                 _ = try await school.reader(pupil, client, isPupil: true).post("/journal/tests/\(assigned.text)/attempts")
             }
             try await school.database.execute("update quiz_attempt set handed_in_at = started_at where person_id = \(school.egor)")
             for (minutes, end) in [("40", "13:27"), ("600", "18:00"), ("1", "12:52"), ("", "18:00")] {
-                #expect(try await teacher.post(quiz, ["title": "Листья", "minutes": minutes]).status == .seeOther)
+                try await expectEqual(teacher.post(quiz, ["title": "Листья", "minutes": minutes]).status, .seeOther)
                 let ends = try await school.database.rows(
                     "select to_char(ends_at at time zone 'Europe/Moscow', 'HH24:MI') from quiz_attempt order by handed_in_at nulls first",
                     as: String.self)
@@ -252,13 +255,13 @@ import Web
             let saved = try await page(after: [mark: "5"])
             #expect(saved.contains("Сохранено. 1 оценка") && saved.contains(notThere) && saved.contains("value=\"test\" selected"))
             let form = [mark: "5", "to": "gradebook", "lesson": "2026-11-20/3", "kind": "homework"]
-            #expect(try await teacher.post("\(results)/marks", form.merging(["kind": "x"]) { $1 }).status == .unprocessableContent)
+            try await expectEqual(teacher.post("\(results)/marks", form.merging(["kind": "x"]) { $1 }).status, .unprocessableContent)
             let written = try await page(after: form)
             #expect(
                 written.contains("Сохранено. Оценки стоят в журнале") && !written.contains(notThere) && !written.contains("name=\"kind\""))
             let works = try await school.database.rows("select title || ' ' || tenths from further_work", as: String.self)
             #expect(works == ["Домашняя работа: Листья 10"])
-            #expect(try await page(after: [mark: "4"]).contains(notThere))
+            try await expect(page(after: [mark: "4"]).contains(notThere))
         }
     }
 
@@ -291,7 +294,7 @@ import Web
                 }
                 return "Вопрос \(number)\n" + (answers + ["- лишний \(number)"]).shuffled(using: &dice).joined(separator: "\n")
             }
-            #expect(try await teacher.post("\(quiz)/list", ["text": rows.joined(separator: "\n\n")]).status == .seeOther)
+            try await expectEqual(teacher.post("\(quiz)/list", ["text": rows.joined(separator: "\n\n")]).status, .seeOther)
             let isAllowed = dice.chance(50)
             let assigned = try await give(quiz, teacher, ["answers": isAllowed ? "yes" : "no"])
             let masha = try await school.reader(school.masha, client, isPupil: true)
@@ -308,16 +311,16 @@ import Web
                 let before = try await read()
                 #expect(before[0].contains("Листья") && before[5].contains("quiz_attempt"))
                 try await turnRound()
-                #expect(try await read() == before, "\(when)")
+                try await expectEqual(read(), before, "\(when)")
                 #expect(!before.joined().contains("тайна"), "\(when)")
             }
             try await isHidden("while he writes")
-            #expect(try await masha.post(attempt, ["sure": "1"]).status == .seeOther)
+            try await expectEqual(masha.post(attempt, ["sure": "1"]).status, .seeOther)
             try await isHidden("when he has handed in and others still write")
             try await school.database.execute("update assigned_quiz set closes_at = \(School.noon - 60)")
             if isAllowed {
-                #expect(try await masha.get(attempt).body.contains("тайна"))
-                #expect(try await masha.get("/journal/tests").body.contains(attempt))
+                try await expect(masha.get(attempt).body.contains("тайна"))
+                try await expect(masha.get("/journal/tests").body.contains(attempt))
             } else {
                 try await isHidden("after the end")
             }
@@ -333,7 +336,7 @@ import Web
             _ = try await give(quiz, teacher, ["pupil": school.egor.text, "until": "2026-11-21"])
             let masha = try await school.reader(school.masha, client, isPupil: true)
             let attempt = try #require(try await masha.post("/journal/tests/\(assigned.text)/attempts").location)
-            #expect(try await masha.post(attempt, ["sure": "1"]).status == .seeOther)
+            try await expectEqual(masha.post(attempt, ["sure": "1"]).status, .seeOther)
 
             let later = "Верные ответы появятся здесь, когда тест напишут все"
             try await school.database.execute("update assigned_quiz set closes_at = \(School.noon - 60) where id = \(assigned)")
@@ -346,7 +349,7 @@ import Web
             try await school.database.execute("update assigned_quiz set closes_at = \(School.noon - 60)")
             let over = try await masha.get(attempt)
             #expect(over.body.contains("в листе") && !over.body.contains(later))
-            #expect(try await masha.get("/journal/tests").body.contains(attempt))
+            try await expect(masha.get("/journal/tests").body.contains(attempt))
         }
     }
 
@@ -357,8 +360,8 @@ import Web
             let most = Int.random(in: 1...3, using: &dice)
             let teacher = try await school.reader(school.biologist, client)
             let quiz = try await make(teacher)
-            #expect(
-                try await teacher.post(quiz, ["title": "Листья", "attempts": "\(most)", "asked": "2", "minutes": "20"]).status == .seeOther)
+            try await expectEqual(
+                teacher.post(quiz, ["title": "Листья", "attempts": "\(most)", "asked": "2", "minutes": "20"]).status, .seeOther)
             let begin = "/journal/tests/\(try await give(quiz, teacher).text)/attempts"
             let masha = try await school.reader(school.masha, client, isPupil: true)
             var known: Set<String> = []
@@ -370,12 +373,12 @@ import Web
                 #expect(seen[0].location == seen[1].location, "two presses at once")
                 if let attempt = seen[0].location {
                     known.insert(attempt)
-                    #expect(try await masha.get(attempt).status == .ok)
+                    try await expectEqual(masha.get(attempt).status, .ok)
                     if dice.chance(50) { _ = try await masha.post(attempt, ["sure": "1"]) }
                 }
             }
             #expect(known.count <= most)
-            #expect(try await school.database.rows("select distinct cardinality(question_ids) from quiz_attempt", as: Int.self) == [2])
+            try await expectEqual(school.database.rows("select distinct cardinality(question_ids) from quiz_attempt", as: Int.self), [2])
         }
     }
 }

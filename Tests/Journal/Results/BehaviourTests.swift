@@ -25,11 +25,11 @@ import Web
             func form(_ value: String) -> [String: String] {
                 ["subject": Behaviour.subject, "year": "2026", "part": "1", "was-\(field)": "", field: value]
             }
-            #expect(try await classTeacher.get(results).body.contains("\(Behaviour.subject.percentEncoded)&amp;year=2026&amp;part=1"))
-            #expect(try await classTeacher.get(results + "?subject=" + Behaviour.subject.percentEncoded).status == .ok)
-            #expect(try await classTeacher.post(results, form("5")).body.contains("зач, незач"))
-            #expect(try await school.reader(school.biologist, client).post(results, form("незач")).status == .notFound)
-            #expect(try await classTeacher.post(results, form("зачёт")).status == .seeOther)
+            try await expect(classTeacher.get(results).body.contains("\(Behaviour.subject.percentEncoded)&amp;year=2026&amp;part=1"))
+            try await expectEqual(classTeacher.get(results + "?subject=" + Behaviour.subject.percentEncoded).status, .ok)
+            try await expect(classTeacher.post(results, form("5")).body.contains("зач, незач"))
+            try await expectEqual(school.reader(school.biologist, client).post(results, form("незач")).status, .notFound)
+            try await expectEqual(classTeacher.post(results, form("зачёт")).status, .seeOther)
 
             let director = try await school.reader(school.director, client)
             let rules = [
@@ -37,14 +37,14 @@ import Web
                 "retakes": "better",
             ]
             let path = "/journal/schools/\(school.school.text)/assessment-rules"
-            #expect(try await director.post(path, rules).status == .seeOther)
+            try await expectEqual(director.post(path, rules).status, .seeOther)
             // A form that does not ask about them leaves them as they are.
-            #expect(try await director.post(path, rules.filter { $0.key != "behaviour" && $0.key != "retakes" }).status == .seeOther)
+            try await expectEqual(director.post(path, rules.filter { $0.key != "behaviour" && $0.key != "retakes" }).status, .seeOther)
             var again = form("неуд дрался")
             again["was-\(field)"] = "зач"
-            #expect(try await classTeacher.post(results, again).status == .seeOther)
-            #expect(try await school.database.rows("select subject || ' ' || value from result", as: String.self) == ["Поведение неуд"])
-            #expect(try await school.database.rows("select retakes from assessment_rule", as: String.self) == ["better"])
+            try await expectEqual(classTeacher.post(results, again).status, .seeOther)
+            try await expectEqual(school.database.rows("select subject || ' ' || value from result", as: String.self), ["Поведение неуд"])
+            try await expectEqual(school.database.rows("select retakes from assessment_rule", as: String.self), ["better"])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all").body
             #expect(card.contains("неуд") && !card.contains("дрался"))

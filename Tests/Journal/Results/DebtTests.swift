@@ -29,7 +29,7 @@ import Web
             let years = "/journal/children/\(school.masha.text)/results/all-years"
             let page = try await director.get(home)
             #expect(page.status == .ok && page.body.contains("Белова") && !page.body.contains("Агапов") && !page.body.contains("Музыка"))
-            #expect(try await mother.get(years).body.contains("школа назначит день"))
+            try await expect(mother.get(years).body.contains("школа назначит день"))
             let id = try await school.database.rows("select id from result where value = '2'", as: UUID.self)[0]
             let debt = "\(home)/\(id.text)"
             for (form, field) in [
@@ -41,25 +41,25 @@ import Web
             }
             // A 1 is a mark where the school says so.
             let one = ["day-1": "2026-11-16", "value-1": "1"]
-            #expect(try await director.post(debt, one).status == .unprocessableContent)
+            try await expectEqual(director.post(debt, one).status, .unprocessableContent)
             for givesOnes in [true, false] {
                 try await school.database.transaction { [school] tx in
                     try AssessmentRules(givesOnes: givesOnes).save(school: school.school, in: tx)
                 }
-                #expect(try await director.post(debt, one).status == (givesOnes ? .seeOther : .unprocessableContent))
+                try await expectEqual(director.post(debt, one).status, givesOnes ? .seeOther : .unprocessableContent)
             }
-            #expect(try await school.database.rows("select value from debt_attempt", as: String.self) == ["1"])
-            #expect(try await director.post(debt, ["day-1": "2026-11-16", "value-1": "2", "day-2": "2026-11-23"]).status == .seeOther)
-            #expect(try await mother.get(years).body.replacing("\u{A0}", with: " ").contains("можно сдать 23 ноября"))
+            try await expectEqual(school.database.rows("select value from debt_attempt", as: String.self), ["1"])
+            try await expectEqual(director.post(debt, ["day-1": "2026-11-16", "value-1": "2", "day-2": "2026-11-23"]).status, .seeOther)
+            try await expect(mother.get(years).body.replacing("\u{A0}", with: " ").contains("можно сдать 23 ноября"))
             let passed = ["day-1": "2026-11-16", "value-1": "2", "day-2": "2026-11-23", "value-2": "3"]
-            for _ in 1...2 { #expect(try await director.post(debt, passed).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(director.post(debt, passed).status, .seeOther) }
             let read = try await mother.get(years).body
             #expect(read.contains("исправлено с 2 на 3") && read.contains("задолженность сдана 23.11") && !read.contains("можно сдать"))
-            #expect(
-                try await school.database.rows("select max(version) from result where subject = 'Алгебра' and value = '3'", as: Int.self)
-                    == [2])
-            #expect(try await school.reader(school.biologist, client).get(home).status == .notFound)
-            #expect(try await director.post("\(home)/\(UUID.v7().text)", passed).status == .notFound)
+            try await expectEqual(
+                school.database.rows("select max(version) from result where subject = 'Алгебра' and value = '3'", as: Int.self),
+                [2])
+            try await expectEqual(school.reader(school.biologist, client).get(home).status, .notFound)
+            try await expectEqual(director.post("\(home)/\(UUID.v7().text)", passed).status, .notFound)
         }
     }
 
@@ -83,7 +83,7 @@ import Web
             let ids: [String] = page.matches(of: /id="debt-([0-9a-f-]{36})"/).map { String($0.output.1) }
             #expect(ids.count == 2 && page.contains("Белова") && page.contains("Агапов"))
             let passed: [String: String] = ["day-1": "2026-11-16", "value-1": "4"]
-            for id in ids { #expect(try await director.post("\(home)/\(id)", passed).status == .seeOther) }
+            for id in ids { try await expectEqual(director.post("\(home)/\(id)", passed).status, .seeOther) }
             let values: [String] = try await school.database.rows(
                 "select value from result where grade = 9 order by 1", as: String.self)
             #expect(values == ["3", "4", "4", "4"])
@@ -111,7 +111,7 @@ import Web
             #expect(page.contains("Белова") && !page.contains("Агапов"))
             let id: UUID = try await school.database.rows("select id from result where grade = 4", as: UUID.self)[0]
             let passed: [String: String] = ["day-1": "2026-11-16", "value-1": "3"]
-            #expect(try await director.post("\(home)/\(id.text)", passed).status == .seeOther)
+            try await expectEqual(director.post("\(home)/\(id.text)", passed).status, .seeOther)
             let values: [String] = try await school.database.rows(
                 "select value from result where grade = 4", as: String.self)
             #expect(values == ["3"])

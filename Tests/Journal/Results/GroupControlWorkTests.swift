@@ -32,11 +32,11 @@ import Web
             let page = try await teacher.get(works)
             #expect(page.status == .ok && page.body.contains("1 группа") && !page.body.contains("[["))
             let form = ["subject": DividedClass.english, "lesson": "2026-11-24/3", "title": "Тест «Глаголы»"]
-            for _ in 1...2 { #expect(try await teacher.post(works, form).status == .seeOther) }
-            #expect(try await school.database.rows("select group_id from control_work", as: UUID.self) == [first])
-            #expect(try await teacher.post("/journal/groups/\(second.text)/control-works", form).status == .notFound)
+            for _ in 1...2 { try await expectEqual(teacher.post(works, form).status, .seeOther) }
+            try await expectEqual(school.database.rows("select group_id from control_work", as: UUID.self), [first])
+            try await expectEqual(teacher.post("/journal/groups/\(second.text)/control-works", form).status, .notFound)
 
-            #expect(try await told(school, "2026-11-24") == [first])
+            try await expectEqual(told(school, "2026-11-24"), [first])
 
             for (pupil, isHis) in [(school.egor, true), (school.masha, false)] {
                 let own = try await school.reader(pupil, client, isPupil: true).get("/journal/children/\(pupil.text)/results/control-works")
@@ -48,13 +48,13 @@ import Web
             #expect(whole.body.contains("Глаголы") && whole.body.contains("1 группа"))
             // In the lesson it is what the marks are for; the other group's has nothing of it.
             let lesson = "/gradebook?subject=\(DividedClass.english.percentEncoded)&day=2026-11-24"
-            #expect(try await teacher.get("/journal/groups/\(first.text)\(lesson)").body.contains("value=\"Тест «Глаголы»\""))
-            #expect(try await !director.get("/journal/groups/\(second.text)\(lesson)").body.contains("Глаголы"))
+            try await expect(teacher.get("/journal/groups/\(first.text)\(lesson)").body.contains("value=\"Тест «Глаголы»\""))
+            try await expect(!director.get("/journal/groups/\(second.text)\(lesson)").body.contains("Глаголы"))
 
             let withdrawal = try #require(try await teacher.get(works).body.firstMatch(of: /action="([^"]+withdrawal)"/)?.output.1)
-            #expect(try await teacher.post(String(withdrawal)).status == .seeOther)
-            #expect(try await told(school, "2026-11-24").isEmpty)
-            #expect(try await !director.get("/journal/classes/\(school.schoolClass.text)/control-works").body.contains("Глаголы"))
+            try await expectEqual(teacher.post(String(withdrawal)).status, .seeOther)
+            try await expect(told(school, "2026-11-24").isEmpty)
+            try await expect(!director.get("/journal/classes/\(school.schoolClass.text)/control-works").body.contains("Глаголы"))
         }
     }
 }

@@ -83,7 +83,7 @@ import Web
 
     @Test("a lesson counts for who held it, and not when it was cancelled, on a holiday or today") func fairLessons() async throws {
         try await school.open()
-        #expect(lessons(try await keeping().teachers[school.biologist]) == [5, 5, 5])
+        expectEqual(lessons(try await keeping().teachers[school.biologist]), [5, 5, 5])
         try await school.database.transaction { [school] tx in
             try tx.execute("insert into unusual_day (school_id, day, name) values (\(school.school), '2026-11-04', 'Праздник')")
             let timetable = try SchoolTimetable.of(school: school.school, in: tx)
@@ -105,9 +105,9 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let substitute = try await school.reader(school.stranger, client)
             // Two days after one lesson, and a week after the other.
-            #expect(
-                try await teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корень", "homework": "не задано"]).status == .seeOther)
-            #expect(try await teacher.post(home + "/lessons/2026-11-13/3", ["topic": "Лист"]).status == .seeOther)
+            try await expectEqual(
+                teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корень", "homework": "не задано"]).status, .seeOther)
+            try await expectEqual(teacher.post(home + "/lessons/2026-11-13/3", ["topic": "Лист"]).status, .seeOther)
             let kept = try await keeping()
             #expect(lessons(kept.teachers[school.biologist]) == [2, 0, 1] && lessons(kept.teachers[school.stranger]) == [1, 1, 1])
             #expect(lessons(kept.teachers[school.classTeacher]) == [1, 1, 1] && lessons(kept.nobody) == [1, 1, 1])
@@ -117,14 +117,14 @@ import Web
             let list = try #require(first.firstMatch(of: /href="([^"]*)">1 урок без темы/)?.output.1)
             let lesson = try #require(
                 try await Self.text(substitute, String(list)).firstMatch(of: /href="(\/journal\/lessons\/[^"]*)/)?.output.1)
-            #expect(try await substitute.post(String(lesson), ["topic": "Стебель", "homework": "§ 3"]).status == .seeOther)
-            #expect(try await !Self.text(substitute, "/journal/gradebook").contains("осталось сделать"))
+            try await expectEqual(substitute.post(String(lesson), ["topic": "Стебель", "homework": "§ 3"]).status, .seeOther)
+            try await expect(!Self.text(substitute, "/journal/gradebook").contains("осталось сделать"))
         }
         // A topic that is mended later was still written in time.
         try await school.serve(at: Self.lastWeek) { [self] client in
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корни"]).status == .seeOther)
-            #expect(try await teacher.post(home + "/lessons/2026-11-25/2", ["cell-\(school.masha.text)": "4"]).status == .seeOther)
+            try await expectEqual(teacher.post(home + "/lessons/2026-11-18/2", ["topic": "Корни"]).status, .seeOther)
+            try await expectEqual(teacher.post(home + "/lessons/2026-11-25/2", ["cell-\(school.masha.text)": "4"]).status, .seeOther)
         }
         let late = try await keeping(at: Self.lastWeek).teachers[school.biologist]?.lessons.filter(\.isLate)
         #expect(late?.map(\.day.iso) == ["2026-11-13", "2026-11-25"] && late?.last?.lateMarks?.iso == "2026-12-26")
@@ -172,11 +172,11 @@ import Web
             let masha = "cell-\(school.masha.text)"
             let egor = "cell-\(school.egor.text)"
             for (place, cells) in [("11/2", [masha: "4/5", egor: "2→4"]), ("13/3", [masha: "3", egor: "5"])] {
-                #expect(try await teacher.post(home + "/lessons/2026-11-" + place, cells).status == .seeOther)
+                try await expectEqual(teacher.post(home + "/lessons/2026-11-" + place, cells).status, .seeOther)
             }
-            #expect(try await teacher.post(school.lesson, [egor: "5", "work": "Домашняя работа", "weight": "0"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [egor: "5", "work": "Домашняя работа", "weight": "0"]).status, .seeOther)
         }
-        #expect(try await keeping().whole.fewMarks.isEmpty, "five weeks are left")
+        try await expect(keeping().whole.fewMarks.isEmpty, "five weeks are left")
         var kept = try await keeping(at: Self.lastWeek)
         func few(_ teacher: UUID) -> [String] {
             (kept.teachers[teacher]?.fewMarks ?? []).map {
@@ -188,7 +188,7 @@ import Web
         #expect(kept.teachers[divided.ivanova]?.marksPerPupil == 167 && kept.teachers[divided.ivanova]?.count(.results) == 3)
         try await school.serve(at: Self.lastWeek) { [self] client in
             let result = ["subject": "Биология", "year": "2026", "part": "1", "cell-\(school.egor.text)": "н/а"]
-            #expect(try await school.reader(school.biologist, client).post(home + "/results", result).status == .seeOther)
+            try await expectEqual(school.reader(school.biologist, client).post(home + "/results", result).status, .seeOther)
             let periods = try await Self.text(school.reader(school.director, client), "/journal/periods")
             #expect(periods.contains("не выставлено 7 оценок") && periods.contains("А. П. Ветрова</a> <span class=\"muted\">2<"))
         }
@@ -201,7 +201,7 @@ import Web
         try await school.serve(at: Self.lastWeek) { [self] client in
             let teacher = try await school.reader(school.biologist, client)
             let result = ["subject": "Биология", "year": "2026", "part": "1", "cell-\(school.egor.text)": "4 зачёт сдан"]
-            #expect(try await teacher.post(home + "/results", result).status == .seeOther)
+            try await expectEqual(teacher.post(home + "/results", result).status, .seeOther)
             let first = try await Self.text(teacher, "/journal/gradebook")
             let list = String(try #require(first.firstMatch(of: /href="([^"]*)">не хватает оценок, чтобы вывести 1 итоговую/)?.output.1))
             let (due, all) = try await (Self.text(teacher, list), Self.text(teacher, list.replacing("marks-due", with: "marks")))
@@ -230,13 +230,13 @@ import Web
                 #expect(Set(lists.map(\.0)) == ["results", "topics", "homework", "marks", "gradebooks", "held"], "\(start)")
                 for list in Dictionary(lists, uniquingKeysWith: { $1 }).values {
                     let line = try #require(links(try await Self.text(reader, list)).min(), "\(list)")
-                    #expect(try await reader.get(line).status == .ok, "\(line)")
+                    try await expectEqual(reader.get(line).status, .ok, "\(line)")
                 }
             }
             let file = root + "/reports/view.pdf?kind=keeping"
             let sheet = try #require(try await PrintedText.pages(of: head.bytes(file)).first).replacing("\u{A0}", with: " ")
             #expect(sheet.contains("Контроль ведения журнала") && sheet.contains(/А\. П\. Ветрова +3 +24 +22 +3 +0,00 +0 +24/), "\(sheet)")
-            #expect(try await head.bytes(file.replacing(".pdf", with: ".xlsx")).starts(with: Data("PK".utf8)))
+            try await expect(head.bytes(file.replacing(".pdf", with: ".xlsx")).starts(with: Data("PK".utf8)))
 
             for (reader, address) in [
                 (teacher, "/journal/gradebook"), (head, root + "/teachers"), (head, root + "/today"), (head, "/journal/periods"),
@@ -245,11 +245,11 @@ import Web
                 _ = try await log.noting { try await reader.get(address) }
                 #expect(log.statements.count <= 25, "\(address): \(log.statements)")
             }
-            #expect(try await teacher.get(home + "/teachers").status == .notFound)
+            try await expectEqual(teacher.get(home + "/teachers").status, .notFound)
             let others = try await Self.text(
                 teacher, "/journal/reports/own/view?kind=keeping&list=marks&teacher=\(school.classTeacher.text)")
             #expect(others.contains("Биология") && !others.contains("История"))
-            #expect(try await !Self.text(head, root + "/reports/view?kind=keeping&teacher=\(school.mother.text)").contains("Учитель"))
+            try await expect(!Self.text(head, root + "/reports/view?kind=keeping&teacher=\(school.mother.text)").contains("Учитель"))
         }
     }
 
@@ -263,41 +263,41 @@ import Web
             let first = try await Self.text(teacher, "/journal/gradebook")
             #expect(first.contains("не выставлены 2 оценки за период") && first.contains("1 урок без темы"))
             #expect(!first.contains("осталось записать"), "imported lessons ask for no roll call")
-            #expect(try await Self.text(head, root + "/teachers").contains("Отстают учителя: 2 из 2"))
+            try await expect(Self.text(head, root + "/teachers").contains("Отстают учителя: 2 из 2"))
 
             let press = root + "/teachers/reminders"
-            #expect(try await teacher.post(press + "?everybody=1").status == .notFound)
-            #expect(try await head.post(press + "?whom=Ветрова").status == .badRequest)
-            #expect(try await head.post(press + "?whom=\(school.mother.text)").location?.hasSuffix("reminded=0") == true)
+            try await expectEqual(teacher.post(press + "?everybody=1").status, .notFound)
+            try await expectEqual(head.post(press + "?whom=Ветрова").status, .badRequest)
+            try await expectEqual(head.post(press + "?whom=\(school.mother.text)").location?.hasSuffix("reminded=0"), true)
             async let one = head.post(press + "?whom=\(school.biologist.text)")
             async let other = school.reader(school.classTeacher, client).post(home + "/teachers/reminders?whom=\(school.biologist.text)")
             let answers = try await [one, other]
             #expect(answers.compactMap { $0.location?.last }.sorted() == ["0", "1"])
             let page = try await Self.text(head, #require(try await head.post(press + "?everybody=1").location))
             #expect(page.contains("Напомнили 1 учителю.") && page.contains("Напомнили сегодня") && !page.contains("/reminders"))
-            #expect(try await published() == [2])
-            #expect(try await round(at: Self.lastWeek) == 0)
+            try await expectEqual(published(), [2])
+            try await expectEqual(round(at: Self.lastWeek), 0)
 
-            #expect(try await teacher.post(home + "/lessons/2026-12-16/2", ["topic": "Цветок", "homework": "§ 9"]).status == .seeOther)
-            #expect(try await round(at: Self.lastWeek) == 1)
+            try await expectEqual(teacher.post(home + "/lessons/2026-12-16/2", ["topic": "Цветок", "homework": "§ 9"]).status, .seeOther)
+            try await expectEqual(round(at: Self.lastWeek), 1)
             let left = try #require(try await told().first { $0.teacherID == school.biologist })
             #expect(left.lessonsWithoutTopic == 0 && left.missingPeriodMarks == 2 && !left.ended && left.version == 2)
-            #expect(try await teacher.get("/journal/reminder?id=\(left.reminderID.text)").location?.contains("year=2026&part=1") == true)
+            try await expectEqual(teacher.get("/journal/reminder?id=\(left.reminderID.text)").location?.contains("year=2026&part=1"), true)
             let cells = ["cell-\(school.masha.text)": "н/а", "cell-\(school.egor.text)": "н/а"]
-            #expect(
-                try await teacher.post(home + "/results", cells.merging(["subject": "Биология", "year": "2026", "part": "1"]) { $1 }).status
-                    == .seeOther)
-            #expect(try await round(at: Self.lastWeek) == 1)
-            #expect(try await told().filter(\.ended).map(\.teacherID) == [school.biologist])
-            #expect(try await !Self.text(teacher, "/journal/gradebook").contains("осталось сделать"))
+            try await expectEqual(
+                teacher.post(home + "/results", cells.merging(["subject": "Биология", "year": "2026", "part": "1"]) { $1 }).status,
+                .seeOther)
+            try await expectEqual(round(at: Self.lastWeek), 1)
+            try await expectEqual(told().filter(\.ended).map(\.teacherID), [school.biologist])
+            try await expect(!Self.text(teacher, "/journal/gradebook").contains("осталось сделать"))
 
-            #expect(try await head.post(root + "/closings?year=2026&part=1&grade=7").status == .seeOther)
-            #expect(try await round(at: Self.lastWeek) == 1)
-            #expect(try await told().allSatisfy(\.ended))
+            try await expectEqual(head.post(root + "/closings?year=2026&part=1&grade=7").status, .seeOther)
+            try await expectEqual(round(at: Self.lastWeek), 1)
+            try await expect(told().allSatisfy(\.ended))
             let closed = try await Self.text(head, root + "/teachers?grade=7")
             #expect(closed.contains("Период закрыт 26 декабря") && !closed.contains("Закрыть период") && !closed.contains("Отстающих"))
-            #expect(try await head.post(press + "?everybody=1").location?.hasSuffix("reminded=0") == true)
-            #expect(try await published() == [5])
+            try await expectEqual(head.post(press + "?everybody=1").location?.hasSuffix("reminded=0"), true)
+            try await expectEqual(published(), [5])
         }
     }
 }

@@ -28,7 +28,7 @@ import Web
     private func write(_ mark: String, after hours: Double, by teacher: UUID? = nil) async throws {
         try await school.serve(at: School.noon + hours * 3600) { [school, cell] client in
             let teacher = try await school.reader(teacher ?? school.biologist, client)
-            #expect(try await teacher.post(school.lesson, [cell: mark]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [cell: mark]).status, .seeOther)
         }
     }
 
@@ -57,7 +57,7 @@ import Web
             // The same for the pupil himself, and for whoever writes there.
             Self.isWhole(try await school.reader(school.masha, client, isPupil: true).get(address))
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.get(school.gradebook + School.biology).body.contains(written + School.biology))
+            try await expect(teacher.get(school.gradebook + School.biology).body.contains(written + School.biology))
             let book = try await teacher.get(written + School.biology)
             Self.isWhole(book)
             #expect(book.body.contains("исправлено с 3 на 4"))
@@ -73,7 +73,7 @@ import Web
             let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all")
             Self.isWhole(card)
             #expect(card.body.contains("оценка 2 убрана") && card.body.contains("<del>2</del>"))
-            #expect(try await !mother.get(school.diary).body.contains("<del>2</del>"))
+            try await expect(!mother.get(school.diary).body.contains("<del>2</del>"))
             let history = try await mother.get(marks + School.biology)
             Self.isWhole(history)
             #expect(history.body.contains("поставлена оценка 2") && history.body.contains("оценка 2 убрана"))
@@ -81,7 +81,7 @@ import Web
         try await write("4", after: 3)
         try await school.serve(at: School.noon + 4 * 3600) { [school, marks] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get(marks + School.biology).body.contains("снова поставлена оценка 4"))
+            try await expect(mother.get(marks + School.biology).body.contains("снова поставлена оценка 4"))
             let card = try await mother.get("/journal/children/\(school.masha.text)/results?open=all")
             #expect(!card.body.contains("оценка 2 убрана"))
         }
@@ -93,22 +93,22 @@ import Web
         try await school.serve(at: School.noon + 3600) { [school, marks, written, lesson] client in
             let teacher = try await school.reader(school.biologist, client)
             let remark = ["id": UUID.v7().text, "text": "тайна для родителей", "for": "parents", "lesson": "2026-11-20/3"]
-            #expect(try await teacher.post(school.remarks, remark).status == .seeOther)
+            try await expectEqual(teacher.post(school.remarks, remark).status, .seeOther)
             for address in [marks, marks + School.biology, marks + "?lesson=\(lesson.text)"] {
                 for stranger in [school.otherMother, school.stranger] {
-                    #expect(try await school.reader(stranger, client).get(address).status == .notFound)
+                    try await expectEqual(school.reader(stranger, client).get(address).status, .notFound)
                 }
                 let own = try await school.reader(school.masha, client, isPupil: true).get(address)
                 Self.isWhole(own)
                 #expect(own.body.contains("поставлена оценка 3") && !own.body.contains("тайна"))
             }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get(written).status == .notFound)
-            #expect(try await mother.get(marks + "?lesson=\(UUID.v7().text)").status == .notFound)
-            #expect(try await school.reader(school.stranger, client).get(written + School.biology).status == .notFound)
+            try await expectEqual(mother.get(written).status, .notFound)
+            try await expectEqual(mother.get(marks + "?lesson=\(UUID.v7().text)").status, .notFound)
+            try await expectEqual(school.reader(school.stranger, client).get(written + School.biology).status, .notFound)
             // He teaches biology there, and no history.
             let other = written + "?subject=%D0%98%D1%81%D1%82%D0%BE%D1%80%D0%B8%D1%8F"
-            #expect(try await !teacher.get(other).body.contains("поставлена"))
+            try await expect(!teacher.get(other).body.contains("поставлена"))
         }
     }
 }

@@ -17,7 +17,7 @@ import Testing
 
     /// Of the second request, when the timetable is cached.
     private func count(_ reader: Browser, _ address: String) async throws -> Int {
-        #expect(try await reader.get(address).status == .ok, "\(address)")
+        try await expectEqual(reader.get(address).status, .ok, "\(address)")
         let log = StatementLog()
         _ = try await log.noting { try await reader.get(address) }
         return log.statements.count
@@ -31,7 +31,7 @@ import Testing
                 _ = try ImportTerms(table: terms).run(school: school.school, in: tx)
             }
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "н 4"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "н 4"]).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let tabs = ["", "/homework", "/missed", "/control-works", "/all-years", "/words"].map { "results" + $0 }
             for page in tabs + ["results.pdf", "marks", "portfolio", "statistics", "statistics/short"] {

@@ -83,7 +83,7 @@ struct MarkSumsTests {
         let round: SumMarks = SumMarks(database: school.database, logger: Logger(label: "test"))
         func compareAroundRound(after change: String) async throws {
             try await compare(after: change)
-            #expect(try await round.round() > 0, "\(change)")
+            try await expect(round.round() > 0, "\(change)")
             try await compare(after: change + " and the round")
         }
         try await compareAroundRound(after: "the year's lessons")

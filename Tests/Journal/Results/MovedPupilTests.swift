@@ -28,7 +28,7 @@ import Web
         try await school.serve { client in
             let cell = "cell-\(school.masha.text)"
             let petrova = try await school.reader(divided.petrova, client)
-            #expect(try await petrova.post("/journal/groups/\(second.text)/lessons/2026-11-03/3", [cell: "5"]).status == .seeOther)
+            try await expectEqual(petrova.post("/journal/groups/\(second.text)/lessons/2026-11-03/3", [cell: "5"]).status, .seeOther)
 
             let monday = try #require(Day("2026-11-09"))
             let placing = PlacePupils(
@@ -36,7 +36,7 @@ import Web
             try await school.database.transaction { try placing.run(in: $0) }
             let ivanova = try await school.reader(divided.ivanova, client)
             let control = [cell: "3", "work": "Контрольная", "weight": "1"]
-            #expect(try await ivanova.post("/journal/groups/\(first.text)/lessons/2026-11-10/3", control).status == .seeOther)
+            try await expectEqual(ivanova.post("/journal/groups/\(first.text)/lessons/2026-11-10/3", control).status, .seeOther)
 
             // On the 16th she begins at another school.
             let transfer = TransferChanged(

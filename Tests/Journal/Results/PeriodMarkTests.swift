@@ -35,14 +35,14 @@ import Web
         try await school.story { [school, home, masha, egor] client in
             let teacher = try await school.reader(school.biologist, client)
             for place in ["2026-11-20/3", "2026-11-18/2", "2026-11-13/3"] {
-                #expect(try await teacher.post(lesson(place), [masha: "4"]).status == .seeOther)
+                try await expectEqual(teacher.post(lesson(place), [masha: "4"]).status, .seeOther)
             }
-            #expect(try await set(teacher, "Биология", ["fill": "1"]).status == .seeOther)
-            #expect(try await results() == ["4"])
+            try await expectEqual(set(teacher, "Биология", ["fill": "1"]).status, .seeOther)
+            try await expectEqual(results(), ["4"])
             let page = try await teacher.get(home + "/results" + School.biology).body
             #expect(page.contains("<b>Агапов Егор</b>") && !page.contains("name=\"fill\""))
-            #expect(try await set(teacher, "Биология", [egor: "н/а"]).status == .seeOther)
-            #expect(try await results() == ["4", "н/а"])
+            try await expectEqual(set(teacher, "Биология", [egor: "н/а"]).status, .seeOther)
+            try await expectEqual(results(), ["4", "н/а"])
         }
     }
 
@@ -50,10 +50,10 @@ import Web
         try await school.story { [school, home, masha] client in
             let teacher = try await school.reader(school.biologist, client)
             let classTeacher = try await school.reader(school.classTeacher, client)
-            #expect(try await teacher.post(lesson("2026-11-18/2"), [masha: "2"]).status == .seeOther)
-            #expect(try await classTeacher.get(home + "/today").body.contains("Риск двойки"))
-            #expect(try await set(teacher, "Биология", [masha: "3 пересдала"]).status == .seeOther)
-            #expect(try await !classTeacher.get(home + "/today").body.contains("Риск двойки"))
+            try await expectEqual(teacher.post(lesson("2026-11-18/2"), [masha: "2"]).status, .seeOther)
+            try await expect(classTeacher.get(home + "/today").body.contains("Риск двойки"))
+            try await expectEqual(set(teacher, "Биология", [masha: "3 пересдала"]).status, .seeOther)
+            try await expect(!classTeacher.get(home + "/today").body.contains("Риск двойки"))
         }
     }
 
@@ -62,11 +62,11 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let page = try await classTeacher.get(home + "/results" + School.biology)
             #expect(page.status == .ok && page.body.contains("выставляет учитель предмета") && !page.body.contains("data-cell"))
-            #expect(try await set(classTeacher, "Биология", [masha: "5 так решила"]).status == .unprocessableContent)
-            #expect(try await results() == [])
-            #expect(try await classTeacher.get(home + "/results").body.contains("name=\"subject\" value=\"История\""))
-            #expect(try await set(classTeacher, "История", [masha: "5 по работам"]).status == .seeOther)
-            #expect(try await set(school.reader(school.director, client), "Биология", [masha: "4 по работам"]).status == .seeOther)
+            try await expectEqual(set(classTeacher, "Биология", [masha: "5 так решила"]).status, .unprocessableContent)
+            try await expectEqual(results(), [])
+            try await expect(classTeacher.get(home + "/results").body.contains("name=\"subject\" value=\"История\""))
+            try await expectEqual(set(classTeacher, "История", [masha: "5 по работам"]).status, .seeOther)
+            try await expectEqual(set(school.reader(school.director, client), "Биология", [masha: "4 по работам"]).status, .seeOther)
         }
     }
 
@@ -76,7 +76,7 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let report = try await classTeacher.get("/journal/report").body
             #expect(report.contains("История") && !report.contains("Биология"))
-            #expect(try await school.reader(school.director, client).get("/journal/report").body.contains("Биология"))
+            try await expect(school.reader(school.director, client).get("/journal/report").body.contains("Биология"))
         }
     }
 
@@ -85,10 +85,10 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let page = try await classTeacher.get(home + "/results?subject=" + Behaviour.subject.percentEncoded).body
             #expect(page.contains("name=\"all\"") && page.contains("зач, незач") && !page.contains("н/а"))
-            #expect(try await set(classTeacher, Behaviour.subject, ["all": "5"]).status == .unprocessableContent)
-            #expect(try await set(classTeacher, "История", ["all": "зач"]).status == .unprocessableContent)
-            #expect(try await set(classTeacher, Behaviour.subject, ["all": "зач", egor: "незач"]).status == .seeOther)
-            #expect(try await results() == ["зач", "незач"])
+            try await expectEqual(set(classTeacher, Behaviour.subject, ["all": "5"]).status, .unprocessableContent)
+            try await expectEqual(set(classTeacher, "История", ["all": "зач"]).status, .unprocessableContent)
+            try await expectEqual(set(classTeacher, Behaviour.subject, ["all": "зач", egor: "незач"]).status, .seeOther)
+            try await expectEqual(results(), ["зач", "незач"])
         }
     }
 
@@ -97,15 +97,15 @@ import Web
             let teacher = try await school.reader(school.biologist, client)
             let classTeacher = try await school.reader(school.classTeacher, client)
             func report() async throws -> String { try await classTeacher.get(home + "/report").body.replacing("\u{A0}", with: " ") }
-            #expect(try await set(teacher, "Биология", [masha: "5 по работам"]).status == .seeOther)
+            try await expectEqual(set(teacher, "Биология", [masha: "5 по работам"]).status, .seeOther)
             var page = try await report()
             #expect(page.contains("не выставлено 3 оценки (Биология — 1, История — 2)"), "a gradebook without any mark is counted")
-            #expect(try await teacher.get("/journal/report").body.contains("не выставлена 1"))
-            #expect(try await classTeacher.post(lesson("2026-11-20/4"), [masha: "4"]).status == .seeOther)
-            #expect(try await report().contains("не выставлено 3 оценки (Биология — 1, История — 2)"))
-            #expect(try await school.reader(school.director, client).get("/journal/periods").body.contains("не выставлено 3"))
-            #expect(try await set(teacher, "Биология", [egor: "н/а"]).status == .seeOther)
-            #expect(try await set(classTeacher, "История", [masha: "5 по работам", egor: "4 по работам"]).status == .seeOther)
+            try await expect(teacher.get("/journal/report").body.contains("не выставлена 1"))
+            try await expectEqual(classTeacher.post(lesson("2026-11-20/4"), [masha: "4"]).status, .seeOther)
+            try await expect(report().contains("не выставлено 3 оценки (Биология — 1, История — 2)"))
+            try await expect(school.reader(school.director, client).get("/journal/periods").body.contains("не выставлено 3"))
+            try await expectEqual(set(teacher, "Биология", [egor: "н/а"]).status, .seeOther)
+            try await expectEqual(set(classTeacher, "История", [masha: "5 по работам", egor: "4 по работам"]).status, .seeOther)
             page = try await report()
             #expect(!page.contains("Отчёт неполный") && !page.contains("Не учтены") && page.contains("53,50"), "(100 + 7) : 2")
         }
@@ -118,34 +118,34 @@ import Web
         try await school.story { [school, masha] client in
             let teacher = try await school.reader(school.biologist, client)
             let director = try await school.reader(school.director, client)
-            #expect(try await teacher.post(school.lesson, [masha: "3"]).status == .seeOther)
-            #expect(try await set(teacher, "Биология", [masha: "3 по работам"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [masha: "3"]).status, .seeOther)
+            try await expectEqual(set(teacher, "Биология", [masha: "3 по работам"]).status, .seeOther)
             // Five Wednesdays with one lesson and five Fridays with two.
             let periods = try await director.get("/journal/periods").body.replacing("\u{A0}", with: " ")
             #expect(periods.contains("впереди ещё 15 уроков, последний — 25 декабря"))
-            #expect(try await director.post(withdrawal, ["reason": "рано"]).status == .badRequest, "it is not closed")
-            #expect(try await director.post(closing).status == .seeOther)
-            #expect(try await teacher.post(withdrawal, ["reason": "рано"]).status == .notFound)
-            #expect(try await director.post(withdrawal, ["reason": ""]).body.contains("id=\"back-7-wrong\""))
-            for _ in 1...2 { #expect(try await director.post(withdrawal, ["reason": "не та четверть"]).status == .seeOther) }
-            #expect(try await school.database.rows("select count(*) from period_opening", as: Int.self) == [1])
+            try await expectEqual(director.post(withdrawal, ["reason": "рано"]).status, .badRequest, "it is not closed")
+            try await expectEqual(director.post(closing).status, .seeOther)
+            try await expectEqual(teacher.post(withdrawal, ["reason": "рано"]).status, .notFound)
+            try await expect(director.post(withdrawal, ["reason": ""]).body.contains("id=\"back-7-wrong\""))
+            for _ in 1...2 { try await expectEqual(director.post(withdrawal, ["reason": "не та четверть"]).status, .seeOther) }
+            try await expectEqual(school.database.rows("select count(*) from period_opening", as: Int.self), [1])
             let open = try await director.get("/journal/periods").body
             #expect(open.contains("не та четверть") && open.contains("Закрыть период") && !open.contains("Отменить закрытие"))
         }
         // Later than any opening could last.
         try await school.serve(at: School.noon.addingTimeInterval(70 * 86_400)) { [school, masha, egor] client in
             let teacher = try await school.reader(school.biologist, client)
-            for mark in ["4", "5"] { #expect(try await teacher.post(school.lesson, [egor: mark]).status == .seeOther) }
-            #expect(try await teacher.post(school.lesson, [masha: "4"]).body.contains("id=\"reason-wrong\""))
-            #expect(try await teacher.post(school.lesson, [masha: "4", "reason": "опечатка"]).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, [masha: "5"]).status == .unprocessableContent)
-            #expect(try await set(teacher, "Биология", [egor: "4 по работам"]).status == .seeOther)
+            for mark in ["4", "5"] { try await expectEqual(teacher.post(school.lesson, [egor: mark]).status, .seeOther) }
+            try await expect(teacher.post(school.lesson, [masha: "4"]).body.contains("id=\"reason-wrong\""))
+            try await expectEqual(teacher.post(school.lesson, [masha: "4", "reason": "опечатка"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, [masha: "5"]).status, .unprocessableContent)
+            try await expectEqual(set(teacher, "Биология", [egor: "4 по работам"]).status, .seeOther)
             let was = ["was-\(masha)": "3 по работам", "was-\(egor)": "4 по работам", egor: "5 по работам"]
-            #expect(try await set(teacher, "Биология", was.merging([masha: "4"]) { $1 }).body.contains("Семьи уже видели эту оценку"))
-            #expect(try await set(teacher, "Биология", was.merging([masha: "4 пересчёт"]) { $1 }).status == .seeOther)
-            #expect(try await results() == ["4 was 3", "5"])
-            #expect(try await school.reader(school.director, client).post(closing).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, [egor: "3"]).body.contains("Этот период закрыт"))
+            try await expect(set(teacher, "Биология", was.merging([masha: "4"]) { $1 }).body.contains("Семьи уже видели эту оценку"))
+            try await expectEqual(set(teacher, "Биология", was.merging([masha: "4 пересчёт"]) { $1 }).status, .seeOther)
+            try await expectEqual(results(), ["4 was 3", "5"])
+            try await expectEqual(school.reader(school.director, client).post(closing).status, .seeOther)
+            try await expect(teacher.post(school.lesson, [egor: "3"]).body.contains("Этот период закрыт"))
         }
     }
 
@@ -157,29 +157,29 @@ import Web
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let (works, calendar) = (home + "/control-works", "/journal/children/\(school.masha.text)/results/control-works")
             var form = ["subject": "Биология", "lesson": "2026-12-04/3", "title": "Корень"]
-            #expect(try await teacher.post(works, form).body.contains("Попросить завуча"))
+            try await expect(teacher.post(works, form).body.contains("Попросить завуча"))
             form["ask"] = "1"
-            #expect(try await teacher.post(works, form).body.contains("id=\"reason-wrong\""))
+            try await expect(teacher.post(works, form).body.contains("id=\"reason-wrong\""))
             form["reason"] = "всего два урока"
-            for _ in 1...2 { #expect(try await teacher.post(works, form).status == .seeOther) }
-            #expect(try await teacher.get(works).body.contains("Ждёт ответа завуча"))
-            #expect(try await !mother.get(calendar).body.contains("Корень"))
+            for _ in 1...2 { try await expectEqual(teacher.post(works, form).status, .seeOther) }
+            try await expect(teacher.get(works).body.contains("Ждёт ответа завуча"))
+            try await expect(!mother.get(calendar).body.contains("Корень"))
             let page = try await director.get(works).body
             #expect(page.contains("всего два урока · первый или последний урок"))
             let answer = String(try #require(page.firstMatch(of: /action="([^"]+\/answer)"/)?.output.1))
             let withdrawal = answer.replacing("/answer", with: "/request-withdrawal")
-            #expect(try await teacher.post(answer, ["allows": "yes"]).status == .notFound)
-            #expect(try await school.reader(school.classTeacher, client).post(withdrawal).status == .notFound)
-            #expect(try await teacher.post(withdrawal).status == .seeOther)
-            #expect(try await director.post(answer, ["allows": "yes"]).body.contains("больше не ждёт ответа"))
+            try await expectEqual(teacher.post(answer, ["allows": "yes"]).status, .notFound)
+            try await expectEqual(school.reader(school.classTeacher, client).post(withdrawal).status, .notFound)
+            try await expectEqual(teacher.post(withdrawal).status, .seeOther)
+            try await expect(director.post(answer, ["allows": "yes"]).body.contains("больше не ждёт ответа"))
 
-            #expect(try await teacher.post(works, form).status == .seeOther)
-            #expect(try await director.post(answer, ["allows": "no", "answer": "в этот день олимпиада"]).status == .seeOther)
-            #expect(try await teacher.get(works).body.contains("Завуч не разрешает: в этот день олимпиада"))
-            #expect(try await teacher.post(works, form).status == .seeOther)
-            for _ in 1...2 { #expect(try await director.post(answer, ["allows": "yes"]).status == .seeOther) }
-            #expect(try await mother.get(calendar).body.contains("Корень"))
-            #expect(try await school.database.rows("select planned_by from control_work", as: UUID.self) == [school.biologist])
+            try await expectEqual(teacher.post(works, form).status, .seeOther)
+            try await expectEqual(director.post(answer, ["allows": "no", "answer": "в этот день олимпиада"]).status, .seeOther)
+            try await expect(teacher.get(works).body.contains("Завуч не разрешает: в этот день олимпиада"))
+            try await expectEqual(teacher.post(works, form).status, .seeOther)
+            for _ in 1...2 { try await expectEqual(director.post(answer, ["allows": "yes"]).status, .seeOther) }
+            try await expect(mother.get(calendar).body.contains("Корень"))
+            try await expectEqual(school.database.rows("select planned_by from control_work", as: UUID.self), [school.biologist])
             let told = try await school.database.rows(
                 "select count(*) from outbox where type = 'journal.control-work-request.changed.v1'", as: Int.self)
             #expect(told == [6], "asked three times; taken back, declined, allowed")

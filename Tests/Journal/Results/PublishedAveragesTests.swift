@@ -46,32 +46,33 @@ import Testing
     func followsTheReportCard() async throws {
         try await school.story { [self] client in
             try await bring("P1,2026-11-18,2,3\n")
-            #expect(try await publish() == (1, [300]))
-            #expect(try await publish() == (0, [300]))
+            try await expect(publish() == (1, [300]))
+            try await expect(publish() == (0, [300]))
 
             let teacher = try await school.reader(school.biologist, client)
             let was = "was-\(school.masha.text)"
             let cell = "cell-\(school.masha.text)"
-            #expect(try await teacher.post(school.lesson, ["work": "", "weight": "1", was: "", cell: "5"]).status == .seeOther)
-            #expect(try await publish() == (1, [300, 400]))
-            #expect(try await teacher.post(school.lesson, ["work": "Контрольная", "weight": "3", was: "5", cell: "5"]).status == .seeOther)
-            #expect(try await publish() == (1, [300, 450]))
+            try await expectEqual(teacher.post(school.lesson, ["work": "", "weight": "1", was: "", cell: "5"]).status, .seeOther)
+            try await expect(publish() == (1, [300, 400]))
+            try await expectEqual(
+                teacher.post(school.lesson, ["work": "Контрольная", "weight": "3", was: "5", cell: "5"]).status, .seeOther)
+            try await expect(publish() == (1, [300, 450]))
 
             let owed = ["work": "Контрольная", "weight": "3", was: "5", cell: ". 21.11"]
-            #expect(try await teacher.post(school.lesson, owed).status == .seeOther)
-            #expect(try await publish() == (1, [300, 300]))
+            try await expectEqual(teacher.post(school.lesson, owed).status, .seeOther)
+            try await expect(publish() == (1, [300, 300]))
             try await school.database.transaction { [school] in try AssessmentRules(countsOwed: true).save(school: school.school, in: $0) }
-            #expect(try await publish(days: 1) == (0, [300, 300]))
-            #expect(try await publish(days: 2) == (1, [300, 225]))
+            try await expect(publish(days: 1) == (0, [300, 300]))
+            try await expect(publish(days: 2) == (1, [300, 225]))
             try await school.database.transaction { [school] in try AssessmentRules().save(school: school.school, in: $0) }
-            #expect(try await publish(days: 2) == (1, [300, 300]))
+            try await expect(publish(days: 2) == (1, [300, 300]))
 
             // Of days more than two weeks ago only the latest is kept.
             try await school.database.transaction { [school] in try PublishAverages.recount([school.masha, school.egor], in: $0) }
-            #expect(try await publish(days: 20) == (1, [300]))
+            try await expect(publish(days: 20) == (1, [300]))
             let published = "select count(*) from outbox where type = 'journal.averages.changed.v1'" as SQL
-            #expect(try await school.database.rows(published, as: Int.self) == [7])
-            #expect(try await school.database.rows("select count(*) from stale_average", as: Int.self) == [0])
+            try await expectEqual(school.database.rows(published, as: Int.self), [7])
+            try await expectEqual(school.database.rows("select count(*) from stale_average", as: Int.self), [0])
         }
     }
 }

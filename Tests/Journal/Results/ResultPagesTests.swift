@@ -32,7 +32,7 @@ import Web
                 "topic": "Тема \(lesson)", "work": one.work, "weight": one.weight, "cell-\(school.masha.text)": one.masha,
                 "cell-\(school.egor.text)": one.egor,
             ]
-            #expect(try await teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson.replacing("2026-11-20/3", with: lesson), form).status, .seeOther)
         }
     }
 
@@ -41,15 +41,15 @@ import Web
         try await school.story { [school, card] client in
             let teacher = try await school.reader(school.biologist, client)
             try await give([("3", "5", "", "1"), ("4 за доску", "5", "Контрольная «Клетка»", "3"), ("н", "5", "", "1")], teacher)
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status == .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status, .seeOther)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get("/journal/results").location == card)
+            try await expectEqual(mother.get("/journal/results").location, card)
             let folded = try await mother.get(card)
             Self.isWhole(folded)
             #expect(folded.body.contains("17 : 4 = 4,25") && !folded.body.contains("за доску"))
             let link: String? = folded.body.firstMatch(of: /href="([^"#]*open=[^"#]*)#/).map { String($0.1) }
             let unfolded: String = try #require(link).replacing("&amp;", with: "&")
-            #expect(try await school.reader(school.otherMother, client).get(unfolded).status == .notFound)
+            try await expectEqual(school.reader(school.otherMother, client).get(unfolded).status, .notFound)
             let json: String = try await mother.get(card + ".json").body
             #expect(json.contains("вес 3 · за доску") && json.contains("\"marks\":[{"))
             let page = try await mother.get(unfolded)
@@ -62,10 +62,10 @@ import Web
             ] {
                 #expect(page.body.contains(text), "\(text)")
             }
-            #expect(try await mother.get(card + ".json").body.contains("\"average\":\"4,25\""))
+            try await expect(mother.get(card + ".json").body.contains("\"average\":\"4,25\""))
             let pupil = try await school.reader(school.masha, client, isPupil: true)
             Self.isWhole(try await pupil.get(card))
-            #expect(try await school.reader(school.otherMother, client).get(card).status == .notFound)
+            try await expectEqual(school.reader(school.otherMother, client).get(card).status, .notFound)
             Self.isWhole(try await mother.get(card + "?period=2026"))
 
             let file = FileManager.default.temporaryDirectory.appending(path: "\(UUID().uuidString).xlsx")
@@ -95,7 +95,7 @@ import Web
             ] {
                 #expect(page.body.contains(text), "\(text)")
             }
-            #expect(try await mother.get(card + "/missed.json").body.contains("Тема 2026-11-18/2"))
+            try await expect(mother.get(card + "/missed.json").body.contains("Тема 2026-11-18/2"))
         }
     }
 
@@ -112,11 +112,11 @@ import Web
             let refused = try await teacher.post(works, form)
             #expect(refused.status == .unprocessableContent && refused.body.contains("первый или последний урок"))
             #expect(refused.body.contains("Контрольная «Корень»") && refused.body.contains("может разрешить завуч"))
-            #expect(try await director.post(works, form).status == .unprocessableContent, "he says why")
+            try await expectEqual(director.post(works, form).status, .unprocessableContent, "he says why")
             for _ in 1...2 {
-                #expect(try await director.post(works, form.merging(["reason": "всего два урока"]) { $1 }).status == .seeOther)
+                try await expectEqual(director.post(works, form.merging(["reason": "всего два урока"]) { $1 }).status, .seeOther)
             }
-            #expect(try await school.database.rows("select count(*) from control_work", as: Int.self) == [1])
+            try await expectEqual(school.database.rows("select count(*) from control_work", as: Int.self), [1])
             let calendar = try await mother.get(card + "/control-works")
             Self.isWhole(calendar)
             #expect(calendar.body.contains("Контрольная «Корень»") && !calendar.body.contains("всего два урока"))
@@ -128,21 +128,21 @@ import Web
             #expect(history.status == .unprocessableContent && history.body.contains("в этот день уже есть контрольная: Биология"))
             let plan = try await teacher.get(works)
             let withdrawal = try #require(plan.body.firstMatch(of: /action="([^"]+withdrawal)"/)?.output.1)
-            #expect(try await teacher.post(String(withdrawal)).status == .seeOther)
-            #expect(try await !mother.get(card + "/control-works").body.contains("Корень"))
-            #expect(
-                try await teacher.post(works, ["subject": "Биология", "lesson": "2026-12-05/3", "title": "x"]).status
-                    == .unprocessableContent)
-            #expect(try await mother.get(works).status == .notFound)
+            try await expectEqual(teacher.post(String(withdrawal)).status, .seeOther)
+            try await expect(!mother.get(card + "/control-works").body.contains("Корень"))
+            try await expectEqual(
+                teacher.post(works, ["subject": "Биология", "lesson": "2026-12-05/3", "title": "x"]).status,
+                .unprocessableContent)
+            try await expectEqual(mother.get(works).status, .notFound)
 
             // Planned for the next quarter, it is that quarter's page which comes again, and which is shown afterwards.
             let terms = "name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n3-я четверть,2027-01-11,2027-03-21\n"
             let list = ImportTerms(table: try NamedRows(text: terms))
             _ = try await school.database.transaction { [school] in try list.run(school: school.school, in: $0) }
             let next = ["subject": "Биология", "lesson": "2027-01-15/3", "title": "Стебель"]
-            #expect(try await director.post(works, next).body.contains("value=\"2027-01-15/3\" selected"))
+            try await expect(director.post(works, next).body.contains("value=\"2027-01-15/3\" selected"))
             let planned = try await director.post(works, next.merging(["reason": "всего два урока"]) { $1 })
-            #expect(try await director.get(try #require(planned.location)).body.contains("Стебель"))
+            try await expect(director.get(try #require(planned.location)).body.contains("Стебель"))
         }
     }
 
@@ -169,40 +169,41 @@ import Web
             #expect(
                 departing.status == .unprocessableContent && departing.body.contains("Предложено 3")
                     && departing.body.contains("Предложено н/а"))
-            #expect(try await save(teacher, [masha: "пять"]).body.contains("value=\"пять\""))
-            #expect(try await school.database.rows("select count(*) from result", as: Int.self) == [0])
-            #expect(try await save(teacher, [masha: "", egor: "5 олимпиада"], ["fill": "1"]).status == .seeOther)
-            #expect(
-                try await school.database.rows("select value || ' ' || proposal from result order by value", as: String.self) == [
+            try await expect(save(teacher, [masha: "пять"]).body.contains("value=\"пять\""))
+            try await expectEqual(school.database.rows("select count(*) from result", as: Int.self), [0])
+            try await expectEqual(save(teacher, [masha: "", egor: "5 олимпиада"], ["fill": "1"]).status, .seeOther)
+            try await expectEqual(
+                school.database.rows("select value || ' ' || proposal from result order by value", as: String.self),
+                [
                     "3 3", "5 н/а",
                 ])
-            #expect(try await mother.get(card).body.contains("class=\"marks result\"><small>итог</small>"))
-            #expect(
-                try await !mother.get(card + "/all-years").body.contains("олимпиада"), "why it departs is between teacher and deputy head")
+            try await expect(mother.get(card).body.contains("class=\"marks result\"><small>итог</small>"))
+            try await expect(
+                !mother.get(card + "/all-years").body.contains("олимпиада"), "why it departs is between teacher and deputy head")
 
             let closing = "/journal/schools/\(school.school.text)/closings?year=2026&part=1&grade=7"
             let opening = closing.replacing("closings", with: "openings")
             let periods = try await director.get("/journal/periods")
             Self.isWhole(periods)
             #expect(periods.body.contains("7 класс") && periods.body.contains("Громова") && !periods.body.contains("Ветрова"))
-            #expect(try await teacher.post(closing).status == .notFound)
-            #expect(try await director.post(closing).status == .seeOther)
+            try await expectEqual(teacher.post(closing).status, .notFound)
+            try await expectEqual(director.post(closing).status, .seeOther)
             let shut = try await save(teacher, [masha: "4 пересчёт"], was: [masha: "3"])
             #expect(shut.status == .unprocessableContent && shut.body.contains("Этот период закрыт"))
             let lesson = try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"])
             #expect(
                 lesson.status == .unprocessableContent && lesson.body.contains("Этот период закрыт") && lesson.body.contains("value=\"5\""))
 
-            #expect(try await director.post(opening, ["until": "2026-11-23"]).status == .unprocessableContent)
+            try await expectEqual(director.post(opening, ["until": "2026-11-23"]).status, .unprocessableContent)
             let unread = try await director.post(opening, ["until": "2026-11-23", "reason": "ошибка", "class": "7Б"])
             #expect(unread.status == .unprocessableContent && unread.body.contains("id=\"class-7-wrong\""), "never all classes")
-            #expect(
-                try await director.post(opening, ["until": "2026-11-23", "reason": "ошибка в журнале", "class": ""]).status == .seeOther)
+            try await expectEqual(
+                director.post(opening, ["until": "2026-11-23", "reason": "ошибка в журнале", "class": ""]).status, .seeOther)
             Self.isWhole(try await director.get("/journal/periods"))
-            #expect(try await save(teacher, [masha: "4"], was: [masha: "3"]).body.contains("Семьи уже видели эту оценку"))
-            #expect(try await save(teacher, [masha: "4 не учтена работа"], was: [masha: "3"]).status == .seeOther)
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status == .unprocessableContent)
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "5", "reason": "опечатка"]).status == .seeOther)
+            try await expect(save(teacher, [masha: "4"], was: [masha: "3"]).body.contains("Семьи уже видели эту оценку"))
+            try await expectEqual(save(teacher, [masha: "4 не учтена работа"], was: [masha: "3"]).status, .seeOther)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "5"]).status, .unprocessableContent)
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "5", "reason": "опечатка"]).status, .seeOther)
             let years = try await mother.get(card + "/all-years")
             Self.isWhole(years)
             #expect(
@@ -214,9 +215,9 @@ import Web
                 "select convert_from(body, 'UTF8') from outbox where type = 'journal.result.changed.v1' order by seq", as: String.self)
             #expect(told.count == 3 && told.last?.contains(#""previous":"3""#) == true && told.allSatisfy { !$0.contains("олимпиада") })
 
-            #expect(try await director.post(closing).status == .seeOther)
-            #expect(try await save(teacher, [masha: "5 ещё раз"], was: [masha: "4 не учтена работа"]).status == .unprocessableContent)
-            #expect(try await save(director, [masha: "5 решение педсовета"], was: [masha: "4 не учтена работа"]).status == .seeOther)
+            try await expectEqual(director.post(closing).status, .seeOther)
+            try await expectEqual(save(teacher, [masha: "5 ещё раз"], was: [masha: "4 не учтена работа"]).status, .unprocessableContent)
+            try await expectEqual(save(director, [masha: "5 решение педсовета"], was: [masha: "4 не учтена работа"]).status, .seeOther)
         }
     }
 
@@ -225,24 +226,24 @@ import Web
             let director = try await school.reader(school.director, client)
             let division = ["subject": "Биология", "count": "2", "deal": "bySurname", "with": "", "from": "2026-11-02"]
             let home = "/journal/classes/\(school.schoolClass.text)"
-            #expect(try await director.post(home + "/divisions", division).status == .seeOther)
+            try await expectEqual(director.post(home + "/divisions", division).status, .seeOther)
             let groups = try await school.database.rows(
                 "select id from study_group where kind = 'subgroup' order by title", as: UUID.self)
             let field = "teacher-\(groups[0].text)"
             let naming = ["subject": "Биология", "from": "2026-11-02", field: school.stranger.text, "was-\(field)": ""]
-            #expect(try await director.post(home + "/groups", naming).status == .seeOther)
+            try await expectEqual(director.post(home + "/groups", naming).status, .seeOther)
             let teacher = try await school.reader(school.stranger, client)
             let own = "/journal/groups/\(groups[0].text)/results"
             let other = "/journal/groups/\(groups[1].text)/results"
             let page = try await teacher.get(own + School.biology)
             Self.isWhole(page)
             #expect(page.body.contains("Агапов") && !page.body.contains("Белова"))
-            #expect(try await teacher.get(other + School.biology).status == .notFound)
-            #expect(try await teacher.get(results + School.biology).status == .notFound)
+            try await expectEqual(teacher.get(other + School.biology).status, .notFound)
+            try await expectEqual(teacher.get(results + School.biology).status, .notFound)
             let form = ["subject": "Биология", "year": "2026", "part": "1"]
             let cells = ["cell-\(school.egor.text)": "4 по работам", "cell-\(school.masha.text)": "2 чужая"]
-            #expect(try await teacher.post(own, form.merging(cells) { $1 }).status == .seeOther)
-            #expect(try await school.database.rows("select person_id from result", as: UUID.self) == [school.egor])
+            try await expectEqual(teacher.post(own, form.merging(cells) { $1 }).status, .seeOther)
+            try await expectEqual(school.database.rows("select person_id from result", as: UUID.self), [school.egor])
         }
     }
 
@@ -254,13 +255,13 @@ import Web
             let director = try await school.reader(school.director, client)
             let cell = "cell-\(school.masha.text)"
             let form = ["subject": "Биология", "year": "2026", "part": "1", "was-\(cell)": ""]
-            #expect(try await director.post(results, form.merging([cell: "4 по работам"]) { $1 }).status == .seeOther)
+            try await expectEqual(director.post(results, form.merging([cell: "4 по работам"]) { $1 }).status, .seeOther)
             let asked = try await teacher.post(results, form.merging([cell: "5 по ответам"]) { $1 })
             #expect(asked.status == .unprocessableContent && asked.body.contains("уже поставили «4 по работам»"))
             #expect(asked.body.contains("value=\"5 по ответам\"") && asked.body.contains("value=\"4 по работам\""))
             let again = form.merging([cell: "5 по ответам", "was-\(cell)": "4 по работам"]) { $1 }
-            for _ in 1...2 { #expect(try await teacher.post(results, again).status == .seeOther) }
-            #expect(try await school.database.rows("select value || version::text from result", as: String.self) == ["52"])
+            for _ in 1...2 { try await expectEqual(teacher.post(results, again).status, .seeOther) }
+            try await expectEqual(school.database.rows("select value || version::text from result", as: String.self), ["52"])
         }
     }
 
@@ -269,7 +270,7 @@ import Web
             let director = try await school.reader(school.director, client)
             let path = "/journal/schools/\(school.school.text)/assessment-rules"
             let form = ["five": "4,6", "four": "3.6", "three": "2,5", "fewestMarks": "2", "mostMissed": "40"]
-            #expect(try await director.post(path, form).status == .seeOther)
+            try await expectEqual(director.post(path, form).status, .seeOther)
             let rules = try await school.database.read { [school] in try AssessmentRules.of(school: school.school, in: $0) }
             #expect(rules == AssessmentRules(five: 460, four: 360, three: 250, fewestMarks: 2, mostMissed: 40))
             for (field, value) in [("five", "7"), ("four", "4,7"), ("fewestMarks", "-1"), ("mostMissed", "много")] {
@@ -288,14 +289,14 @@ import Web
             let classTeacher = try await school.reader(school.classTeacher, client)
             let cells = ["cell-\(school.masha.text)": "4 по работам", "cell-\(school.egor.text)": "2 по работам"]
             let form = ["subject": "Биология", "year": "2026", "part": "1"].merging(cells) { $1 }
-            #expect(try await teacher.post(results, form).status == .seeOther)
+            try await expectEqual(teacher.post(results, form).status, .seeOther)
             let report = "/journal/classes/\(school.schoolClass.text)/report"
             let page = try await classTeacher.get(report)
             Self.isWhole(page)
             for text in ["Неуспевающие и не аттестованные", "Агапов Егор", "Биология — 2", "50,00\u{a0}%", "40,00"] {
                 #expect(page.body.contains(text), "\(text)")
             }
-            #expect(try await classTeacher.get(report + ".json").body.contains("Агапов Егор (Биология)"))
+            try await expect(classTeacher.get(report + ".json").body.contains("Агапов Егор (Биология)"))
             let own = try await teacher.get("/journal/report")
             Self.isWhole(own)
             #expect(own.body.contains("Биология") && own.body.contains("3,00") && !own.body.contains("История"))
@@ -308,7 +309,7 @@ import Web
                 #expect(said.contains("Биология|0|1|0|1|0|0|3|50|50|40"), "\(said)")
             }
             for stranger in [school.mother, school.stranger] {
-                #expect(try await school.reader(stranger, client).get(report).status == .notFound)
+                try await expectEqual(school.reader(stranger, client).get(report).status, .notFound)
             }
             for path in ["/journal/gradebook", "/journal/periods"] {
                 Self.isWhole(try await school.reader(school.director, client).get(path))
@@ -342,8 +343,8 @@ import Web
                 _ = try await teacher.post(results, result.merging(["was-cell-\(school.masha.text)": was.first ?? ""]) { $1 })
             }
             let plan = ["subject": "Биология", "lesson": "2026-12-04/3", "title": "Контрольная", "reason": "тайна-плана"]
-            #expect(try await director.post("/journal/classes/\(school.schoolClass.text)/control-works", plan).status == .seeOther)
-            #expect(try await school.database.rows("select count(*) from result where reason like 'тайна%'", as: Int.self) == [1])
+            try await expectEqual(director.post("/journal/classes/\(school.schoolClass.text)/control-works", plan).status, .seeOther)
+            try await expectEqual(school.database.rows("select count(*) from result where reason like 'тайна%'", as: Int.self), [1])
 
             let parts = try await JournalService.parts(database: school.database)
             let paths = JournalService.routes(parts).routes.filter { $0.method == .get }.map {
@@ -364,7 +365,7 @@ import Web
                         continue
                     }
                     for accept in ["text/html", "application/json"] {
-                        #expect(try await !pupil.get(path + period, accept: accept).body.contains("тайна"), "\(path)")
+                        try await expect(!pupil.get(path + period, accept: accept).body.contains("тайна"), "\(path)")
                     }
                 }
             }
@@ -398,7 +399,7 @@ import Web
                 }
                 #expect(report.taken == 4 && report.bad.map(\.line) == [6, 7, 8, 9, 10], "\(report)")
             }
-            #expect(try await school.database.rows("select count(*) from outbox", as: Int.self) == [4])
+            try await expectEqual(school.database.rows("select count(*) from outbox", as: Int.self), [4])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let page = try await mother.get(card + "/all-years")
             Self.isWhole(page)

@@ -98,7 +98,7 @@ import Web
         ] as [(String, String?, String?)] {
             let entry = try ResultEntry(typed)
             #expect(entry == ResultEntry(value: value, reason: reason), "\(typed)")
-            #expect(try ResultEntry(entry.text) == entry)
+            try expectEqual(ResultEntry(entry.text), entry)
         }
         for wrong in ["6", "4-", "пять", "5 " + String(repeating: "я", count: 301)] {
             #expect(throws: ResultEntry.NotUnderstood.self, "\(wrong)") { try ResultEntry(wrong) }

@@ -83,7 +83,7 @@ struct SeededYear: Sendable {
             3 четверть,2027-01-11,2027-03-19
             4 четверть,2027-03-29,2027-05-21
             """
-        #expect(try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx).bad == [])
+        try expectEqual(ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx).bad, [])
         let home = school.schoolClass
         let begin = try Self.day("2026-09-01")
         let first = UUID.v7()

@@ -1,5 +1,6 @@
 import Foundation
 import Spreadsheet
+import Support
 import Testing
 
 @testable import Journal
@@ -16,6 +17,6 @@ import Testing
         #expect(table.columns == [TableColumn("Pupil"), TableColumn("Algebra", .mark, group: "Term", isTurned: true)])
         let encoder = JSONEncoder()
         encoder.outputFormatting = .sortedKeys
-        #expect(String(decoding: try encoder.encode(table), as: UTF8.self) == stored)
+        expectEqual(String(decoding: try encoder.encode(table), as: UTF8.self), stored)
     }
 }

@@ -63,7 +63,7 @@ import Testing
         try await write("", on: [17, 18], "Биология", in: otherClass)
         try await write("", on: [6, 12, 19], "Биология")
         try await moveMasha(on: 16)
-        #expect(try await share("Биология") == "3 of 8")
+        try await expectEqual(share("Биология"), "3 of 8")
 
         let late = try day(30) + 10
         let risks = try await school.database.read { [self] tx in
@@ -84,7 +84,7 @@ import Testing
         try await write("4", on: [2, 3], "Биология", in: otherClass)
         try await write("н", on: [17], "Биология", in: otherClass)
         try await moveMasha(on: 16)
-        #expect(try await share("Биология") == "1 of 3")
+        try await expectEqual(share("Биология"), "1 of 3")
     }
 
     @Test("FM-3: who changed group has the first one's lessons, and then the second one's") func changedGroup() async throws {
@@ -94,11 +94,11 @@ import Testing
         try await write("н", on: [3], DividedClass.english, group: old)
         try await write("", on: [4, 5, 17], DividedClass.english, group: old)
         try await write("", on: [2, 6, 11, 12], DividedClass.english, group: new)
-        #expect(try await share(DividedClass.english) == "1 of 4")
+        try await expectEqual(share(DividedClass.english), "1 of 4")
         let placing = PlacePupils(
             schoolClass: school.schoolClass, subject: DividedClass.english, places: [school.masha: new], teachers: [:], from: try day(9))
         try await school.database.transaction { try placing.run(in: $0) }
-        #expect(try await share(DividedClass.english) == "1 of 5")
+        try await expectEqual(share(DividedClass.english), "1 of 5")
     }
 
     @Test("FM-3: lessons that stand in the journal of another class count for all who had them together") func together() async throws {
@@ -110,6 +110,6 @@ import Testing
         }
         try await write("н", on: [2], "Биология", in: otherClass, group: both)
         try await write("", on: [9, 16], "Биология", in: otherClass, group: both)
-        #expect(try await share("Биология") == "1 of 3")
+        try await expectEqual(share("Биология"), "1 of 3")
     }
 }

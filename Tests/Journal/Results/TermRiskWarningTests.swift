@@ -34,7 +34,7 @@ import Testing
         try await PublishAverages(database: school.database, outbox: school.outbox, logger: logger).round(at: now)
         let round = WarnOfTermRisks(database: school.database, outbox: school.outbox, logger: logger)
         try await round.round(at: now)
-        #expect(try await round.round(at: now) == 0)
+        try await expectEqual(round.round(at: now), 0)
         let all: [TermRiskChanged] = try await school.database.read { try WarnOfTermRisks.page(after: nil, limit: 9, in: $0) }
         return all.first { $0.personID == school.masha }
     }
@@ -46,22 +46,22 @@ import Testing
     @Test("FM-1: one «2» is no warning; a slip does not use it up; a risk that comes back is the same one") func average() async throws {
         try await school.open()
         try await write([school.masha: "2"], on: 6)
-        #expect(try await risk() == nil)
+        try await expect(risk() == nil)
         try await write([school.masha: "3"], on: 13)
         try await write([school.masha: "2"], on: 20)
         let first: TermRiskChanged = try #require(try await risk())
         #expect(first.cause == .lowAverage && first.figure == 233 && !first.isQuiet && !first.ended)
         try await write([school.masha: "5"], on: 20)
-        #expect(try await risk(hours: 0.1)?.ended == true)
+        try await expectEqual(risk(hours: 0.1)?.ended, true)
         try await write([school.masha: "2"], on: 20)
-        #expect(isAt(try await risk(hours: 2), hours: 2))
-        #expect(try await risk(hours: 24)?.version == 3, "the morning's look finds nothing new")
+        expect(isAt(try await risk(hours: 2), hours: 2))
+        try await expectEqual(risk(hours: 24)?.version, 3, "the morning's look finds nothing new")
         try await write([school.masha: "5"], on: 20)
-        #expect(try await risk(hours: 25)?.ended == true)
+        try await expectEqual(risk(hours: 25)?.ended, true)
         try await write([school.masha: "2"], on: 20)
         let again: TermRiskChanged? = try await risk(hours: 26)
         #expect(isAt(again, hours: 2) && again?.ended == false)
-        #expect(try await risk(hours: 40 * 24)?.ended == true, "the quarter is over")
+        try await expectEqual(risk(hours: 40 * 24)?.ended, true, "the quarter is over")
     }
 
     @Test("imported marks warn in silence, until a teacher's own mark bears them out") func imported() async throws {
@@ -72,7 +72,7 @@ import Testing
                 .run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
         }
         #expect(report.bad.isEmpty)
-        for hours in [0.0, 24] { #expect(try await risk(hours: hours)?.isQuiet == true) }
+        for hours in [0.0, 24] { try await expectEqual(risk(hours: hours)?.isQuiet, true) }
         try await write([school.masha: "2"], on: 20)
         let told: TermRiskChanged? = try await risk(hours: 25)
         #expect(told?.isQuiet == false && isAt(told, hours: 25))
@@ -81,14 +81,14 @@ import Testing
     @Test("FM-3: missed lessons count in the period's second half, and a leaver's risk ends") func missed() async throws {
         try await school.open()
         for date in [6, 13, 20] { try await write([school.masha: "н", school.egor: "4"], on: date) }
-        #expect(try await risk() == nil)
+        try await expect(risk() == nil)
         let told: TermRiskChanged? = try await risk(hours: 14 * 24)
         #expect(told?.cause == .missedLessons && told?.figure == 3)
         let left = PupilChanged(
             personID: school.masha, version: 2, schoolID: school.school, classID: nil, accountNumber: "0270000001",
             pupilCode: "I44F2EUE1", ended: true)
         try await school.database.transaction { _ = try Directory.apply([Told(left)], in: $0) }
-        #expect(try await risk(hours: 15 * 24)?.ended == true)
+        try await expectEqual(risk(hours: 15 * 24)?.ended, true)
     }
 
     @Test(
@@ -97,7 +97,7 @@ import Testing
     func fewMarks(days: Int, isTold: Bool) async throws {
         try await school.open()
         for date in [6, 13, 20] { try await write([school.egor: "4"], on: date) }
-        #expect(try await risk(hours: Double(days) * 24)?.cause == (isTold ? .fewMarks : nil))
+        try await expectEqual(risk(hours: Double(days) * 24)?.cause, isTold ? .fewMarks : nil)
     }
 
     @Test("the first grade is never warned, and the tenth of its half-year", arguments: [1, 10]) func grades(grade: Int) async throws {
@@ -107,9 +107,9 @@ import Testing
             try Directory.apply([Told(changed)], in: tx)
             let terms: String = "1,2026-09-01,2026-11-21\n2,2026-11-23,2026-12-28\n3,2027-01-11,2027-03-20\n4,2027-04-01,2027-05-25\n"
             try tx.execute("delete from term")
-            #expect(try ImportTerms(table: NamedRows(text: "name,starts,ends\n" + terms)).run(school: school.school, in: tx).bad.isEmpty)
+            try expect(ImportTerms(table: NamedRows(text: "name,starts,ends\n" + terms)).run(school: school.school, in: tx).bad.isEmpty)
         }
         for date in [4, 6, 13] { try await write([school.masha: "2"], on: date) }
-        #expect(try await risk(hours: grade == 1 ? -4 * 24 : 0)?.period == (grade == 1 ? nil : "1 полугодие"))
+        try await expectEqual(risk(hours: grade == 1 ? -4 * 24 : 0)?.period, grade == 1 ? nil : "1 полугодие")
     }
 }

@@ -75,17 +75,17 @@ struct LessonNeedsTests {
     @Test("Lines open when something breaks, and for a new year") func lines() async throws {
         try await school.story { [school, root] client in
             let head: Browser = try await school.reader(school.director, client)
-            #expect(try await head.get(root + "/today").body.contains(root + "/needs"))
-            #expect(try await school.reader(school.biologist, client).get(root + "/needs").status == .notFound)
-            #expect(try await Self.open(head, root) == [])
+            try await expect(head.get(root + "/today").body.contains(root + "/needs"))
+            try await expectEqual(school.reader(school.biologist, client).get(root + "/needs").status, .notFound)
+            try await expectEqual(Self.open(head, root), [])
             try await school.database.execute("update timetable_line set until_on = '2026-11-10'")
             try await school.database.execute("delete from bell")
             let broken: [String] = [root + "/school-year#bells", root + "/timetable-files", "groups"]
-            #expect(try await Self.open(head, root) == broken)
+            try await expectEqual(Self.open(head, root), broken)
         }
         try await school.serve(at: School.noon + 200 * 86_400) { [school, root] client in
             let head: Browser = try await school.reader(school.director, client)
-            #expect(try await Self.open(head, root).first == root + "/school-year/next")
+            try await expectEqual(Self.open(head, root).first, root + "/school-year/next")
         }
     }
 
@@ -93,13 +93,13 @@ struct LessonNeedsTests {
         try await school.story { [school, root] client in
             let head: Browser = try await school.reader(school.director, client)
             try await school.database.execute("delete from term")
-            #expect(try await head.get(root + "/school-year").body.contains("value=\"yes\" checked"))
+            try await expect(head.get(root + "/school-year").body.contains("value=\"yes\" checked"))
             var terms: [String: String] = ["name-0": "Год", "starts-0": "2026-11-02", "ends-0": "2027-03-01"]
-            #expect(try await head.post(root + "/school-year/terms", terms).status == .seeOther)
-            #expect(try await Self.open(head, root) == [root + "/school-year?part=terms"])
+            try await expectEqual(head.post(root + "/school-year/terms", terms).status, .seeOther)
+            try await expectEqual(Self.open(head, root), [root + "/school-year?part=terms"])
             terms["with-holidays"] = "yes"
-            for _ in 1...2 { #expect(try await head.post(root + "/school-year/terms", terms).status == .seeOther) }
-            #expect(try await Self.open(head, root) == [])
+            for _ in 1...2 { try await expectEqual(head.post(root + "/school-year/terms", terms).status, .seeOther) }
+            try await expectEqual(Self.open(head, root), [])
             // 4 November has passed in a stored term, and keeps its lessons.
             let days: [Day] = try await school.database.rows("select day from unusual_day order by day", as: Day.self)
             #expect(days.first?.iso == "2027-01-01" && days.last?.iso == "2027-02-23")

@@ -53,10 +53,10 @@ import Web
             let home = "/journal/classes/\(school.schoolClass.text)"
             let masha = "cell-\(school.masha.text)"
             let egor = "cell-\(school.egor.text)"
-            #expect(try await head.get("/journal/school").location == root + "/today")
-            #expect(try await teacher.post(school.lesson, [masha: "4", egor: "н"]).status == .seeOther)
+            try await expectEqual(head.get("/journal/school").location, root + "/today")
+            try await expectEqual(teacher.post(school.lesson, [masha: "4", egor: "н"]).status, .seeOther)
             let result = ["subject": "Биология", "year": "2026", "part": "1"]
-            #expect(try await teacher.post(home + "/results", result.merging([masha: "4 по работам"]) { $1 }).status == .seeOther)
+            try await expectEqual(teacher.post(home + "/results", result.merging([masha: "4 по работам"]) { $1 }).status, .seeOther)
             let today = SchoolZone.moscow.day(of: School.noon)
             _ = try await school.database.transaction { tx in
                 try AbsentTeacher.note(
@@ -72,27 +72,27 @@ import Web
             ] {
                 #expect(page.contains(words), "\(words)")
             }
-            #expect(try await Self.text(head, root + "/absent?grade=7").contains("Агапов Егор"))
-            #expect(try await Self.text(head, root + "/substitutions").contains("1 урок без замены"))
-            #expect(try await Self.text(head, "/journal/periods").contains("не выставлено 3"))
-            #expect(try await Self.text(head, root + "/teachers").contains("оценки готовы в 0 журналах из 2"))
+            try await expect(Self.text(head, root + "/absent?grade=7").contains("Агапов Егор"))
+            try await expect(Self.text(head, root + "/substitutions").contains("1 урок без замены"))
+            try await expect(Self.text(head, "/journal/periods").contains("не выставлено 3"))
+            try await expect(Self.text(head, root + "/teachers").contains("оценки готовы в 0 журналах из 2"))
             for address in [root + "/teachers.json", root + "/teachers.json?teacher=\(school.biologist.text)"] {
-                #expect(try await head.get(address).body.replacing("\u{A0}", with: " ").contains("не выставлена 1"), "\(address)")
+                try await expect(head.get(address).body.replacing("\u{A0}", with: " ").contains("не выставлена 1"), "\(address)")
             }
             for link in Set(page.matches(of: /href="(\/journal\/(?:schools|classes|periods)[^"#]*)/).map { String($0.output.1) }) {
-                #expect(try await head.get(link).status == .ok, "\(link)")
+                try await expectEqual(head.get(link).status, .ok, "\(link)")
             }
 
-            #expect(try await teacher.post(home + "/results", result.merging([egor: "н/а"]) { $1 }).status == .seeOther)
+            try await expectEqual(teacher.post(home + "/results", result.merging([egor: "н/а"]) { $1 }).status, .seeOther)
             let lesson = LessonKey(classID: school.schoolClass, day: today, number: 4, groupID: nil).lessonID
-            #expect(try await head.post(root + "/substitutions/\(today)/\(lesson.text)/cancellation").status == .seeOther)
+            try await expectEqual(head.post(root + "/substitutions/\(today)/\(lesson.text)/cancellation").status, .seeOther)
             let later = try await Self.text(head, root + "/today")
             #expect(later.contains("в 1 журнале из 2") && later.contains("Все замены назначены") && !later.contains("без учителя"))
 
-            #expect(try await head.get(root + "/teachers?teacher=\(school.mother.text)").status == .notFound)
+            try await expectEqual(head.get(root + "/teachers?teacher=\(school.mother.text)").status, .notFound)
             let classTeacher = try await school.reader(school.classTeacher, client)
             for address in ["today", "absent", "teachers", "search?q=7"] {
-                #expect(try await classTeacher.get("\(root)/\(address)").status == .notFound)
+                try await expectEqual(classTeacher.get("\(root)/\(address)").status, .notFound)
             }
         }
     }
@@ -120,8 +120,8 @@ import Web
             }
             let head = try await school.reader(school.director, client)
             let teacher = try await school.reader(school.biologist, client)
-            #expect(try await Self.text(head, root + "/today").contains("7 «А» Биология: ещё не выставляли"))
-            #expect(try await teacher.post(school.lesson, ["cell-\(school.masha.text)": "4"]).status == .seeOther)
+            try await expect(Self.text(head, root + "/today").contains("7 «А» Биология: ещё не выставляли"))
+            try await expectEqual(teacher.post(school.lesson, ["cell-\(school.masha.text)": "4"]).status, .seeOther)
             let page = try await Self.text(head, root + "/today")
             for words in ["7 «А» Биология: пока нет ни одной оценки", "7 «А» История: ещё не выставляли", "в 0 журналах из 4"] {
                 #expect(page.contains(words), "\(words)")
@@ -134,7 +134,7 @@ import Web
             let new = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 5, letter: "А")
             try await school.database.transaction { try Directory.apply([Told(new)], in: $0) }
             let head = try await school.reader(school.director, client)
-            #expect(try await Self.text(head, root + "/timetable-lines?class=\(new.classID.text)").contains(root + "/timetable-files"))
+            try await expect(Self.text(head, root + "/timetable-lines?class=\(new.classID.text)").contains(root + "/timetable-files"))
         }
     }
 
@@ -166,14 +166,14 @@ import Web
                 let page = try await Self.text(head, root + "/search?q=" + typed.percentEncoded)
                 return page.matches(of: /<span><b>([^<]+)<\/b>/).map { String($0.output.1) }
             }
-            #expect(try await found("7б био") == ["7 «Б» Биология"])
-            #expect(try await found("7, ,bj") == ["7 «Б» Биология"])
-            #expect(try await found("7б англ").count == 2)
-            #expect(try await found("7б англ 2").count == 1)
-            #expect(try await found("ветрова") == ["Ветрова Анна Петровна"])
-            #expect(try await found("Маша бел") == ["Белова Маша"])
-            #expect(try await found("<b>нет") == [])
-            #expect(try await Self.text(head, root + "/search?q=none").contains("/alphabetical-book?q=none"))
+            try await expectEqual(found("7б био"), ["7 «Б» Биология"])
+            try await expectEqual(found("7, ,bj"), ["7 «Б» Биология"])
+            try await expectEqual(found("7б англ").count, 2)
+            try await expectEqual(found("7б англ 2").count, 1)
+            try await expectEqual(found("ветрова"), ["Ветрова Анна Петровна"])
+            try await expectEqual(found("Маша бел"), ["Белова Маша"])
+            try await expectEqual(found("<b>нет"), [])
+            try await expect(Self.text(head, root + "/search?q=none").contains("/alphabetical-book?q=none"))
             let page = try await Self.text(head, root + "/today")
             #expect(page.firstMatch(of: /href="[^"]*\/search\?q=[^"]*" title="7 «Б» Английский язык/) != nil)
         }
@@ -196,7 +196,7 @@ import Web
         for (days, words) in [(2, ["Сегодня уроков нет.", "1 урок без замены", "Среда, 25 ноября"]), (42, ["Каникулы с 29", "Биология"])] {
             try await school.serve(at: School.noon.addingTimeInterval(Double(days) * 86_400)) { [school, root] client in
                 let head = try await school.reader(school.director, client)
-                #expect(try await head.get("/journal/school").location == root + "/today")
+                try await expectEqual(head.get("/journal/school").location, root + "/today")
                 let page = try await Self.text(head, root + "/today")
                 for word in words + ["Вторая", "/ledger/schools/"] { #expect(page.contains(word), "\(word)") }
                 #expect(!page.contains("В школе "))

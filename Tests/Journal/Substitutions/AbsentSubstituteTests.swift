@@ -33,27 +33,27 @@ import Web
             let deputy = try await school.reader(school.director, client)
             let first = try await absent(divided.ivanova, on: "2026-11-25", deputy)
             let field = try #require(first.fields.first)
-            #expect(try await deputy.post(first.page, [field: "teacher-\(school.stranger.text)"]).status == .seeOther)
+            try await expectEqual(deputy.post(first.page, [field: "teacher-\(school.stranger.text)"]).status, .seeOther)
             let board = "\(root)/substitutions?day=2026-11-25"
             let hours = "\(root)/substitution-hours?month=2026-11-01"
-            #expect(try await deputy.get(hours).body.contains("Чужих"))
-            #expect(try await !deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
+            try await expect(deputy.get(hours).body.contains("Чужих"))
+            try await expect(!deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
 
             let second = try await absent(school.stranger, on: "2026-11-25", deputy)
             #expect(second.fields == [field])
             for page in [first.page, second.page, board] {
-                #expect(try await deputy.get(page).body.contains("1 урок без замены"), "\(page)")
+                try await expect(deputy.get(page).body.contains("1 урок без замены"), "\(page)")
             }
-            #expect(try await deputy.get(first.page).body.contains("Чужих тоже отсутствует"))
-            #expect(try await deputy.get(board).body.contains("Чужих отсутствует"))
-            #expect(try await !deputy.get(hours).body.contains("Чужих"))
-            #expect(try await deputy.post(second.page, [field: "teacher-\(divided.ivanova.text)"]).status == .unprocessableContent)
-            #expect(try await deputy.post(second.page, [field: ""]).status == .seeOther)
-            #expect(try await teachersOfChanges() == [[school.stranger]], "nothing was decided")
+            try await expect(deputy.get(first.page).body.contains("Чужих тоже отсутствует"))
+            try await expect(deputy.get(board).body.contains("Чужих отсутствует"))
+            try await expect(!deputy.get(hours).body.contains("Чужих"))
+            try await expectEqual(deputy.post(second.page, [field: "teacher-\(divided.ivanova.text)"]).status, .unprocessableContent)
+            try await expectEqual(deputy.post(second.page, [field: ""]).status, .seeOther)
+            try await expectEqual(teachersOfChanges(), [[school.stranger]], "nothing was decided")
 
-            for _ in 1...2 { #expect(try await deputy.post(second.page, [field: "teacher-\(divided.petrova.text)"]).status == .seeOther) }
-            #expect(try await teachersOfChanges() == [[divided.petrova]])
-            #expect(try await !deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
+            for _ in 1...2 { try await expectEqual(deputy.post(second.page, [field: "teacher-\(divided.petrova.text)"]).status, .seeOther) }
+            try await expectEqual(teachersOfChanges(), [[divided.petrova]])
+            try await expect(!deputy.get(board).body.contains(/без замены|нужна замена|замена не назначена/))
         }
     }
 
@@ -76,11 +76,11 @@ import Web
                 let away = try await absent(divided.ivanova, on: day, deputy)
                 _ = try await deputy.post(
                     away.page, [try #require(away.fields.first): "teacher-\(school.stranger.text)"])
-                #expect(try await deputy.post(away.page + "/reason", ["reason": "sickLeave"]).status == .seeOther)
+                try await expectEqual(deputy.post(away.page + "/reason", ["reason": "sickLeave"]).status, .seeOther)
             }
             let substitute = try await school.reader(school.stranger, client)
-            #expect(
-                try await substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status == .seeOther)
+            try await expectEqual(
+                substitute.post("/journal/lessons/\(lesson.text)", ["topic": "Корень"]).status, .seeOther)
             let before = try JSONDecoder().decode(Hours.self, from: try await deputy.bytes(hours))
             #expect(before.given == [.init(all: 0, assigned: 2)])
         }
@@ -111,13 +111,13 @@ import Web
             let second = try await absent(divided.petrova, on: "2026-11-24", deputy)
             let field = try #require(second.fields.first)
             #expect(second.fields.count == 1)
-            #expect(try await deputy.get(first.page).body.contains("1 урок без замены"))
-            #expect(try await deputy.post(second.page, [field: "teacher-\(school.stranger.text)"]).status == .seeOther)
-            #expect(try await teachersOfChanges() == [[school.stranger], [school.stranger]])
-            #expect(try await !deputy.get(first.page).body.contains("1 урок без замены"))
-            #expect(try await deputy.post(second.page, [field: "cancelled"]).status == .seeOther)
-            #expect(try await teachersOfChanges() == [])
-            #expect(try await deputy.get(first.page).body.contains("1 урок без замены"))
+            try await expect(deputy.get(first.page).body.contains("1 урок без замены"))
+            try await expectEqual(deputy.post(second.page, [field: "teacher-\(school.stranger.text)"]).status, .seeOther)
+            try await expectEqual(teachersOfChanges(), [[school.stranger], [school.stranger]])
+            try await expect(!deputy.get(first.page).body.contains("1 урок без замены"))
+            try await expectEqual(deputy.post(second.page, [field: "cancelled"]).status, .seeOther)
+            try await expectEqual(teachersOfChanges(), [])
+            try await expect(deputy.get(first.page).body.contains("1 урок без замены"))
         }
     }
 
@@ -128,11 +128,11 @@ import Web
             let deputy = try await school.reader(school.director, client)
             let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
             let move = ["subject": "Биология", "teacher": divided.ivanova.text, "day": "2026-11-26", "number": "3", "room": "12"]
-            #expect(try await deputy.post("\(root)/substitutions/2026-11-25/\(lesson.text)", move).status == .seeOther)
+            try await expectEqual(deputy.post("\(root)/substitutions/2026-11-25/\(lesson.text)", move).status, .seeOther)
             let ill = try await absent(divided.ivanova, on: "2026-11-26", deputy)
-            #expect(try await deputy.get(ill.page).body.contains("1 урок без замены"))
+            try await expect(deputy.get(ill.page).body.contains("1 урок без замены"))
             _ = try await deputy.post(ill.page, [try #require(ill.fields.first): "teacher-\(school.stranger.text)"])
-            #expect(try await ShownTimetable.read(deputy, "?week=2026-11-23").lessons(on: "26") == ["3 Биология И. П. Чужих · 12"])
+            try await expectEqual(ShownTimetable.read(deputy, "?week=2026-11-23").lessons(on: "26"), ["3 Биология И. П. Чужих · 12"])
         }
     }
 }

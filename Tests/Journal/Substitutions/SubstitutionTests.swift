@@ -122,31 +122,32 @@ import Web
             let before = try await egor.get(diary + "2026-11-16").body
 
             let absent = ["teacher": divided.ivanova.text, "from": "2026-11-24", "until": "2026-11-27"]
-            #expect(
-                try await deputy.post("\(root)/absent-teachers", absent.merging(["until": "2026-11-23"]) { $1 }).status
-                    == .unprocessableContent)
+            try await expectEqual(
+                deputy.post("\(root)/absent-teachers", absent.merging(["until": "2026-11-23"]) { $1 }).status,
+                .unprocessableContent)
             let list = try #require(try await deputy.post("\(root)/absent-teachers", absent).location)
-            #expect(try await deputy.post("\(root)/absent-teachers", absent).location == list)
+            try await expectEqual(deputy.post("\(root)/absent-teachers", absent).location, list)
             let page = try await deputy.get(list).body
             let lessons = matches(/name="do-([0-9a-f-]+)"/, in: page)
             #expect(lessons.count == 3 && page.contains("3 урока без замены") && !page.contains("[["))
             let together = try #require(matches(/value="(together-[0-9a-f-]+)"/, in: page).first)
             let decisions = [together, "teacher-\(school.stranger.text)", "cancelled"]
             let form = Dictionary(uniqueKeysWithValues: zip(lessons, decisions).map { ("do-\($0)", $1) })
-            for _ in 1...2 { #expect(try await deputy.post(list, form).location == list + "?saved=1") }
-            #expect(try await !deputy.get(list).body.contains(/\d урок\w* без замены/))
+            for _ in 1...2 { try await expectEqual(deputy.post(list, form).location, list + "?saved=1") }
+            try await expect(!deputy.get(list).body.contains(/\d урок\w* без замены/))
 
-            #expect(
-                try await told("2026-11-24") == [
+            try await expectEqual(
+                told("2026-11-24"),
+                [
                     "3 Английский язык И. П. Громова", "3 Английский язык И. П. Громова", "4 Информатика И. П. Чужих",
                 ])
-            #expect(try await told("2026-11-25") == ["2 Биология И. П. Чужих"])
-            #expect(try await told("2026-11-27") == ["3 Биология −", "4 История И. П. Громова"])
+            try await expectEqual(told("2026-11-25"), ["2 Биология И. П. Чужих"])
+            try await expectEqual(told("2026-11-27"), ["3 Биология −", "4 История И. П. Громова"])
             let week = try await egor.get(diary.replacing(".json", with: "") + "2026-11-23").body
             for part in ["группы вместе", "замена", "<del>Биология</del>", "отменён"] { #expect(week.contains(part), "\(part)") }
-            #expect(try await egor.get(diary + "2026-11-16").body == before, "nothing of the week before is otherwise")
+            try await expectEqual(egor.get(diary + "2026-11-16").body, before, "nothing of the week before is otherwise")
             let masha = try await school.reader(school.masha, client, isPupil: true)
-            #expect(try await !masha.get("\(school.diary)?week=2026-11-23").body.contains("группы вместе"))
+            try await expect(!masha.get("\(school.diary)?week=2026-11-23").body.contains("группы вместе"))
 
             let hall = try await deputy.get("\(root)/substitutions?day=2026-11-27").body
             #expect(hall.contains("отменён") && hall.contains("data-print") && !hall.contains("[["))
@@ -157,7 +158,7 @@ import Web
             let sheet = try await deputy.bytes("\(root)/substitution-hours.xlsx?month=2026-11-01")
             #expect(sheet.starts(with: Data("PK".utf8)))
             for stranger in [school.mother, school.stranger, school.classTeacher] {
-                #expect(try await school.reader(stranger, client).get("\(root)/substitutions").status == .notFound)
+                try await expectEqual(school.reader(stranger, client).get("\(root)/substitutions").status, .notFound)
             }
         }
     }
@@ -171,13 +172,13 @@ import Web
             let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
             let own = "/journal/lessons/\(lesson.text)"
             let change = "\(root)/substitutions/2026-11-25/\(lesson.text)"
-            #expect(try await substitute.get(own).status == .notFound)
+            try await expectEqual(substitute.get(own).status, .notFound)
             var form = ["teacher": school.stranger.text, "subject": "Биология", "room": "12", "day": "2026-11-25", "number": "2"]
-            #expect(try await deputy.post(change, form).status == .seeOther)
+            try await expectEqual(deputy.post(change, form).status, .seeOther)
             let today = try await substitute.get("/journal/gradebook?day=2026-11-25").body
             #expect(today.contains(own) && today.contains("замена"))
             let written = ["topic": "Корень", "weight": "1", "cell-\(school.masha.text)": "5"]
-            #expect(try await substitute.post(own, written).location == own + "?saved=1")
+            try await expectEqual(substitute.post(own, written).location, own + "?saved=1")
             let page = try await substitute.get(own + "?saved=1").body
             #expect(page.contains("Корень") && page.contains("href=\"\(own)/homework\""))
             // Homework with files and for some he gives as whoever teaches always does.
@@ -185,18 +186,18 @@ import Web
             let given = try await substitute.post(
                 "\(own)/homework", ["text": "Зарисовать корень", "pupil": school.masha.text], file: "files", named: "лист.txt", sheet)
             #expect(given.status == .seeOther && given.location == "\(own)/homework?saved=1")
-            #expect(try await substitute.get("\(own)/homework").body.contains("Зарисовать корень"))
-            #expect(try await school.reader(school.classTeacher, client).get("\(own)/homework").status == .notFound)
+            try await expect(substitute.get("\(own)/homework").body.contains("Зарисовать корень"))
+            try await expectEqual(school.reader(school.classTeacher, client).get("\(own)/homework").status, .notFound)
             let diary = "/diary?week=2026-11-23"
             for (pupil, isHis) in [(school.masha, true), (school.egor, false)] {
                 let seen = try await school.reader(pupil, client, isPupil: true).get("/journal/children/\(pupil.text)\(diary)").body
                 #expect(seen.contains("Зарисовать корень") == isHis)
             }
-            #expect(try await substitute.get(school.gradebook + School.biology).status == .notFound)
-            #expect(try await substitute.post(school.lesson, written).status == .notFound)
+            try await expectEqual(substitute.get(school.gradebook + School.biology).status, .notFound)
+            try await expectEqual(substitute.post(school.lesson, written).status, .notFound)
             // Whoever teaches the class always reads and adds.
-            #expect(
-                try await school.reader(school.biologist, client).get(school.gradebook + School.biology + "&day=2026-11-25").body.contains(
+            try await expect(
+                school.reader(school.biologist, client).get(school.gradebook + School.biology + "&day=2026-11-25").body.contains(
                     "Корень"))
 
             for address in ["\(change)/cancellation", "\(change)/return"] {
@@ -207,7 +208,7 @@ import Web
             let moved = try await deputy.post(change, form)
             #expect(
                 moved.status == .unprocessableContent && moved.body.contains("уже стоят оценки") && !moved.body.contains("name=\"anyway\""))
-            #expect(try await school.database.rows("select value from mark where not ended", as: String.self) == ["5"])
+            try await expectEqual(school.database.rows("select value from mark where not ended", as: String.self), ["5"])
         }
     }
 
@@ -222,42 +223,42 @@ import Web
             let change = "\(root)/substitutions/2026-11-27/\(lesson(biology).text)"
             let teacher = try await school.reader(school.biologist, client)
             let written = school.lesson.replacing("2026-11-20/3", with: "2026-11-27/3")
-            #expect(try await teacher.post(written, ["topic": "Корень", "weight": "1"]).status == .seeOther)
+            try await expectEqual(teacher.post(written, ["topic": "Корень", "weight": "1"]).status, .seeOther)
             var form = ["teacher": school.biologist.text, "subject": "Биология", "room": "12", "day": "2026-11-27", "number": "\(history)"]
             let clash = try await deputy.post(change, form)
             #expect(clash.status == .unprocessableContent && clash.body.contains("другой урок") && clash.body.contains("name=\"swap\""))
             form["swap"] = "yes"
-            #expect(try await deputy.post(change, form).status == .seeOther)
-            #expect(try await told("2026-11-27") == ["3 История И. П. Громова", "4 Биология А. П. Ветрова"])
-            #expect(try await moves("2026-11-27") == ["Биология 2026-11-27 3 → 2026-11-27 4", "История 2026-11-27 4 → 2026-11-27 3"])
-            #expect(try await school.database.rows("select topic || number from lesson", as: String.self) == ["Корень4"])
-            #expect(try await teacher.get(school.gradebook + School.biology + "&day=2026-11-27").body.contains("Корень"))
+            try await expectEqual(deputy.post(change, form).status, .seeOther)
+            try await expectEqual(told("2026-11-27"), ["3 История И. П. Громова", "4 Биология А. П. Ветрова"])
+            try await expectEqual(moves("2026-11-27"), ["Биология 2026-11-27 3 → 2026-11-27 4", "История 2026-11-27 4 → 2026-11-27 3"])
+            try await expectEqual(school.database.rows("select topic || number from lesson", as: String.self), ["Корень4"])
+            try await expect(teacher.get(school.gradebook + School.biology + "&day=2026-11-27").body.contains("Корень"))
 
             // Another subject is another lesson; topic and homework stay with the first.
             let instead = [
                 "teacher": divided.petrova.text, "subject": "История", "room": "14", "day": "2026-11-27", "number": "\(history)",
                 "anyway": "yes",
             ]
-            #expect(try await deputy.post(change, instead).status == .seeOther)
+            try await expectEqual(deputy.post(change, instead).status, .seeOther)
             let diary = try await school.reader(school.mother, client, kids: [school.masha]).get(school.diary + "?week=2026-11-23").body
             #expect(diary.contains("<del>Биология</del> История"))
-            #expect(try await deputy.post(change + "/return").status == .seeOther)
-            #expect(try await deputy.post("\(root)/substitutions/2026-11-27/\(lesson(history).text)/return").status == .seeOther)
-            #expect(try await told("2026-11-27") == ["3 Биология А. П. Ветрова", "4 История И. П. Громова"])
-            #expect(try await school.database.rows("select count(*) from lesson_change", as: Int.self) == [0])
+            try await expectEqual(deputy.post(change + "/return").status, .seeOther)
+            try await expectEqual(deputy.post("\(root)/substitutions/2026-11-27/\(lesson(history).text)/return").status, .seeOther)
+            try await expectEqual(told("2026-11-27"), ["3 Биология А. П. Ветрова", "4 История И. П. Громова"])
+            try await expectEqual(school.database.rows("select count(*) from lesson_change", as: Int.self), [0])
 
-            #expect(try await moves("2026-11-27") == [])
+            try await expectEqual(moves("2026-11-27"), [])
 
             // A move to another day is published with both days, and is no news in the next round.
             (form["day"], form["swap"]) = ("2026-11-26", nil)
-            #expect(try await deputy.post(change, form).status == .seeOther)
-            for day in ["2026-11-26", "2026-11-27"] { #expect(try await moves(day) == ["Биология 2026-11-27 3 → 2026-11-26 4"]) }
+            try await expectEqual(deputy.post(change, form).status, .seeOther)
+            for day in ["2026-11-26", "2026-11-27"] { try await expectEqual(moves(day), ["Биология 2026-11-27 3 → 2026-11-26 4"]) }
             let again = try await school.database.transaction { tx in
                 try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: Outbox(service: "journal"))
             }
             #expect(again == 0)
-            #expect(try await deputy.post(change + "/return").status == .seeOther)
-            for day in ["2026-11-26", "2026-11-27"] { #expect(try await moves(day) == []) }
+            try await expectEqual(deputy.post(change + "/return").status, .seeOther)
+            for day in ["2026-11-26", "2026-11-27"] { try await expectEqual(moves(day), []) }
 
             // An additional lesson, once however often the form is sent; taken back it has never been.
             let added = [
@@ -265,12 +266,12 @@ import Web
                 "room": "12",
                 "day": "2026-11-26", "number": "3", "remark": "вместо вторника",
             ]
-            for _ in 1...2 { #expect(try await deputy.post("\(root)/substitutions", added).status == .seeOther) }
-            #expect(try await told("2026-11-26") == ["3 Биология А. П. Ветрова"])
+            for _ in 1...2 { try await expectEqual(deputy.post("\(root)/substitutions", added).status, .seeOther) }
+            try await expectEqual(told("2026-11-26"), ["3 Биология А. П. Ветрова"])
             let lessons = try await school.database.rows("select lesson_id from lesson_change", as: UUID.self)
             #expect(lessons.count == 1)
-            #expect(try await deputy.post("\(root)/substitutions/2026-11-26/\(lessons.first?.text ?? "")/return").status == .seeOther)
-            #expect(try await told("2026-11-26") == [])
+            try await expectEqual(deputy.post("\(root)/substitutions/2026-11-26/\(lessons.first?.text ?? "")/return").status, .seeOther)
+            try await expectEqual(told("2026-11-26"), [])
         }
     }
 }

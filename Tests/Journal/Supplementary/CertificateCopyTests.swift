@@ -66,10 +66,10 @@ import Testing
     func upgrade() async throws {
         try await palace.open()
         try await activatedBeforeTheUpgrade()
-        #expect(try await copy().isActive(on: today))
-        #expect(try await named("белова мария петровна", "0512345678") == school.masha)
-        #expect(try await round(afterHours: 0) == 1)
-        #expect(try await round(afterHours: 0.5) == 0)
+        try await expect(copy().isActive(on: today))
+        try await expectEqual(named("белова мария петровна", "0512345678"), school.masha)
+        try await expectEqual(round(afterHours: 0), 1)
+        try await expectEqual(round(afterHours: 0.5), 0)
         let typed = try #require(try await told().first)
         #expect(typed.wasActivated && typed.number == "0512345678" && typed.lastDay == Day("2031-10-02"))
 
@@ -77,41 +77,41 @@ import Testing
         try await palace.hear(account(1, .issued, number: "4702118635"))
         let between = try await copy()
         #expect(between.isActive(on: today) && between.number == "4702118635")
-        #expect(try await round(afterHours: 1) == 1)
-        #expect(try await round(afterHours: 48) == 0, "Ledger has spoken, so it listens")
-        #expect(try await told() == [typed, typed])
+        try await expectEqual(round(afterHours: 1), 1)
+        try await expectEqual(round(afterHours: 48), 0, "Ledger has spoken, so it listens")
+        try await expectEqual(told(), [typed, typed])
 
         try await palace.hear(account(2, .active, number: "4702118635", lastDay: today))
         let after = try await copy()
         #expect(after.activatedNumber == nil && after.isActive(on: today) && !after.isActive(on: today + 1))
-        #expect(try await named("Белова Маша Петровна", "4702118635") == school.masha)
-        #expect(try await named("Белова Маша Петровна", "0512345678") == nil)
+        try await expectEqual(named("Белова Маша Петровна", "4702118635"), school.masha)
+        try await expect(named("Белова Маша Петровна", "0512345678") == nil)
     }
 
     @Test("an activation that Ledger has answered was told once") func toldOnce() async throws {
         try await palace.open()
         try await activatedBeforeTheUpgrade()
-        #expect(try await round(afterHours: 0) == 1)
+        try await expectEqual(round(afterHours: 0), 1)
         try await palace.hear(account(1, .active, number: "4702118635", claims: [CertificateClaim(source: .journal, number: "0512345678")]))
-        #expect(try await round(afterHours: 48) == 0)
+        try await expectEqual(round(afterHours: 48), 0)
         let again = try await school.database.read { try TypedCertificates.page(after: nil, limit: 10, in: $0) }
-        #expect(try await told() == again)
+        try await expectEqual(told(), again)
     }
 
     @Test("CE-3: a typed number activates nothing, waits once, and can be typed again after the keeper's no") func requests() async throws {
         try await palace.open()
-        for _ in 1...2 { #expect(try await request("0512345678")) }
+        for _ in 1...2 { try await expect(request("0512345678")) }
         let sent = try await copy()
         #expect(sent.requestedNumber == "0512345678" && sent.number == nil && !sent.isActive(on: today))
         try await palace.hear(account(1, .notIssued, request: CertificateRequest(number: "0512345678", day: today)))
-        #expect(try await request("0512345678"))
-        #expect(try await round(afterHours: 48) == 0)
+        try await expect(request("0512345678"))
+        try await expectEqual(round(afterHours: 48), 0)
         try await palace.hear(account(2, .notIssued, declined: CertificateDecline(reason: "Это номер брата", day: today)))
-        #expect(try await copy().requestedNumber == nil)
-        #expect(try await request("0512345678"))
+        try await expect(copy().requestedNumber == nil)
+        try await expect(request("0512345678"))
         try await palace.hear(account(3, .active, number: "4702118635"))
-        #expect(try await copy().requestedNumber == nil)
-        #expect(try await !request("4702118635"))
+        try await expect(copy().requestedNumber == nil)
+        try await expect(!request("4702118635"))
         let told = try await told()
         #expect(told.map(\.version) == [2, 3] && told.allSatisfy { !$0.wasActivated })
     }
@@ -128,7 +128,7 @@ import Testing
         #expect(known.number == "4702118635" && known.balance(of: 2026, on: today).free == Money(roubles: 2000))
         try await palace.hear(account(3, .notIssued, ended: true))
         try await palace.hear(account(2, .active, number: "4702118635"))
-        #expect(try await copy().account == nil)
+        try await expect(copy().account == nil)
     }
 
     @Test("ID-39, SE-10: data for applications are each guardian's own, bring their address, and go when they end") func particulars()
@@ -144,14 +144,14 @@ import Testing
                 return try ApplicationData.of(guardian: school.mother, child: school.masha, in: tx)
             }
         }
-        #expect(try await hear(2, "2") == ApplicationData(passport: "2"))
-        #expect(try await hear(1, "1") == ApplicationData(passport: "2"))
+        try await expectEqual(hear(2, "2"), ApplicationData(passport: "2"))
+        try await expectEqual(hear(1, "1"), ApplicationData(passport: "2"))
         let others = try await school.database.read { [school] in
             try ApplicationData.of(guardian: school.otherMother, child: school.masha, in: $0)
         }
         #expect(others == nil)
-        #expect(try await hear(3, nil, ended: true) == nil)
-        #expect(try await hear(2, "2") == nil)
-        #expect(try await school.database.rows("select typed from convenient_address", as: String.self) == ["Лесная, 2"])
+        try await expect(hear(3, nil, ended: true) == nil)
+        try await expect(hear(2, "2") == nil)
+        try await expectEqual(school.database.rows("select typed from convenient_address", as: String.self), ["Лесная, 2"])
     }
 }

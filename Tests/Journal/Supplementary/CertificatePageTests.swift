@@ -24,7 +24,7 @@ import Web
     private func amount(_ kopecks: Int64) -> String { Format(.russian).amount(Money(kopecks: kopecks)) }
 
     /// Expects a whole page with these texts in this order, and without those others.
-    private func expect(
+    private func expectPage(
         _ seen: Browser.Seen, _ texts: [String], without absent: [String] = [], sourceLocation: SourceLocation = #_sourceLocation
     ) {
         Palace.isWhole(seen)
@@ -43,9 +43,9 @@ import Web
 
     /// The mother applies, having seen a parents' part, and the head confirms.
     private func confirmed(_ mother: Browser, _ head: Browser, agreed: String) async throws -> UUID {
-        #expect(try await mother.post(palace.applying, palace.form(["agreed-\(palace.group.text)": agreed])).status == .seeOther)
+        try await expectEqual(mother.post(palace.applying, palace.form(["agreed-\(palace.group.text)": agreed])).status, .seeOther)
         let application = try await school.database.rows("select id from study_application", as: UUID.self)[0]
-        #expect(try await head.post("\(palace.desk)/\(application.text)/confirmation").status == .seeOther)
+        try await expectEqual(head.post("\(palace.desk)/\(application.text)/confirmation").status, .seeOther)
         return try await waiting()
     }
 
@@ -64,12 +64,13 @@ import Web
         try await palace.activate()
         let programme = "/journal/programmes/\(palace.programme.text)"
         try await palace.on("2026-09-01") { [self] mother, head in
-            expect(try await mother.get(programme), [sum(333_333), "Подать заявку"])
+            expectPage(try await mother.get(programme), [sum(333_333), "Подать заявку"])
             _ = try await confirmed(mother, head, agreed: "1493.04")
             try await ledger.reserveAll(at: try Palace.noon("2026-09-01"))
-            expect(try await mother.get(programme), ["Первая группа", "договор"], without: ["Подать заявку", "Останется на сертификате"])
+            expectPage(
+                try await mother.get(programme), ["Первая группа", "договор"], without: ["Подать заявку", "Останется на сертификате"])
         }
-        try await palace.on("2027-01-11") { [self] mother, _ in expect(try await mother.get(programme), ["Подать заявку"]) }
+        try await palace.on("2027-01-11") { [self] mother, _ in expectPage(try await mother.get(programme), ["Подать заявку"]) }
     }
 
     @Test("CE-2, SE-01: a brother's number is refused at once, a stranger's goes to the keeper, and contracts name who is not activated")
@@ -85,10 +86,11 @@ import Web
             let ofBoth = try await school.reader(father, client, kids: kids)
             let refused = try await ofBoth.post("\(page)/request", ["certificate": "47 0211 8635"])
             #expect(refused.status == .unprocessableContent && refused.body.contains("другого вашего ребёнка (Егор)"))
-            expect(try await ofBoth.get(page), ["не выдан"], without: ["ждёт проверки"])
-            expect(try await ofBoth.get("/journal/contracts"), ["Маша. Сертификат не активирован", page], without: ["Егор. Сертификат"])
+            expectPage(try await ofBoth.get(page), ["не выдан"], without: ["ждёт проверки"])
+            expectPage(
+                try await ofBoth.get("/journal/contracts"), ["Маша. Сертификат не активирован", page], without: ["Егор. Сертификат"])
             let ofMasha = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await ofMasha.post("\(page)/request", ["certificate": "4702118635"]).location == "\(page)?done=requested")
+            try await expectEqual(ofMasha.post("\(page)/request", ["certificate": "4702118635"]).location, "\(page)?done=requested")
         }
     }
 
@@ -101,38 +103,40 @@ import Web
         try await palace.setTerms(terms(false), regulation: "Пункт <3> Положения", contact: "Опорный центр")
         let capped = terms(true)
         try await palace.on("2026-09-01") { [self] mother, _ in
-            #expect(try await mother.get("/journal/certificate").location == page)
-            expect(
+            try await expectEqual(mother.get("/journal/certificate").location, page)
+            expectPage(
                 try await mother.get(page), ["не выдан", "Попросить об активации", "Пункт &lt;3&gt; Положения", "Опорный центр"],
                 without: ["Номинал", "Ждёт ответа"])
             let wrong = try await mother.post("\(page)/request", ["certificate": "12"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("value=\"12\"") && wrong.body.contains("Десять цифр"))
-            #expect(try await mother.post("\(page)/request", ["certificate": "05 1234 5678"]).location == "\(page)?done=requested")
-            expect(try await mother.get(page), ["ждёт проверки", "0512345678", "Исправить номер"], without: ["№ 0512345678"])
+            try await expectEqual(mother.post("\(page)/request", ["certificate": "05 1234 5678"]).location, "\(page)?done=requested")
+            expectPage(try await mother.get(page), ["ждёт проверки", "0512345678", "Исправить номер"], without: ["№ 0512345678"])
 
             let no = CertificateDecline(reason: "Это номер брата", day: try #require(Day("2026-09-01")))
             try await palace.hear(
                 CertificateAccountChanged(
                     personID: school.masha, version: 1, registerID: school.school, number: "4702118635", state: .issued, declined: no))
-            expect(try await mother.get(page), ["№ 4702118635", "выдан, не активирован", "Это номер брата", "value=\"4702118635\""])
+            expectPage(try await mother.get(page), ["№ 4702118635", "выдан, не активирован", "Это номер брата", "value=\"4702118635\""])
 
             try await palace.activate(number: "4702118635", version: 2)
-            expect(
+            expectPage(
                 try await mother.get(page),
                 [
                     "№ 4702118635", "активирован", sum(333_333), sum(1_000_000), "занято 0 из 2", "Если программа не выбрана",
                     amount(333_333), amount(250_000), amount(166_666), amount(83_333), "Защита сертификата", "Удобный адрес",
                     "data-fragment=\"/identity/children/\(school.masha.text)/certificate/part\"",
                 ], without: ["Попросить об активации", "Ближайшие месяцы", "Следующий год", "Дальнейшие месяцы"])
-            #expect(try await mother.post("\(page)/request", ["certificate": "4702118635"]).location == "\(page)?done=active")
+            try await expectEqual(mother.post("\(page)/request", ["certificate": "4702118635"]).location, "\(page)?done=active")
 
             try await palace.setTerms(capped, version: 2)
-            expect(try await mother.get(page), ["нельзя использовать", "занято 0 из 2"], without: ["Номинал", "Остаток", amount(333_333)])
-            #expect(try await !mother.get(page, accept: "application/json").body.contains("333333"))
+            expectPage(
+                try await mother.get(page), ["нельзя использовать", "занято 0 из 2"], without: ["Номинал", "Остаток", amount(333_333)])
+            try await expect(!mother.get(page, accept: "application/json").body.contains("333333"))
         }
         try await palace.setTerms(terms(false), version: 3)
         try await palace.on("2026-02-10") { [self] mother, _ in
-            expect(try await mother.get(page), [amount(916_666), amount(750_000), "Дальнейшие месяцы", amount(666_666), amount(83_333)])
+            expectPage(
+                try await mother.get(page), [amount(916_666), amount(750_000), "Дальнейшие месяцы", amount(666_666), amount(83_333)])
         }
     }
 
@@ -140,15 +144,15 @@ import Web
     func withoutNumber() async throws {
         try await palace.open()
         try await palace.on("2026-09-01") { [self] mother, _ in
-            expect(try await mother.get(page), ["не выдан", "Запросить сертификат"])
-            for _ in 1...2 { #expect(try await mother.post("\(page)/request").location == "\(page)?done=requested") }
+            expectPage(try await mother.get(page), ["не выдан", "Запросить сертификат"])
+            for _ in 1...2 { try await expectEqual(mother.post("\(page)/request").location, "\(page)?done=requested") }
             let sent: [CertificateTyped] = try await ledger.published(CertificateTyped.self, about: school.masha)
             #expect(sent.map(\.number) == [""])
             let texts: [String] = ["ждёт проверки", "Запрос на выдачу сертификата", "Указать номер"]
-            expect(try await mother.get(page), texts, without: ["Запросить сертификат"])
+            expectPage(try await mother.get(page), texts, without: ["Запросить сертификат"])
             try await palace.activate()
-            expect(try await mother.get(page), ["№ 0512345678", "активирован"], without: ["ждёт проверки"])
-            #expect(try await mother.post("\(page)/request").location == "\(page)?done=active")
+            expectPage(try await mother.get(page), ["№ 0512345678", "активирован"], without: ["ждёт проверки"])
+            try await expectEqual(mother.post("\(page)/request").location, "\(page)?done=active")
         }
     }
 
@@ -157,7 +161,7 @@ import Web
         try await palace.open()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            expect(try await mother.get(page), ["пока вы не выбрали", "value=\"forbidden\" checked", "name=\"born\""])
+            expectPage(try await mother.get(page), ["пока вы не выбрали", "value=\"forbidden\" checked", "name=\"born\""])
             for (form, error) in [
                 ([:], "Выберите один из трёх"), (["presence": "codeWord", "born": "2013-10-03"], "От 4 до 60"),
                 (["presence": "name"], "id=\"born-wrong\""),
@@ -169,36 +173,37 @@ import Web
             for form in [
                 ["presence": "forbidden"], ["presence": "codeWord", "word": "птица", "born": "2013-10-03"], ["presence": "codeWord"],
             ] {
-                #expect(try await mother.post("\(page)/protection", form).location == "\(page)?done=protected", "\(form)")
+                try await expectEqual(mother.post("\(page)/protection", form).location, "\(page)?done=protected", "\(form)")
             }
-            expect(try await mother.get(page), ["value=\"codeWord\" checked"], without: ["пока вы не выбрали", "name=\"born\"", "птица"])
-            #expect(try await ledger.published(CertificateTyped.self, about: school.masha).isEmpty)
+            expectPage(
+                try await mother.get(page), ["value=\"codeWord\" checked"], without: ["пока вы не выбрали", "name=\"born\"", "птица"])
+            try await expect(ledger.published(CertificateTyped.self, about: school.masha).isEmpty)
             try await palace.activate()
             let head = try await school.reader(palace.head, client)
-            #expect(try await head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status == .seeOther)
+            try await expectEqual(head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status, .seeOther)
 
-            #expect(try await mother.post("\(page)/address", ["address": "Лесная, 12"]).location == "\(page)?done=address")
-            expect(try await mother.get("\(page)?done=address"), ["id=\"convenient\" open", "Лесная, 12"])
+            try await expectEqual(mother.post("\(page)/address", ["address": "Лесная, 12"]).location, "\(page)?done=address")
+            expectPage(try await mother.get("\(page)?done=address"), ["id=\"convenient\" open", "Лесная, 12"])
             try await school.database.execute("update convenient_address set latitude = 55.7, longitude = 37.6, place = 'Дворец'")
-            #expect(try await mother.post("\(page)/address", ["address": "Лесная, 12"]).status == .seeOther)
-            #expect(try await school.database.rows("select place from convenient_address", as: String.self) == ["Дворец"])
+            try await expectEqual(mother.post("\(page)/address", ["address": "Лесная, 12"]).status, .seeOther)
+            try await expectEqual(school.database.rows("select place from convenient_address", as: String.self), ["Дворец"])
 
             let aunt = try await adult([.certificate], client)
-            expect(try await aunt.get(page), ["№ 0512345678", "кодовому слову"], without: ["name=\"presence\"", "Лесная"])
-            #expect(try await !aunt.get(page, accept: "application/json").body.contains("2013"))
+            expectPage(try await aunt.get(page), ["№ 0512345678", "кодовому слову"], without: ["name=\"presence\"", "Лесная"])
+            try await expect(!aunt.get(page, accept: "application/json").body.contains("2013"))
             let form = palace.form(["presence": "name", "certificate": "4702118635"])
             for path in [page, "\(page)/request", "\(page)/protection"] {
-                #expect(try await aunt.post(path, form).status.kind == .clientError, "\(path)")
+                try await expectEqual(aunt.post(path, form).status.kind, .clientError, "\(path)")
             }
-            #expect(try await school.database.rows("select presence from child_certificate", as: String.self) == ["codeWord"])
+            try await expectEqual(school.database.rows("select presence from child_certificate", as: String.self), ["codeWord"])
             for reader in [try await adult([.diary], client), try await school.reader(school.masha, client, isPupil: true)] {
-                for path in [page, "/journal/certificate"] { #expect(try await reader.get(path).status.kind == .clientError, "\(path)") }
+                for path in [page, "/journal/certificate"] { try await expectEqual(reader.get(path).status.kind, .clientError, "\(path)") }
             }
 
             // The released form saves the protection, and its number is a request.
-            #expect(try await mother.post(page, palace.form(["presence": "forbidden"])).location == "\(page)?done=activated")
-            #expect(try await mother.post(page, form).location == "\(page)?done=requested")
-            expect(try await mother.get(page), ["№ 0512345678", "4702118635", "value=\"name\" checked"])
+            try await expectEqual(mother.post(page, palace.form(["presence": "forbidden"])).location, "\(page)?done=activated")
+            try await expectEqual(mother.post(page, form).location, "\(page)?done=requested")
+            expectPage(try await mother.get(page), ["№ 0512345678", "4702118635", "value=\"name\" checked"])
         }
     }
 
@@ -210,25 +215,25 @@ import Web
         try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "1000")
             let now = try Palace.noon("2026-09-01")
-            expect(try await mother.get(card(id)), ["резервируются", sum(482_637), sum(100_000)], without: ["/consent"])
+            expectPage(try await mother.get(card(id)), ["резервируются", sum(482_637), sum(100_000)], without: ["/consent"])
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: now)
             let question = [sum(149_304), "10\u{a0}сентября"]
-            expect(try await mother.get(page), ["Ждёт ответа", card(id)] + question + ["№ 0512345678"], without: ["Ближайшие месяцы"])
-            expect(try await mother.get("/journal/contracts"), question)
-            expect(try await mother.get(card(id)), question + ["name=\"part\" value=\"1493.04\"", "Отказать", amount(36_717)])
-            #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=agreed")
+            expectPage(try await mother.get(page), ["Ждёт ответа", card(id)] + question + ["№ 0512345678"], without: ["Ближайшие месяцы"])
+            expectPage(try await mother.get("/journal/contracts"), question)
+            expectPage(try await mother.get(card(id)), question + ["name=\"part\" value=\"1493.04\"", "Отказать", amount(36_717)])
+            try await expectEqual(mother.post("\(card(id))/consent", ["part": "1493.04"]).location, "\(card(id))?done=agreed")
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: now)
             let year = CertificateYear(
                 year: 2026, chosenOn: Day("2026-09-01"), frozen: Money(kopecks: 333_333), reserved: Money(kopecks: 333_333))
             try await palace.activate(years: [year], version: 2)
-            expect(
+            expectPage(
                 try await mother.get(page),
                 [
                     "в резерве \(sum(333_333))", "больше не уменьшается", "Робототехника", "Ближайшие месяцы", amount(81_969),
                     amount(37_529),
                 ],
                 without: ["Ждёт ответа", "Если программа не выбрана"])
-            expect(
+            expectPage(
                 try await mother.get(card(id)),
                 [
                     "от 1\u{a0}сентября 2026", sum(482_637), sum(333_333), sum(149_304), amount(81_969), amount(83_788), amount(333_333),
@@ -237,13 +242,13 @@ import Web
                 ])
         }
         try await palace.on("2026-12-28") { [self] mother, head in
-            #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
+            try await expectEqual(head.post("\(palace.book)/prolongation").status, .seeOther)
             let id = try await waiting()
             try await ledger.reserveAll(at: try Palace.noon("2026-12-28"))
             try await palace.activate(years: [CertificateYear(year: 2027, reserved: Money(kopecks: 477_890))], version: 3)
             let question = ["12\u{a0}января", sum(477_890), sum(119_472)]
-            expect(try await mother.get(page), ["Ждёт ответа"] + question + ["Следующий год", sum(622_110), card(id), sum(477_890)])
-            expect(try await mother.get(card(id)), question + ["Отказать"], without: ["финансовый год"])
+            expectPage(try await mother.get(page), ["Ждёт ответа"] + question + ["Следующий год", sum(622_110), card(id), sum(477_890)])
+            expectPage(try await mother.get(card(id)), question + ["Отказать"], without: ["финансовый год"])
             let first = try await school.database.rows("select follows from study_contract where id = \(id)", as: UUID.self)[0]
             for path in [page, "/journal/contracts", card(first), card(id)] {
                 let log = StatementLog()
@@ -253,9 +258,9 @@ import Web
         }
         let next = card(try await school.database.rows("select id from study_contract where follows is not null", as: UUID.self)[0])
         try await palace.on("2027-03-10") { [self] mother, _ in
-            expect(try await mother.get(next), ["в конце этого месяца", "31\u{a0}марта", sum(189_890), sum(47_472)])
-            #expect(try await mother.post("\(next)/refusal").status == .seeOther)
-            expect(try await mother.get(next), ["10\u{a0}марта", "31\u{a0}марта"], without: ["/refusal"])
+            expectPage(try await mother.get(next), ["в конце этого месяца", "31\u{a0}марта", sum(189_890), sum(47_472)])
+            try await expectEqual(mother.post("\(next)/refusal").status, .seeOther)
+            expectPage(try await mother.get(next), ["10\u{a0}марта", "31\u{a0}марта"], without: ["/refusal"])
         }
     }
 
@@ -266,8 +271,8 @@ import Web
         try await palace.on("2026-11-20") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "5000")
             try await ledger.answer(try await ledger.request(id), .refused, refusal: .cap)
-            expect(try await mother.get(card(id)), ["Достигнут лимит"], without: ["id=\"price\"", "/refusal"])
-            expect(try await mother.get("/journal/contracts?tab=archive"), ["Достигнут лимит"])
+            expectPage(try await mother.get(card(id)), ["Достигнут лимит"], without: ["id=\"price\"", "/refusal"])
+            expectPage(try await mother.get("/journal/contracts?tab=archive"), ["Достигнут лимит"])
         }
         let contracts = (0..<4).map { _ in UUID.v7() }
         for (contract, child) in zip(contracts, [school.masha, .v7(), .v7(), .v7()]) {
@@ -292,8 +297,8 @@ import Web
             #expect(untouched == ["content": "", "teacher": "", "conditions": "", "results": ""])
             let empty = try await mother.post(rating, untouched)
             #expect(empty.status == .unprocessableContent && empty.body.contains("хотя бы один"))
-            #expect(try await mother.post(rating, untouched.merging(["teacher": "0", "results": "50"]) { $1 }).status == .seeOther)
-            expect(try await mother.get(card(contracts[0])), ["Работа педагога", "0\u{a0}%", "50\u{a0}%"], without: ["Помещения"])
+            try await expectEqual(mother.post(rating, untouched.merging(["teacher": "0", "results": "50"]) { $1 }).status, .seeOther)
+            expectPage(try await mother.get(card(contracts[0])), ["Работа педагога", "0\u{a0}%", "50\u{a0}%"], without: ["Помещения"])
         }
         let mean = try await school.database.read { [palace] in try ProgrammeRating.mean(of: palace.programme, in: $0) }
         #expect(mean?.rating.scores == [.content: 80, .teacher: 60] && mean?.families == 4)

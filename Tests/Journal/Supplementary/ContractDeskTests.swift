@@ -23,14 +23,14 @@ struct ContractDeskTests {
             try await school.database.execute("delete from pupil_birthday")
             let unknown: String = try await mother.get(palace.applying).body
             #expect(unknown.contains("name=\"born\"") && !unknown.contains("name=\"name\""))
-            #expect(try await mother.post(palace.applying, form).body.contains("id=\"born-wrong\""))
+            try await expect(mother.post(palace.applying, form).body.contains("id=\"born-wrong\""))
             try await school.database.execute(
                 "insert into pupil_birthday (person_id, born_on, version) values (\(school.masha), '2019-01-01', 1)")
             let young: String = try await mother.post(palace.applying, form).body
             #expect(young.contains("id=\"group-wrong\"") && young.contains("будет 7") && !young.contains("name=\"born\""))
             try await school.database.execute("update pupil_birthday set born_on = '2013-10-03'")
-            #expect(try await mother.get(palace.applying).body.contains("октября 2013"))
-            #expect(try await mother.post(palace.applying, form).status == .seeOther)
+            try await expect(mother.get(palace.applying).body.contains("октября 2013"))
+            try await expectEqual(mother.post(palace.applying, form).status, .seeOther)
             let filed: [StudyApplication] = try await school.database.read { try StudyApplication.found("true", in: $0) }
             #expect(filed.map(\.born.iso) == ["2013-10-03"] && filed.allSatisfy { $0.fullName.contains("Маша") })
         }
@@ -93,10 +93,10 @@ struct ContractDeskTests {
             let prolongation = "\(palace.book)/prolongation?\(group)"
             let ending = "\(palace.book)/\(id.text)/end?\(group)"
             #expect(one.contains(prolongation) && one.contains(ending))
-            #expect(try await head.post(ending, ["reason": "Переезд"]).location == "\(palace.book)?done=closed&\(group)")
+            try await expectEqual(head.post(ending, ["reason": "Переезд"]).location, "\(palace.book)?done=closed&\(group)")
             let none = "\(palace.book)?prolonged=0&full=0&\(group)"
-            #expect(try await head.post(prolongation, ["contract": id.text]).location == none)
-            #expect(try await head.get(none).body.contains("Новых продлений нет"))
+            try await expectEqual(head.post(prolongation, ["contract": id.text]).location, none)
+            try await expect(head.get(none).body.contains("Новых продлений нет"))
         }
     }
 }

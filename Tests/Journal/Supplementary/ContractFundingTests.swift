@@ -28,7 +28,7 @@ import Web
     /// The mother applies and the head confirms.
     private func confirmed(_ mother: Browser, _ head: Browser, agreed: String? = nil) async throws -> UUID {
         let form = palace.form(agreed.map { ["agreed-\(palace.group.text)": $0] } ?? [:])
-        #expect(try await mother.post(palace.applying, form).status == .seeOther)
+        try await expectEqual(mother.post(palace.applying, form).status, .seeOther)
         let application = try await filed()
         for _ in 1...2 {
             let answer = try await head.post("\(palace.desk)/\(application.text)/confirmation")
@@ -80,18 +80,18 @@ import Web
                 capped.body.contains("Достигнут лимит") && !capped.body.contains(sum(333_333)) && !capped.body.contains("name=\"agreed-"))
 
             #expect(page.body.contains("name=\"with-data\"") && !unknown.body.contains("name=\"with-data\""))
-            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
+            try await expectEqual(mother.post(palace.applying, palace.form()).status, .seeOther)
             let unshown = try await head.get(palace.desk).body
             #expect(unshown.contains("4702118635") && !unshown.contains("4510 123456"), "no page has shown her what goes with it")
             try await school.database.execute("delete from study_application")
 
             let sent = palace.form(["agreed-\(palace.group.text)": "1493.04", "with-data": "yes"])
-            #expect(try await mother.post(palace.applying, sent).status == .seeOther)
+            try await expectEqual(mother.post(palace.applying, sent).status, .seeOther)
             let application = try await filed().text
             let own = try await mother.get("/journal/children/\(school.masha.text)/applications/\(application)")
             Palace.isWhole(own)
             #expect(own.body.contains(sum(149_304)) && own.body.contains("4510 123456") && own.body.contains("8\u{a0}сентября"))
-            #expect(try await head.get("/journal/applications").location == palace.desk)
+            try await expectEqual(head.get("/journal/applications").location, palace.desk)
             let desk = try await head.get(palace.desk)
             Palace.isWhole(desk)
             for text in [
@@ -100,7 +100,7 @@ import Web
                 #expect(desk.body.contains(text), "\(text)")
             }
             #expect(!desk.body.contains("0512345678"), "what was typed is not the child's number")
-            #expect(try await head.post("\(palace.desk)/\(application)/confirmation").location == "\(palace.desk)?done=inactive")
+            try await expectEqual(head.post("\(palace.desk)/\(application)/confirmation").location, "\(palace.desk)?done=inactive")
         }
         try await palace.on("2026-09-09") { [self] _, head in
             let desk = try await head.get(palace.desk)
@@ -115,10 +115,10 @@ import Web
         try await palace.activate(school.egor, number: "4702118635")
         try await palace.on("2026-09-30") { [self] mother, head in
             let id = try await confirmed(mother, head, agreed: "5000")
-            #expect(try await stays().isEmpty)
-            #expect(try await ledger.published(EnrolmentChanged.self, about: id).isEmpty)
-            #expect(try await head.get(palace.desk).body.contains("средства резервируются"))
-            #expect(try await mother.get(palace.applying).body.contains("сейчас мест нет"))
+            try await expect(stays().isEmpty)
+            try await expect(ledger.published(EnrolmentChanged.self, about: id).isEmpty)
+            try await expect(head.get(palace.desk).body.contains("средства резервируются"))
+            try await expect(mother.get(palace.applying).body.contains("сейчас мест нет"))
             let egors = UUID.v7()
             try await school.database.execute(
                 """
@@ -126,20 +126,20 @@ import Web
                     filed_by, filed_at)
                 values (\(egors), \(palace.group), \(palace.id), \(school.egor), '', 'Агапов Егор', '2013-01-01', false, \(UUID.v7()), now())
                 """)
-            #expect(try await head.post("\(palace.desk)/\(egors.text)/confirmation").location == "\(palace.desk)?done=full")
+            try await expectEqual(head.post("\(palace.desk)/\(egors.text)/confirmation").location, "\(palace.desk)?done=full")
 
             try await school.database.execute("update programme set price = 5, hours = 1, payment = 'paid'")
-            #expect(try await ledger.round(at: Date()) == 0)
-            #expect(try await ledger.round(at: Date() + FundingRequests.patience + 1) == 1, "unanswered, it is sent again")
+            try await expectEqual(ledger.round(at: Date()), 0)
+            try await expectEqual(ledger.round(at: Date() + FundingRequests.patience + 1), 1, "unanswered, it is sent again")
             let requests = try await ledger.published(FundingRequested.self, about: id)
             #expect(requests.map(\.version) == [1, 1] && requests.allSatisfy { $0.wholePrice.kopecks == 1_080_000 && $0.hours == 72 })
             let request = try await ledger.request(id)
             #expect(request.agreedParentsPart == Money(roubles: 5000) && request.guardianID == school.mother)
             for _ in 1...2 { try await ledger.answer(request, at: try Palace.noon("2026-10-02")) }
-            #expect(try await stays() == ["2026-09-30 2026-12-31"])
+            try await expectEqual(stays(), ["2026-09-30 2026-12-31"])
             let told = try await ledger.published(EnrolmentChanged.self, about: id)
             #expect(told.map(\.state) == [.enrolled] && told.allSatisfy { $0.isCertified && $0.day.iso == "2026-10-02" })
-            #expect(try await ledger.round(at: Date() + 3 * FundingRequests.patience) == 0)
+            try await expectEqual(ledger.round(at: Date() + 3 * FundingRequests.patience), 0)
         }
     }
 
@@ -153,22 +153,22 @@ import Web
             for seen in [try await mother.get(card(refused)), try await head.get(palace.desk), try await head.get(palace.book)] {
                 #expect(seen.body.contains("Достигнут лимит"))
             }
-            #expect(try await ledger.published(FundingRequested.self, about: refused).count == 1)
+            try await expectEqual(ledger.published(FundingRequested.self, about: refused).count, 1)
             try await ledger.answer(try await ledger.request(refused), .reserved, version: 2)
-            #expect(try await ledger.request(refused).isWithdrawn, "what Ledger reserves on second thought goes back")
+            try await expect(ledger.request(refused).isWithdrawn, "what Ledger reserves on second thought goes back")
 
             let withdrawn = try await confirmed(mother, head)
             let first = try await ledger.request(withdrawn)
-            #expect(try await mother.post("\(card(withdrawn))/refusal").location == "\(card(withdrawn))?done=refused")
+            try await expectEqual(mother.post("\(card(withdrawn))/refusal").location, "\(card(withdrawn))?done=refused")
             try await ledger.answer(first, .reserved)
             let last = try await ledger.request(withdrawn)
             #expect(last.isWithdrawn && last.version == 2)
 
             let rejected = try await confirmed(mother, head)
-            #expect(try await head.post("\(palace.book)/\(rejected.text)/end", ["reason": "Ошибка"]).status == .seeOther)
-            #expect(try await stays().isEmpty)
+            try await expectEqual(head.post("\(palace.book)/\(rejected.text)/end", ["reason": "Ошибка"]).status, .seeOther)
+            try await expect(stays().isEmpty)
             for (id, states) in [(refused, []), (withdrawn, []), (rejected, [EnrolmentState.rejected])] {
-                #expect(try await ledger.published(EnrolmentChanged.self, about: id).map(\.state) == states)
+                try await expectEqual(ledger.published(EnrolmentChanged.self, about: id).map(\.state), states)
             }
         }
     }
@@ -181,31 +181,31 @@ import Web
         try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: september)
-            #expect(try await head.get(palace.desk).body.contains("по 10\u{a0}сентября"))
+            try await expect(head.get(palace.desk).body.contains("по 10\u{a0}сентября"))
             try await ledger.round(at: september + 9 * 86_400)
-            #expect(try await contract(id).failure == nil)
+            try await expect(contract(id).failure == nil)
             try await ledger.round(at: september + 10 * 86_400)
-            #expect(try await contract(id).failure == .unanswered)
-            #expect(try await ledger.request(id).isWithdrawn)
-            #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=changed")
+            try await expectEqual(contract(id).failure, .unanswered)
+            try await expect(ledger.request(id).isWithdrawn)
+            try await expectEqual(mother.post("\(card(id))/consent", ["part": "1493.04"]).location, "\(card(id))?done=changed")
             let again = try await confirmed(mother, head, agreed: "1493.03")
             try await ledger.answer(try await ledger.request(again), balance: 333_333, at: september)
         }
         try await palace.on("2026-09-08") { [self] mother, head in
             let id = try await school.database.rows("select id from study_contract where closed_on is null", as: UUID.self)[0]
             let first = try await ledger.request(id)
-            #expect(try await head.post("\(card(id))/consent", ["part": "1493.04"]).status == .notFound)
-            #expect(try await mother.post("\(card(id))/consent", ["part": "1000"]).location == "\(card(id))?done=changed")
+            try await expectEqual(head.post("\(card(id))/consent", ["part": "1493.04"]).status, .notFound)
+            try await expectEqual(mother.post("\(card(id))/consent", ["part": "1000"]).location, "\(card(id))?done=changed")
             for _ in 1...2 {
-                #expect(try await mother.post("\(card(id))/consent", ["part": "1493.04"]).location == "\(card(id))?done=agreed")
+                try await expectEqual(mother.post("\(card(id))/consent", ["part": "1493.04"]).location, "\(card(id))?done=agreed")
             }
             // Ledger's word about the first request comes once more, as it does when Ledger says everything again.
             try await ledger.answer(first, balance: 333_333, version: 2)
-            #expect(try await contract(id).term.waitsFor == .ledger)
+            try await expectEqual(contract(id).term.waitsFor, .ledger)
             let second = try await ledger.request(id)
             #expect(second.version == 2 && second.agreedParentsPart.kopecks == 149_304 && second.from.iso == "2026-09-08")
             try await ledger.answer(second, balance: 333_333, version: 3)
-            #expect(try await stays() == ["2026-09-08 2026-12-31"])
+            try await expectEqual(stays(), ["2026-09-08 2026-12-31"])
         }
     }
 
@@ -225,33 +225,33 @@ import Web
                 ("2026-12-01", "10", .unprocessableContent), ("2026-11-01", "101", .unprocessableContent), ("2026-11-01", "50", .seeOther),
             ] {
                 let form = ["month": month, "percent": percent, "whole-group": percent == "50" ? "yes" : ""]
-                #expect(try await head.post("\(own)/undelivered", form).status == status, "\(month) \(percent)")
+                try await expectEqual(head.post("\(own)/undelivered", form).status, status, "\(month) \(percent)")
             }
             let shares = try await ledger.request(id)
             #expect(shares.version == 3 && shares.undelivered.map { "\($0.month) \($0.percent)" } == ["2026-10-01 25", "2026-11-01 50"])
 
             try await school.database.execute("update programme set price = 1080001")
-            #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?prolonged=1&full=0&held=1")
+            try await expectEqual(head.post("\(palace.book)/prolongation").location, "\(palace.book)?prolonged=1&full=0&held=1")
             let dearer = try await ledger.request(.derived(from: id, "prolonged"))
             #expect(dearer.agreedParentsPart == .zero)
             try await ledger.answer(dearer, .refused, refusal: .noNominal)
             try await school.database.execute("update programme set price = 1080000")
-            #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?prolonged=1&full=0&held=1")
+            try await expectEqual(head.post("\(palace.book)/prolongation").location, "\(palace.book)?prolonged=1&full=0&held=1")
             let next = UUID.derived(from: id, "prolonged 2")
-            #expect(try await ledger.request(next).agreedParentsPart.kopecks == 119_472)
+            try await expectEqual(ledger.request(next).agreedParentsPart.kopecks, 119_472)
             try await ledger.reserveAll(at: try Palace.noon("2026-11-23"))
-            #expect(try await ledger.published(EnrolmentChanged.self, about: next).map(\.objectionUntil?.iso) == ["2026-11-30"])
-            #expect(try await stays() == ["2026-09-01 2027-05-31"])
+            try await expectEqual(ledger.published(EnrolmentChanged.self, about: next).map(\.objectionUntil?.iso), ["2026-11-30"])
+            try await expectEqual(stays(), ["2026-09-01 2027-05-31"])
 
             for done in ["terminated&detail=ending", "over"] {
-                #expect(try await mother.post("\(card(id))/refusal").location == "\(card(id))?done=\(done)")
+                try await expectEqual(mother.post("\(card(id))/refusal").location, "\(card(id))?done=\(done)")
             }
-            #expect(try await stays() == ["2026-09-01 2026-11-30"])
+            try await expectEqual(stays(), ["2026-09-01 2026-11-30"])
             let ended = try await ledger.request(id)
             let prolongation = try await ledger.request(next)
             #expect(ended.endsOn?.iso == "2026-11-30" && !ended.isWithdrawn && prolongation.isWithdrawn)
-            #expect(try await ledger.published(EnrolmentChanged.self, about: id).last?.until.iso == "2026-11-30")
-            #expect(try await mother.post(palace.applying, palace.form()).body.contains("уже есть договор"))
+            try await expectEqual(ledger.published(EnrolmentChanged.self, about: id).last?.until.iso, "2026-11-30")
+            try await expect(mother.post(palace.applying, palace.form()).body.contains("уже есть договор"))
         }
     }
 
@@ -262,13 +262,13 @@ import Web
         try await palace.on("2026-09-01") { [self] mother, head in
             let id = try await confirmed(mother, head)
             try await ledger.answer(try await ledger.request(id), balance: 333_333, at: try Palace.noon("2026-09-01"))
-            #expect(try await head.get(palace.desk).body.contains("на которую согласилась семья"))
+            try await expect(head.get(palace.desk).body.contains("на которую согласилась семья"))
             // As after an enrolment on the organisation's initiative.
             try await school.database.execute("update contract_funding set guardian_id = null")
-            #expect(try await head.get(palace.desk).body.contains("Нужно согласие родителей на доплату"))
-            #expect(try await mother.get(card(id)).body.contains("Ребёнка записала организация"))
-            #expect(try await mother.post("\(card(id))/refusal").status == .seeOther)
-            #expect(try await head.get(palace.book).body.contains("По решению семьи"))
+            try await expect(head.get(palace.desk).body.contains("Нужно согласие родителей на доплату"))
+            try await expect(mother.get(card(id)).body.contains("Ребёнка записала организация"))
+            try await expectEqual(mother.post("\(card(id))/refusal").status, .seeOther)
+            try await expect(head.get(palace.book).body.contains("По решению семьи"))
         }
     }
 
@@ -279,7 +279,7 @@ import Web
         try await palace.on("2026-09-01") { [self] mother, head in
             _ = try await confirmed(mother, head, agreed: "1493.04")
             try await ledger.reserveAll()
-            #expect(try await !head.get(palace.desk).body.contains("не продлено"))
+            try await expect(!head.get(palace.desk).body.contains("не продлено"))
         }
         try await palace.on("2026-12-28") { [self] _, head in
             let desk: Browser.Seen = try await head.get(palace.desk)
@@ -295,15 +295,15 @@ import Web
         let first: UUID = try await school.database.rows("select id from study_contract", as: UUID.self)[0]
         let next: UUID = .derived(from: first, "prolonged")
         try await palace.on("2026-12-26") { [self] _, head in
-            #expect(try await head.post("\(palace.book)/prolongation").status == .seeOther)
+            try await expectEqual(head.post("\(palace.book)/prolongation").status, .seeOther)
             let desk: String = try await head.get(palace.desk).body
             #expect(!desk.contains("не продлено"))
         }
         try await ledger.answer(try await ledger.request(next), .needsConsent, at: try Palace.noon("2026-12-26"))
         try await ledger.round(at: try Palace.noon("2027-01-13"))
-        #expect(try await contract(next).failure == nil)
+        try await expect(contract(next).failure == nil)
         try await ledger.round(at: try Palace.noon("2027-01-14"))
-        #expect(try await contract(next).failure == .unanswered)
+        try await expectEqual(contract(next).failure, .unanswered)
     }
 
     @Test("a pupil who leaves his school stops paying with the month")
@@ -320,7 +320,7 @@ import Web
                 try Directory.apply([Told(gone)], in: tx)
                 try WhenPupilLeaves.react(to: [school.masha], at: School.noon, in: tx, school.outbox)
             }
-            #expect(try await ledger.request(id).endsOn?.iso == "2026-11-30")
+            try await expectEqual(ledger.request(id).endsOn?.iso, "2026-11-30")
         }
     }
 
@@ -351,15 +351,15 @@ import Web
                 """)
         }
         try await palace.on("2026-11-20") { [self] mother, head in
-            #expect(try await mother.get(palace.applying).body.contains("столько бюджетных программ"))
-            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
+            try await expect(mother.get(palace.applying).body.contains("столько бюджетных программ"))
+            try await expectEqual(mother.post(palace.applying, palace.form()).status, .seeOther)
             let application = try await filed()
             let confirmation = "\(palace.desk)/\(application.text)/confirmation"
-            #expect(try await head.post(confirmation).location == "\(palace.desk)?done=programmes")
-            #expect(try await mother.post("\(card(running))/refusal").location == "\(card(running))?done=terminated")
-            #expect(try await head.post(confirmation).location == "\(palace.desk)?done=confirmed")
-            #expect(try await stays() == ["2026-11-20 2026-12-31"])
-            #expect(try await ledger.published(FundingRequested.self, about: .derived(from: application, "contract")).isEmpty)
+            try await expectEqual(head.post(confirmation).location, "\(palace.desk)?done=programmes")
+            try await expectEqual(mother.post("\(card(running))/refusal").location, "\(card(running))?done=terminated")
+            try await expectEqual(head.post(confirmation).location, "\(palace.desk)?done=confirmed")
+            try await expectEqual(stays(), ["2026-11-20 2026-12-31"])
+            try await expect(ledger.published(FundingRequested.self, about: .derived(from: application, "contract")).isEmpty)
         }
     }
 }

@@ -36,7 +36,7 @@ import Testing
             ("2020-02-29", "2027-03-01", 7),
         ])
     func age(born: String, on: String, years: Int) throws {
-        #expect(AppliedGroup.age(born: try Self.day(born), on: try Self.day(on)) == years)
+        expectEqual(AppliedGroup.age(born: try Self.day(born), on: try Self.day(on)), years)
     }
 }
 

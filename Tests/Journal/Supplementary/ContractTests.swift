@@ -47,7 +47,7 @@ import Web
                 let sent = try await mother.post(palace.applying, palace.form(["once": "1"]))
                 #expect(sent.location == "/journal/contracts?tab=waiting&done=applied")
             }
-            #expect(try await count("study_application") == 1)
+            try await expectEqual(count("study_application"), 1)
             let waiting = try await mother.get("/journal/contracts")
             Palace.isWhole(waiting)
             #expect(waiting.body.contains("Робототехника") && waiting.body.contains("подана, ждёт ответа"))
@@ -57,24 +57,24 @@ import Web
             Palace.isWhole(desk)
             for text in ["Белова Маша Петровна", "13 лет", "сертификат не активирован"] { #expect(desk.body.contains(text), "\(text)") }
             #expect(!desk.body.contains("0512345678"), "a typed number is a request to the keeper")
-            #expect(try await ledger.published(CertificateTyped.self, about: school.masha).map(\.number) == ["0512345678"])
+            try await expectEqual(ledger.published(CertificateTyped.self, about: school.masha).map(\.number), ["0512345678"])
             let one = "\(palace.desk)/\(try await newest("study_application"))"
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
-            #expect(try await count("study_contract") == 0)
+            try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=inactive")
+            try await expectEqual(count("study_contract"), 0)
 
             Palace.isWhole(try await mother.get(settings))
             let unsaid = try await mother.post(settings, palace.form())
             #expect(unsaid.status == .unprocessableContent && unsaid.body.contains("Выберите один из трёх способов"))
             let wordless = try await mother.post(settings, palace.form(["presence": "codeWord"]))
             #expect(wordless.status == .unprocessableContent && wordless.body.contains("От 4 до 60 знаков"))
-            #expect(try await mother.post(settings, palace.form(["presence": "forbidden"])).status == .seeOther)
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=inactive")
+            try await expectEqual(mother.post(settings, palace.form(["presence": "forbidden"])).status, .seeOther)
+            try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=inactive")
             try await palace.activate()
-            #expect(try await head.get(palace.desk).body.contains("0512345678"))
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed&detail=held")
+            try await expect(head.get(palace.desk).body.contains("0512345678"))
+            try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=confirmed&detail=held")
             try await ledger.reserveAll()
-            #expect(try await head.post("\(one)/confirmation").location == "\(palace.desk)?done=confirmed")
-            #expect(try await count("study_contract") == 1)
+            try await expectEqual(head.post("\(one)/confirmation").location, "\(palace.desk)?done=confirmed")
+            try await expectEqual(count("study_contract"), 1)
             let days = try await school.database.rows("select from_on, until_on from study_group_member", as: Day.self, Day.self)
             #expect(days.map { "\($0.0) \($0.1)" } == ["2026-11-20 2026-12-31"], "money of a certificate is of one year")
             let active = try await mother.get("/journal/contracts")
@@ -83,7 +83,7 @@ import Web
             let shown = try await mother.get(card)
             Palace.isWhole(shown)
             #expect(shown.body.contains("Дворец творчества") && shown.body.contains("Прекратить обучение"))
-            #expect(try await mother.get("/journal/children/\(school.masha.text)/clubs").body.contains("Робототехника"))
+            try await expect(mother.get("/journal/children/\(school.masha.text)/clubs").body.contains("Робототехника"))
             let again = try await mother.post(palace.applying, palace.form(["once": "2"]))
             #expect(again.status == .unprocessableContent && again.body.contains("уже есть договор"))
 
@@ -91,7 +91,7 @@ import Web
             let group = "/journal/groups/\(palace.group.text)"
             Palace.isWhole(try await head.get(group))
             for path in ["\(group)/pupils/\(school.masha.text)/end", "\(group)/end"] {
-                #expect(try await head.post(path).status == .conflict, "\(path)")
+                try await expectEqual(head.post(path).status, .conflict, "\(path)")
             }
         }
     }
@@ -102,38 +102,38 @@ import Web
         try await palace.activate()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
+            try await expectEqual(mother.post(palace.applying, palace.form()).status, .seeOther)
+            try await expectEqual(mother.post(settings, palace.form(["presence": "name"])).status, .seeOther)
             let head = try await school.reader(palace.head, client)
             let stranger = try await school.reader(palace.otherHead, client)
             let application = try await newest("study_application")
-            #expect(try await stranger.get(palace.desk).status == .notFound)
+            try await expectEqual(stranger.get(palace.desk).status, .notFound)
             let own = "/journal/schools/\(palace.other.text)/applications"
             let seen = try await stranger.get(own)
             Palace.isWhole(seen)
             #expect(!seen.body.contains("Белова") && !seen.body.contains("0512345678"))
-            #expect(try await stranger.post("\(own)/\(application)/confirmation").status == .notFound)
-            #expect(try await stranger.post("\(own)/\(application)/rejection", ["reason": "нет"]).status == .notFound)
-            #expect(try await head.post("\(palace.desk)/\(application)/confirmation").status == .seeOther)
+            try await expectEqual(stranger.post("\(own)/\(application)/confirmation").status, .notFound)
+            try await expectEqual(stranger.post("\(own)/\(application)/rejection", ["reason": "нет"]).status, .notFound)
+            try await expectEqual(head.post("\(palace.desk)/\(application)/confirmation").status, .seeOther)
             let contract = try await newest("study_contract")
             let ending = "/journal/schools/\(palace.other.text)/study-contracts/\(contract)/end"
-            #expect(try await stranger.post(ending, ["reason": "x"]).status == .notFound)
+            try await expectEqual(stranger.post(ending, ["reason": "x"]).status, .notFound)
             let sheet = "/journal/schools/\(palace.other.text)/study-contracts/\(contract)"
-            #expect(try await stranger.get(sheet).status == .notFound)
-            #expect(try await stranger.post("\(sheet)/undelivered", ["month": "2026-11-01", "percent": "5"]).status == .notFound)
+            try await expectEqual(stranger.get(sheet).status, .notFound)
+            try await expectEqual(stranger.post("\(sheet)/undelivered", ["month": "2026-11-01", "percent": "5"]).status, .notFound)
             let family = "/journal/children/\(school.masha.text)"
             for reader in [
                 try await school.reader(school.otherMother, client), try await school.reader(school.masha, client, isPupil: true),
                 try await school.reader(school.classTeacher, client), head,
             ] {
                 for path in ["\(family)/applications/\(application)", "\(family)/contracts/\(contract)", "\(family)/certificate"] {
-                    #expect(try await reader.get(path).status == .notFound, "\(path)")
+                    try await expectEqual(reader.get(path).status, .notFound, "\(path)")
                 }
-                #expect(try await reader.post("\(family)/contracts/\(contract)/refusal").status == .notFound)
+                try await expectEqual(reader.post("\(family)/contracts/\(contract)/refusal").status, .notFound)
             }
             // Another family's child cannot be applied for.
             let other = try await school.reader(school.otherMother, client)
-            #expect(try await other.post(palace.applying, palace.form()).status == .notFound)
+            try await expectEqual(other.post(palace.applying, palace.form()).status, .notFound)
         }
     }
 
@@ -143,7 +143,7 @@ import Web
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let head = try await school.reader(palace.head, client)
-            #expect(try await mother.post(palace.applying, palace.form(["once": "1"])).status == .seeOther)
+            try await expectEqual(mother.post(palace.applying, palace.form(["once": "1"])).status, .seeOther)
             let first = try await newest("study_application")
             let silent = try await head.post("\(palace.desk)/\(first)/rejection", ["reason": " "])
             #expect(silent.status == .unprocessableContent && silent.body.contains("<details open>"))
@@ -153,13 +153,13 @@ import Web
             let read = try await mother.get("\(card)/\(first)")
             Palace.isWhole(read)
             #expect(read.body.contains("Нужна справка врача") && !read.body.contains("Отозвать"))
-            #expect(try await mother.get("/journal/contracts?tab=archive").body.contains("заявка отклонена"))
-            #expect(try await mother.post(palace.applying, palace.form(["once": "2"])).status == .seeOther)
+            try await expect(mother.get("/journal/contracts?tab=archive").body.contains("заявка отклонена"))
+            try await expectEqual(mother.post(palace.applying, palace.form(["once": "2"])).status, .seeOther)
             let second = try await school.database.rows("select id from study_application where state = 'filed'", as: UUID.self)[0].text
             for _ in 1...2 {
-                #expect(try await mother.post("\(card)/\(second)/withdrawal").location?.hasSuffix("done=withdrawn") == true)
+                try await expectEqual(mother.post("\(card)/\(second)/withdrawal").location?.hasSuffix("done=withdrawn"), true)
             }
-            #expect(try await head.post("\(palace.desk)/\(second)/confirmation").location?.hasSuffix("done=decided") == true)
+            try await expectEqual(head.post("\(palace.desk)/\(second)/confirmation").location?.hasSuffix("done=decided"), true)
         }
     }
 
@@ -175,37 +175,37 @@ import Web
                 try await school.database.execute("delete from presence_try")
                 return try await head.post(enrolment, palace.form(changes))
             }
-            #expect(try await head.get(palace.desk).body.contains(#"id="enrolment">"#))
+            try await expect(head.get(palace.desk).body.contains(#"id="enrolment">"#))
             let refusal = "зачислить ребёнка нельзя"
-            #expect(try await enrol().body.contains(refusal), "nobody knows the certificate")
-            #expect(try await enrol().body.contains(#"id="enrolment" open>"#))
+            try await expect(enrol().body.contains(refusal), "nobody knows the certificate")
+            try await expect(enrol().body.contains(#"id="enrolment" open>"#))
             try await palace.activate()
             for (presence, word) in [("forbidden", ""), ("name", ""), ("codeWord", "Синяя птица")] {
-                #expect(try await mother.post(settings, palace.form(["presence": presence, "word": word])).status == .seeOther)
-                #expect(try await enrol().body.contains(refusal), "\(presence)")
+                try await expectEqual(mother.post(settings, palace.form(["presence": presence, "word": word])).status, .seeOther)
+                try await expect(enrol().body.contains(refusal), "\(presence)")
             }
             let kept = try await school.database.rows("select code_word_hash from child_certificate", as: String.self)
             #expect(kept[0].hasPrefix("$argon2id$"))
-            #expect(try await enrol(["word": "жар-птица"]).body.contains(refusal))
-            #expect(try await enrol(["word": "синяя  Птица", "name": "Белова Даша Петровна"]).body.contains(refusal))
+            try await expect(enrol(["word": "жар-птица"]).body.contains(refusal))
+            try await expect(enrol(["word": "синяя  Птица", "name": "Белова Даша Петровна"]).body.contains(refusal))
             // An empty word keeps the one that was set.
-            #expect(try await mother.post(settings, palace.form(["presence": "codeWord", "word": ""])).status == .seeOther)
-            #expect(
-                try await enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed&detail=held")
-                    == true)
+            try await expectEqual(mother.post(settings, palace.form(["presence": "codeWord", "word": ""])).status, .seeOther)
+            try await expectEqual(
+                enrol(["word": "синяя  Птица", "name": "белова маша петровна"]).location?.hasSuffix("done=confirmed&detail=held"),
+                true)
             let made = try #require(UUID(uuidString: try await newest("study_contract")))
-            #expect(try await ledger.request(made).agreedParentsPart == .zero)
+            try await expectEqual(ledger.request(made).agreedParentsPart, .zero)
             let origin = try await mother.visit("/journal/children/\(school.masha.text)/contracts/\(try await newest("study_contract"))")
             #expect(origin.body.contains("Ребёнка зачислила организация"))
 
             // By the name alone, where the family has applied before.
             try await school.database.execute("delete from study_contract")
             try await school.database.execute("delete from study_application")
-            #expect(try await mother.post(settings, palace.form(["presence": "name"])).status == .seeOther)
-            #expect(try await enrol().body.contains(refusal))
-            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await enrol().location?.hasSuffix("done=confirmed&detail=held") == true)
-            #expect(try await count("study_application") == 1, "the wish that waited is the one that is confirmed")
+            try await expectEqual(mother.post(settings, palace.form(["presence": "name"])).status, .seeOther)
+            try await expect(enrol().body.contains(refusal))
+            try await expectEqual(mother.post(palace.applying, palace.form()).status, .seeOther)
+            try await expectEqual(enrol().location?.hasSuffix("done=confirmed&detail=held"), true)
+            try await expectEqual(count("study_application"), 1, "the wish that waited is the one that is confirmed")
         }
     }
 
@@ -220,16 +220,16 @@ import Web
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let head = try await school.reader(palace.head, client)
-            #expect(try await mother.post(settings, palace.form(["presence": "codeWord", "word": "птица"])).status == .seeOther)
+            try await expectEqual(mother.post(settings, palace.form(["presence": "codeWord", "word": "птица"])).status, .seeOther)
             for number in 1...6 {
                 let tried = try await head.post("\(palace.desk)/enrolment", palace.form(["word": "слово \(number)"]))
                 #expect(tried.status == .unprocessableContent && tried.body.contains("Слишком много попыток") == (number > 5), "\(number)")
             }
-            #expect(try await head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status == .unprocessableContent)
+            try await expectEqual(head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status, .unprocessableContent)
         }
         try await school.serve(at: School.noon + 16 * 60) { [self] client in
             let head = try await school.reader(palace.head, client)
-            #expect(try await head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status == .seeOther)
+            try await expectEqual(head.post("\(palace.desk)/enrolment", palace.form(["word": "птица"])).status, .seeOther)
         }
     }
 
@@ -239,17 +239,17 @@ import Web
         try await palace.activate()
         try await school.serve { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.post(palace.applying, palace.form()).status == .seeOther)
-            #expect(try await mother.post(settings, palace.form(["presence": "forbidden"])).status == .seeOther)
+            try await expectEqual(mother.post(palace.applying, palace.form()).status, .seeOther)
+            try await expectEqual(mother.post(settings, palace.form(["presence": "forbidden"])).status, .seeOther)
             let head = try await school.reader(palace.head, client)
-            #expect(try await head.post("\(palace.desk)/\(try await newest("study_application"))/confirmation").status == .seeOther)
+            try await expectEqual(head.post("\(palace.desk)/\(try await newest("study_application"))/confirmation").status, .seeOther)
         }
         try await ledger.reserveAll()
         try await school.serve(at: try Palace.noon("2026-12-28")) { [self] client in
             let head = try await school.reader(palace.head, client)
             Palace.isWhole(try await head.get(palace.book))
             for outcome in ["prolonged=1&full=0&held=1", "prolonged=0&full=0"] {
-                #expect(try await head.post("\(palace.book)/prolongation").location == "\(palace.book)?\(outcome)")
+                try await expectEqual(head.post("\(palace.book)/prolongation").location, "\(palace.book)?\(outcome)")
             }
             try await ledger.reserveAll(at: try Palace.noon("2026-12-28"))
             Palace.isWhole(try await head.get("\(palace.book)?prolonged=1&full=0"))
@@ -264,37 +264,37 @@ import Web
                 Palace.isWhole(seen)
                 #expect(seen.body.contains(state), "\(day)")
                 #expect(seen.body.contains("по 12\u{a0}января") == (state != "действует"), "\(day)")
-                #expect(try await mother.get("/journal/contracts").body.contains(state), "\(day)")
+                try await expect(mother.get("/journal/contracts").body.contains(state), "\(day)")
             }
         }
         try await school.serve(at: try Palace.noon("2027-03-10")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get("\(card)/rating").status == .notFound, "study is not over")
+            try await expectEqual(mother.get("\(card)/rating").status, .notFound, "study is not over")
             for done in ["terminated&detail=ending", "over"] {
-                #expect(try await mother.post("\(card)/refusal").location == "\(card)?done=\(done)")
+                try await expectEqual(mother.post("\(card)/refusal").location, "\(card)?done=\(done)")
             }
             let members = try await school.database.rows("select until_on from study_group_member", as: Day.self)
             #expect(members.map(\.iso) == ["2027-03-31"])
-            #expect(try await mother.get("\(card)/rating").status == .notFound, "the month is studied to its end")
+            try await expectEqual(mother.get("\(card)/rating").status, .notFound, "the month is studied to its end")
         }
         try await school.serve(at: try Palace.noon("2027-03-31")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             Palace.isWhole(try await mother.get("\(card)/rating"))
             let scores = ["content": "80", "teacher": "100", "conditions": "0", "results": "55"]
-            #expect(try await mother.post("\(card)/rating", scores.merging(["results": "101"]) { $1 }).status == .badRequest)
-            #expect(try await mother.post("\(card)/rating", scores).location == "\(card)?done=rated")
+            try await expectEqual(mother.post("\(card)/rating", scores.merging(["results": "101"]) { $1 }).status, .badRequest)
+            try await expectEqual(mother.post("\(card)/rating", scores).location, "\(card)?done=rated")
             let rated = try await mother.get(card)
             Palace.isWhole(rated)
             #expect(rated.body.contains("55\u{a0}%") && rated.body.contains("Изменить оценку"))
         }
         try await school.serve(at: try Palace.noon("2027-04-30")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.post("\(card)/rating", Self.scores("1")).status == .seeOther)
+            try await expectEqual(mother.post("\(card)/rating", Self.scores("1")).status, .seeOther)
         }
         try await school.serve(at: try Palace.noon("2027-05-01")) { [self] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.post("\(card)/rating", Self.scores("2")).status == .conflict)
-            #expect(try await mother.get(card).body.contains("1\u{a0}%"))
+            try await expectEqual(mother.post("\(card)/rating", Self.scores("2")).status, .conflict)
+            try await expect(mother.get(card).body.contains("1\u{a0}%"))
         }
         let told = try await school.database.rows(
             "select convert_from(body, 'UTF8') from outbox where type = 'journal.enrolment.changed.v1' order by seq", as: String.self)

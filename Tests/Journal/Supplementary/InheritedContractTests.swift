@@ -72,14 +72,14 @@ private let before = JournalService.migrations.map { series in
 
         try await palace.activate()
         try await ledger.setTerms(years: [nextMonth.year: 1_000_000])
-        #expect(try await ledger.round(at: Date()) == 1, "the other child has no nominal yet")
+        try await expectEqual(ledger.round(at: Date()), 1, "the other child has no nominal yet")
         let request = try await ledger.request(running)
         #expect(request.chargedFrom == nextMonth && request.agreedParentsPart == .zero && request.hours > 200)
         try await ledger.answer(request, .reserved)
-        #expect(try await ledger.round(at: try Palace.noon(nextMonth.iso)) == 0, "Ledger would decide on nothing, once and for all")
-        #expect(try await ledger.published(FundingRequested.self, about: running).count == 1)
-        #expect(try await ledger.round(at: try Palace.noon((last + 1).iso)) == 0)
-        #expect(try await database.rows("select contract_id from contract_funding", as: UUID.self) == [running], "the other one is over")
+        try await expectEqual(ledger.round(at: try Palace.noon(nextMonth.iso)), 0, "Ledger would decide on nothing, once and for all")
+        try await expectEqual(ledger.published(FundingRequested.self, about: running).count, 1)
+        try await expectEqual(ledger.round(at: try Palace.noon((last + 1).iso)), 0)
+        try await expectEqual(database.rows("select contract_id from contract_funding", as: UUID.self), [running], "the other one is over")
     }
 
     @Test("what an earlier version stores after the migration goes on too, and is paid from the month in which the nominal is set")
@@ -105,15 +105,15 @@ private let before = JournalService.migrations.map { series in
                 """)
         }
         let numbers = TypedCertificateRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        for told in [1, 0] { #expect(try await numbers.round(at: made) == told) }
-        #expect(try await ledger.published(CertificateTyped.self, about: school.masha).map(\.wasActivated) == [true])
-        #expect(try await school.database.read { try CertificateCopy.of(school.masha, in: $0) }.activatedNumber == "0512345678")
+        for told in [1, 0] { try await expectEqual(numbers.round(at: made), told) }
+        try await expectEqual(ledger.published(CertificateTyped.self, about: school.masha).map(\.wasActivated), [true])
+        try await expectEqual(school.database.read { try CertificateCopy.of(school.masha, in: $0) }.activatedNumber, "0512345678")
 
-        #expect(try await ledger.round(at: made) == 0)
-        #expect(try await school.database.rows("select charged_from from contract_funding", as: Day.self).map(\.iso) == ["2026-10-01"])
+        try await expectEqual(ledger.round(at: made), 0)
+        try await expectEqual(school.database.rows("select charged_from from contract_funding", as: Day.self).map(\.iso), ["2026-10-01"])
         try await palace.activate()
         try await ledger.setTerms()
-        #expect(try await ledger.round(at: try Palace.noon("2026-11-20")) == 1)
-        #expect(try await ledger.request(contract).chargedFrom?.iso == "2026-11-01")
+        try await expectEqual(ledger.round(at: try Palace.noon("2026-11-20")), 1)
+        try await expectEqual(ledger.request(contract).chargedFrom?.iso, "2026-11-01")
     }
 }

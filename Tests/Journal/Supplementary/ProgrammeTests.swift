@@ -42,12 +42,12 @@ import Web
 
     /// A published programme with a group, made by the director's own forms; where he writes it.
     private func make(_ director: Browser) async throws -> String {
-        #expect(try await director.post("\(root)/organisation", Self.organisation).status == .seeOther)
+        try await expectEqual(director.post("\(root)/organisation", Self.organisation).status, .seeOther)
         let made = try #require(try await director.post("\(root)/new-programme", Self.chess).location)
-        #expect(try await director.post("\(root)/new-programme", Self.chess).location == made, "sent twice it is one programme")
+        try await expectEqual(director.post("\(root)/new-programme", Self.chess).location, made, "sent twice it is one programme")
         let desk = try #require(made.split(separator: "?").first.map(String.init))
-        for _ in 1...2 { #expect(try await director.post("\(desk)/groups", Self.group).status == .seeOther) }
-        #expect(try await director.post("\(desk)/publication").status == .seeOther)
+        for _ in 1...2 { try await expectEqual(director.post("\(desk)/groups", Self.group).status, .seeOther) }
+        try await expectEqual(director.post("\(desk)/publication").status, .seeOther)
         return desk
     }
 
@@ -56,13 +56,13 @@ import Web
         try await school.story { [self] client in
             let director = try await school.reader(school.director, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await director.get("/journal/groups").body.contains("\(root)/programmes"))
+            try await expect(director.get("/journal/groups").body.contains("\(root)/programmes"))
             let nothing = try await mother.get("/journal/programmes")
             Self.isWhole(nothing)
             #expect(nothing.body.contains("Такой программы нет"))
 
             let desk = try await make(director)
-            #expect(try await school.database.rows("select title from programme", as: String.self) == ["Шахматы для начинающих"])
+            try await expectEqual(school.database.rows("select title from programme", as: String.self), ["Шахматы для начинающих"])
             let groups = try await school.database.rows("select id from programme_group", as: UUID.self)
             #expect(groups.count == 1, "sent twice it is one group")
             let group = try #require(groups.first)
@@ -97,22 +97,22 @@ import Web
             // On Fridays at half past twelve her class has history (DO-4).
             #expect(!read.body.contains("В это время уже есть другие занятия"))
             let moved = Self.group.merging(["from-5": "12:30", "until-5": "14:00"]) { $1 }
-            #expect(try await director.post("\(desk)/groups/\(group.text)", moved).status == .seeOther)
-            #expect(try await mother.get(programme).body.contains("В это время уже есть другие занятия: История (пятница)"))
+            try await expectEqual(director.post("\(desk)/groups/\(group.text)", moved).status, .seeOther)
+            try await expect(mother.get(programme).body.contains("В это время уже есть другие занятия: История (пятница)"))
 
             // Whoever learns there has a place: the second one is the last.
             for pupil in [school.masha, school.egor] {
-                #expect(
-                    try await director.post("/journal/groups/\(group.text)/pupils", ["pupil": pupil.text, "from": "2026-11-20"]).status
-                        == .seeOther)
+                try await expectEqual(
+                    director.post("/journal/groups/\(group.text)/pupils", ["pupil": pupil.text, "from": "2026-11-20"]).status,
+                    .seeOther)
             }
             let full = try await mother.get(programme)
             #expect(full.body.contains("свободных мест нет"))
-            #expect(try await !mother.get("/journal/programmes?places=free").body.contains(programme))
+            try await expect(!mother.get("/journal/programmes?places=free").body.contains(programme))
 
-            #expect(try await director.post("\(desk)/withdrawal").status == .seeOther)
-            #expect(try await mother.get(programme).status == .notFound)
-            #expect(try await !mother.get("/journal/programmes").body.contains(programme))
+            try await expectEqual(director.post("\(desk)/withdrawal").status, .seeOther)
+            try await expectEqual(mother.get(programme).status, .notFound)
+            try await expect(!mother.get("/journal/programmes").body.contains(programme))
         }
     }
 
@@ -128,22 +128,23 @@ import Web
             #expect(
                 wrong.status == .unprocessableContent && wrong.body.contains("value=\"Набережная, 7\"")
                     && wrong.body.contains("value=\"2019-12-03\""))
-            #expect(try await mother.post(own, ["born": "2019-12-03", "near": "", "coordinates": "55.7500, 37.6360"]).status == .seeOther)
+            try await expectEqual(
+                mother.post(own, ["born": "2019-12-03", "near": "", "coordinates": "55.7500, 37.6360"]).status, .seeOther)
             let list = try await mother.get("/journal/programmes")
             Self.isWhole(list)
             #expect(!list.body.contains(programme))
             let read = try await mother.get(programme)
             #expect(read.body.contains("с 7 лет") && !read.body.contains("/apply?"))
 
-            #expect(try await mother.post(own, ["born": "2019-08-31"]).status == .seeOther)
+            try await expectEqual(mother.post(own, ["born": "2019-08-31"]).status, .seeOther)
             let older = try await mother.get("/journal/programmes?within=3")
             #expect(
                 older.body.contains(programme) && older.body.contains("Набережная, 1 км"), "what a program does not name stays as it was")
-            #expect(try await mother.get(programme).body.contains("/apply?"))
+            try await expect(mother.get(programme).body.contains("/apply?"))
             // The organisation's own place takes the place of coordinates that stood there already.
             let near = ["born": "2019-08-31", "near": school.school.text, "coordinates": "55.75, 37.636"]
-            #expect(try await mother.post(own, near).status == .seeOther)
-            #expect(try await mother.get(own).body.contains("value=\"\(school.school.text)\" selected"))
+            try await expectEqual(mother.post(own, near).status, .seeOther)
+            try await expect(mother.get(own).body.contains("value=\"\(school.school.text)\" selected"))
         }
     }
 
@@ -157,23 +158,23 @@ import Web
                 try await mother.post(own, ["address": address, "near": near, "coordinates": ""]).location
             }
             func allSay(_ text: String, _ pages: [String] = ["/journal/programmes", "/journal/organisations"]) async throws {
-                for page in pages { #expect(try await mother.get(page).body.contains(text), "\(page): \(text)") }
+                for page in pages { try await expect(mother.get(page).body.contains(text), "\(page): \(text)") }
             }
             let near = school.school.text
             let list = "/journal/programmes?child=\(school.masha.text)"
-            #expect(try await save("ул. Набережная, д. 9, кв. 4") == list)
+            try await expectEqual(save("ул. Набережная, д. 9, кв. 4"), list)
             try await allSay("ул. Набережная, д. 9, кв. 4 (рядом: ")
             try await allSay("0 км")
 
             // The organisation that still stands in the form was the old address's.
-            #expect(try await save("Лесная, 3", near: near) == "\(own)?saved=1")
+            try await expectEqual(save("Лесная, 3", near: near), "\(own)?saved=1")
             try await allSay("Мы не знаем, где находится «Лесная, 3»", [own, "/journal/programmes?within=1", "/journal/organisations"])
             try await allSay("Шахматы для начинающих", ["/journal/programmes?within=1"])
-            for _ in 1...2 { #expect(try await save("Лесная, 3", near: near) == list) }
+            for _ in 1...2 { try await expectEqual(save("Лесная, 3", near: near), list) }
             try await allSay("Лесная, 3 (рядом: ")
 
-            #expect(try await save("") == list)
-            #expect(try await school.database.rows("select count(*) from convenient_address", as: Int.self) == [0])
+            try await expectEqual(save(""), list)
+            try await expectEqual(school.database.rows("select count(*) from convenient_address", as: Int.self), [0])
         }
     }
 
@@ -187,14 +188,14 @@ import Web
                     return try ConvenientAddress.of(guardian, in: tx)
                 }
             }
-            #expect(try await hear("Набережная 7", after: nil)?.place == Coordinates(55.75, 37.62))
-            #expect(try await hear("Лесная 3", after: "Набережная 7") == ConvenientAddress(typed: "Лесная 3"))
-            #expect(try await hear("", after: "Лесная 3") == nil)
+            try await expectEqual(hear("Набережная 7", after: nil)?.place, Coordinates(55.75, 37.62))
+            try await expectEqual(hear("Лесная 3", after: "Набережная 7"), ConvenientAddress(typed: "Лесная 3"))
+            try await expect(hear("", after: "Лесная 3") == nil)
             let chosen = ConvenientAddress(place: Coordinates(55.1, 37.1), placeName: "55.1, 37.1")
             try await school.database.transaction { try ConvenientAddress.save(chosen, of: guardian, in: $0) }
-            #expect(try await hear("Лесная 3", after: nil) == chosen)
-            #expect(try await hear("Лесная 3", after: "Лесная 3") == chosen)
-            #expect(try await hear("", after: "Лесная 3") == chosen)
+            try await expectEqual(hear("Лесная 3", after: nil), chosen)
+            try await expectEqual(hear("Лесная 3", after: "Лесная 3"), chosen)
+            try await expectEqual(hear("", after: "Лесная 3"), chosen)
         }
     }
 
@@ -204,10 +205,10 @@ import Web
             let desk = try await make(director)
             let programme = try #require(desk.split(separator: "/").last.map { "/journal/programmes/\($0)" })
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await !mother.get(programme).body.contains("<h3>"), "the family pays for it")
+            try await expect(!mother.get(programme).body.contains("<h3>"), "the family pays for it")
             // A program that does not know of hours leaves them as they are.
             let certified = Self.chess.merging(["payment": "certificate"]) { $1 }.filter { $0.key != "hours" }
-            #expect(try await director.post(desk, certified).status == .seeOther)
+            try await expectEqual(director.post(desk, certified).status, .seeOther)
             let account = CertificateAccountChanged(
                 personID: school.masha, version: 1, registerID: school.school, number: "0512345678", state: .active, years: [])
             let rate = CertificateRate(direction: "sport", perHour: Money(roubles: 120))
@@ -222,7 +223,7 @@ import Web
             Self.isWhole(seen)
             for sum in ["1846,15", "1329,23", "516,92", "670,77"] { #expect(seen.body.contains(sum), "\(sum)") }
             for stranger in [director, try await school.reader(school.otherMother, client)] {
-                #expect(try await !stranger.get(programme).body.contains("670,77"))
+                try await expect(!stranger.get(programme).body.contains("670,77"))
             }
         }
     }
@@ -240,19 +241,19 @@ import Web
                 #expect(seen.status == .unprocessableContent, "\(field) «\(value.prefix(9))»")
                 if field != "title" { #expect(seen.body.contains("value=\"Шахматы для начинающих\"")) }
             }
-            #expect(try await school.database.rows("select count(*) from programme", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from programme", as: Int.self), [0])
             let desk = try await make(director)
             for (field, value) in [("ends", "2026-08-31"), ("starts", "вчера"), ("places", "0"), ("until-2", "15:00"), ("until-4", "")] {
                 let seen = try await director.post("\(desk)/groups", Self.group.merging([field: value, "once": "b"]) { $1 })
                 #expect(seen.status == .unprocessableContent && seen.body.contains("value=\"Группа 1\""), "\(field) «\(value)»")
             }
-            #expect(
-                try await director.post("\(root)/organisation", Self.organisation.merging(["site": "javascript:alert(1)"]) { $1 }).status
-                    == .unprocessableContent)
-            #expect(
-                try await director.post("\(root)/organisation", Self.organisation.merging(["coordinates": "95, 37"]) { $1 }).status
-                    == .unprocessableContent)
-            #expect(try await school.database.rows("select site from organisation", as: String.self) == ["https://example.org"])
+            try await expectEqual(
+                director.post("\(root)/organisation", Self.organisation.merging(["site": "javascript:alert(1)"]) { $1 }).status,
+                .unprocessableContent)
+            try await expectEqual(
+                director.post("\(root)/organisation", Self.organisation.merging(["coordinates": "95, 37"]) { $1 }).status,
+                .unprocessableContent)
+            try await expectEqual(school.database.rows("select site from organisation", as: String.self), ["https://example.org"])
         }
     }
 
@@ -260,7 +261,8 @@ import Web
     func typing() async throws {
         try await school.story { [self] client in
             let director = try await school.reader(school.director, client)
-            #expect(try await director.post("\(root)/new-programme", Self.chess.merging(["price": "1 200 руб"]) { $1 }).status == .seeOther)
+            try await expectEqual(
+                director.post("\(root)/new-programme", Self.chess.merging(["price": "1 200 руб"]) { $1 }).status, .seeOther)
             let made = try await school.database.read { [school] in try Programme.of(school.school, in: $0) }
             #expect(made.map(\.price) == [Money(roubles: 1200)])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
@@ -275,14 +277,14 @@ import Web
             let desk = try await make(try await school.reader(school.director, client))
             let teacher = try await school.reader(school.biologist, client)
             for page in ["\(root)/programmes", "\(root)/organisation", desk, "/journal/programmes"] {
-                #expect(try await teacher.get(page).status == .notFound, "\(page)")
+                try await expectEqual(teacher.get(page).status, .notFound, "\(page)")
             }
-            #expect(try await teacher.post("\(desk)/withdrawal").status == .notFound)
-            #expect(try await school.reader(school.masha, client, isPupil: true).get("/journal/programmes").status == .notFound)
+            try await expectEqual(teacher.post("\(desk)/withdrawal").status, .notFound)
+            try await expectEqual(school.reader(school.masha, client, isPupil: true).get("/journal/programmes").status, .notFound)
             let other = try await school.reader(school.otherMother, client)
-            #expect(try await other.get("/journal/programmes").status == .ok)
-            #expect(try await other.post("/journal/children/\(school.masha.text)/navigator", ["born": "2019-08-31"]).status == .notFound)
-            #expect(try await school.database.rows("select count(*) from navigator_child", as: Int.self) == [0])
+            try await expectEqual(other.get("/journal/programmes").status, .ok)
+            try await expectEqual(other.post("/journal/children/\(school.masha.text)/navigator", ["born": "2019-08-31"]).status, .notFound)
+            try await expectEqual(school.database.rows("select count(*) from navigator_child", as: Int.self), [0])
         }
     }
 }

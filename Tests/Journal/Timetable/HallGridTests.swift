@@ -54,7 +54,7 @@ extension FileTimetable {
         let titled = try read(";Уроки на пятницу\n;8А;8Б\n3;Химия;Право")
         #expect(titled.told == ["8А 5/3 Химия", "8Б 5/3 Право"] && titled.said.contains("taken from «Уроки на пятницу»"))
         let sheets = SampleBook([.init("Вторник", "№;8А;8Б\n1;Химия;Право"), .init("Среда", "№;8А;8Б\n1;Этика;")])
-        #expect(try FileTimetable(sheets.xlsx).told == ["8А 2/1 Химия", "8А 3/1 Этика", "8Б 2/1 Право"])
+        try expectEqual(FileTimetable(sheets.xlsx).told, ["8А 2/1 Химия", "8А 3/1 Этика", "8Б 2/1 Право"])
     }
 
     @Test("Hours run from left to right, in a row for each day or for each class") func hoursAcross() throws {
@@ -102,7 +102,7 @@ extension FileTimetable {
     func shortWords(cell: String, lessons: [String]) throws {
         var book = SampleBook("")
         book.sheets[0].rows = [["День", "№", "8А", "8Б"], ["Среда", "1", cell, ""]]
-        #expect(try FileTimetable(book.xlsx).told == lessons)
+        try expectEqual(FileTimetable(book.xlsx).told, lessons)
     }
 
     @Test("A number that stays in a subject, an empty half and a ditto mark are named") func doubts() throws {
@@ -165,7 +165,7 @@ extension FileTimetable {
         let areAsked: Bool = (unnamed + other).allSatisfy(UnnamedClass.isOne)
         #expect(areAsked && unnamed.count == 3 && other.count == 2 && Set(unnamed + other).count == 2)
         let twice: SampleBook = SampleBook([.init("Лист1", text), .init("Лист2", text)])
-        #expect("\(try FileTimetable(twice.xlsx).whyEmpty)".contains("No class was found for «Алгебра»"))
+        expect("\(try FileTimetable(twice.xlsx).whyEmpty)".contains("No class was found for «Алгебра»"))
     }
 
     @Test("A total and a signature below the grid are neither lessons nor rooms") func sideRows() throws {

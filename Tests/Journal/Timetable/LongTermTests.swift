@@ -27,7 +27,7 @@ import Testing
             #expect(refused == 2)
 
             try await school.database.execute("update term set ends_on = '9999-12-31'")
-            #expect(try await deputy.get(year).body.contains("проверьте годы"))
+            try await expect(deputy.get(year).body.contains("проверьте годы"))
             let terms = try await school.database.read { try SchoolCalendar.of(school: school.school, in: $0).terms }
             #expect(terms.map { $0.starts.days(until: $0.ends) } == [SchoolCalendar.Term.longest])
         }

@@ -71,7 +71,7 @@ import Web
             """
         for _ in 1...2 {
             _ = try await school.take(try FileTimetable(Data(list.utf8)), from: try #require(Day("2026-11-23")))
-            #expect(try await school.database.rows("select count(*) from timetable_line where subject = 'Труд'", as: Int.self) == [2])
+            try await expectEqual(school.database.rows("select count(*) from timetable_line where subject = 'Труд'", as: Int.self), [2])
         }
         let timetable = try await school.timetable()
         let tuesday = try #require(Day("2026-11-24"))
@@ -95,12 +95,12 @@ import Web
             let address = try await bring()
             let refused = try await deputy.post(address, form)
             #expect(refused.status == .unprocessableContent && refused.body.contains("Укажите, какие это группы"))
-            #expect(try await school.database.rows("select count(*) from timetable_line", as: Int.self) == before)
+            try await expectEqual(school.database.rows("select count(*) from timetable_line", as: Int.self), before)
             form[NameFields.input(.init(kind: .group, text: "7Б Английский язык: Продолжающие")).name] = second.text
-            #expect(try await deputy.post(address, form).status == .seeOther)
-            #expect(
-                try await school.database.rows("select group_id from timetable_line where weekday = 4", as: UUID.self) == [second])
-            #expect(try await deputy.get(try await bring()).body.contains("Ничего: все эти уроки уже стоят"))
+            try await expectEqual(deputy.post(address, form).status, .seeOther)
+            try await expectEqual(
+                school.database.rows("select group_id from timetable_line where weekday = 4", as: UUID.self), [second])
+            try await expect(deputy.get(try await bring()).body.contains("Ничего: все эти уроки уже стоят"))
         }
     }
 }

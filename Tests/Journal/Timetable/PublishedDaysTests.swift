@@ -28,7 +28,7 @@ import Testing
     @Test("They are published once, again when calendar or timetable changes them, and can be republished")
     func published() async throws {
         try await school.open()
-        for _ in 1...2 { #expect(try await announce().map(\.version) == [1]) }
+        for _ in 1...2 { try await expectEqual(announce().map(\.version), [1]) }
         try await school.database.transaction { [school] tx in
             _ = try ImportCalendar(table: NamedRows(text: "date,works_as,name\n2026-11-27,holiday,Праздник\n2026-12-05,fri,Перенос\n"))
                 .run(school: school.school, in: tx)
@@ -43,6 +43,6 @@ import Testing
         #expect(week(school.schoolClass) == [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12])
         // A class without lessons on Saturdays comes only on the one that works as a Friday.
         #expect(week(.v7()) == [0, 1, 2, 3, 7, 8, 9, 10, 11, 12])
-        #expect(try await school.database.read { try PublishSchoolDays.page(after: nil, limit: 9, in: $0) } == Array(published.suffix(1)))
+        try await expectEqual(school.database.read { try PublishSchoolDays.page(after: nil, limit: 9, in: $0) }, Array(published.suffix(1)))
     }
 }

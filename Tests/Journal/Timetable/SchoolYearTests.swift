@@ -22,10 +22,10 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 .init(name: "1 полугодие", starts: try day("2026-09-01"), ends: try day("2026-12-30"), grades: [10, 11]),
                 .init(name: "2 четверть", starts: try day("2026-11-02"), ends: try day("2026-12-30")),
             ], unusual: [:])
-        #expect(calendar.term(on: try day("2026-11-20"), grade: 10)?.name == "1 полугодие")
-        #expect(calendar.term(on: try day("2026-11-20"), grade: 7)?.name == "2 четверть")
-        #expect(calendar.weekday(followedOn: try day("2026-10-28")) == nil)
-        #expect(calendar.weekday(followedOn: try day("2026-11-20")) == 5)
+        expectEqual(calendar.term(on: try day("2026-11-20"), grade: 10)?.name, "1 полугодие")
+        expectEqual(calendar.term(on: try day("2026-11-20"), grade: 7)?.name, "2 четверть")
+        expect(calendar.weekday(followedOn: try day("2026-10-28")) == nil)
+        expectEqual(calendar.weekday(followedOn: try day("2026-11-20")), 5)
     }
 
     @Test func grades() {
@@ -59,14 +59,14 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         }
         let usual = SchoolBells(
             plans: [.init(): try bells("8:00-8:45", "8:55-9:40"), .init(shift: 2): try bells("14:00-14:45")], shifts: [:])
-        #expect(
-            BellVariant.bells(ofLessons: 30, like: usual) == [1: try bells("8:00-8:30", "8:40-9:10"), 2: try bells("13:30-14:00")])
+        expectEqual(
+            BellVariant.bells(ofLessons: 30, like: usual), [1: try bells("8:00-8:30", "8:40-9:10"), 2: try bells("13:30-14:00")])
     }
 
     @Test("LS-7: the deputy head counts the weeks anew, and those before keep their numbers") func anew() throws {
         let calendar = SchoolCalendar(terms: [], unusual: [:], weekCounts: [try day("2026-11-16"): 1, try day("2027-01-11"): 2])
         for (text, week) in [("2026-11-15", 11), ("2026-11-16", 1), ("2026-11-29", 2), ("2027-01-17", 2), ("2027-08-31", 1)] {
-            #expect(calendar.cycleWeek(of: try day(text)) == week, "\(text)")
+            expectEqual(calendar.cycleWeek(of: try day(text)), week, "\(text)")
         }
     }
 }
@@ -80,7 +80,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let deputy = try await school.reader(school.director, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let year = "/journal/schools/\(school.school.text)/school-year"
-            #expect(try await mother.get(year).status == .notFound)
+            try await expectEqual(mother.get(year).status, .notFound)
             let first = try await deputy.get(year).body
             #expect(first.contains("2-я четверть") && !first.contains("[["))
             #expect(first.contains("<legend>урок 0</legend>") && first.contains("<legend>урок 1</legend>"))
@@ -91,29 +91,29 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             ]
             let wrong = try await deputy.post("\(year)/terms", quarters.merging(["grades-2": ""]) { $1 })
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("Пересекается") && wrong.body.contains("1 полугодие"))
-            for _ in 1...2 { #expect(try await deputy.post("\(year)/terms", quarters).status == .seeOther) }
-            #expect(try await school.database.rows("select count(*) from term", as: Int.self) == [3])
-            #expect(try await mother.get("/journal/timetable").body.contains("Осенние каникулы"))
+            for _ in 1...2 { try await expectEqual(deputy.post("\(year)/terms", quarters).status, .seeOther) }
+            try await expectEqual(school.database.rows("select count(*) from term", as: Int.self), [3])
+            try await expect(mother.get("/journal/timetable").body.contains("Осенние каникулы"))
 
-            #expect(try await deputy.post("\(year)/days", ["day": "2026-11-20", "works": "3", "reason": "Перенос"]).status == .seeOther)
-            #expect(try await mother.get("/journal/timetable.json").body.contains("\"number\":2"))
-            #expect(try await deputy.post("\(year)/days/2026-11-20/end").status == .seeOther)
+            try await expectEqual(deputy.post("\(year)/days", ["day": "2026-11-20", "works": "3", "reason": "Перенос"]).status, .seeOther)
+            try await expect(mother.get("/journal/timetable.json").body.contains("\"number\":2"))
+            try await expectEqual(deputy.post("\(year)/days/2026-11-20/end").status, .seeOther)
 
             // The page comes back with the part unfolded in which something was saved or refused.
             func unfolded(_ page: String) -> [Substring] { page.matches(of: /\sopen>\s*<summary><h2>([^<]+)/).map(\.output.1) }
             let shortened = try await deputy.post("\(year)/short-days/2026-11-20/end").location ?? ""
-            #expect(try await unfolded(deputy.get(shortened).body) == ["Сокращённые дни"])
-            #expect(try await unfolded(deputy.post("\(year)/short-days", ["short": ""]).body) == ["Сокращённые дни"])
+            try await expectEqual(unfolded(deputy.get(shortened).body), ["Сокращённые дни"])
+            try await expectEqual(unfolded(deputy.post("\(year)/short-days", ["short": ""]).body), ["Сокращённые дни"])
             #expect(unfolded(first) == [])
 
             // Short lessons on Fridays.
             let bells = ["shift": "1", "weekday": "5", "from-3": "10:00", "to-3": "10:30", "from-4": "10:40", "to-4": "11:10"]
-            #expect(try await deputy.post("\(year)/bells", bells.merging(["to-3": "9:00"]) { $1 }).status == .unprocessableContent)
-            #expect(try await deputy.post("\(year)/bells", bells).status == .seeOther)
+            try await expectEqual(deputy.post("\(year)/bells", bells.merging(["to-3": "9:00"]) { $1 }).status, .unprocessableContent)
+            try await expectEqual(deputy.post("\(year)/bells", bells).status, .seeOther)
             let friday = try await mother.get("/journal/timetable").body
             #expect(friday.contains("10:00–10:30") && friday.contains("9:25–10:10"))
-            #expect(try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text]).status == .seeOther)
-            #expect(try await school.database.rows("select shift from class_shift", as: Int.self) == [2])
+            try await expectEqual(deputy.post("\(year)/shifts", ["late": school.schoolClass.text]).status, .seeOther)
+            try await expectEqual(school.database.rows("select shift from class_shift", as: Int.self), [2])
         }
     }
 
@@ -138,11 +138,12 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let before = try await bells()
             let ringing = try await bring(
                 "bell-lists", "Звонки на год;;\nУрок;Время;Смена\n1;8.30 – 9.15;1\n2;9:25-10:10;1\n1;14:00–14:40;2\n")
-            #expect(try await deputy.get(ringing).body.contains("Загрузить</button>"))
-            #expect(try await bells() == before)
+            try await expect(deputy.get(ringing).body.contains("Загрузить</button>"))
+            try await expectEqual(bells(), before)
             _ = try await deputy.post(ringing)
-            #expect(
-                try await bells() == [
+            try await expectEqual(
+                bells(),
+                [
                     "shift 1 lesson 1 08:30:00 09:15:00", "shift 1 lesson 2 09:25:00 10:10:00", "shift 2 lesson 1 14:00:00 14:40:00",
                 ])
 
@@ -159,9 +160,9 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 refused.contains("Пересекается с «1 четверть»") && refused.contains("только целиком")
                     && !refused.contains("Загрузить</button>"))
             _ = try await deputy.post(overlapping)
-            #expect(try await terms() == known)
+            try await expectEqual(terms(), known)
             _ = try await deputy.post(try await bring("term-lists", header + right))
-            #expect(try await terms() == ["1 четверть 2026-10-25", "2 четверть 2026-12-28"])
+            try await expectEqual(terms(), ["1 четверть 2026-10-25", "2 четверть 2026-12-28"])
 
             _ = try await deputy.post(
                 try await bring("day-lists", "Дата;Учимся как;Причина\n27.11.2026;выходной;Праздник\n28.11.2026;пятница;Перенос\n"))
@@ -178,30 +179,30 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let terminal = try await school.terminal(client)
             let year = "/journal/schools/\(school.school.text)/school-year"
-            #expect(try await deputy.post("\(year)/short-days", ["short": "", "ring": "30"]).status == .unprocessableContent)
+            try await expectEqual(deputy.post("\(year)/short-days", ["short": "", "ring": "30"]).status, .unprocessableContent)
             for _ in 1...2 {
-                #expect(try await deputy.post("\(year)/short-days", ["short": "2026-11-20", "ring": "30"]).status == .seeOther)
+                try await expectEqual(deputy.post("\(year)/short-days", ["short": "2026-11-20", "ring": "30"]).status, .seeOther)
             }
             let page = try await deputy.get(year).body
             #expect(page.contains("Уроки по 30 минут") && !page.contains("[["))
             let timetable = try await mother.get("/journal/timetable").body
             for part in ["10:15–10:45", "11:50–12:20", "Уроки по 30 минут", "9:25–10:10"] { #expect(timetable.contains(part), "\(part)") }
-            #expect(try await mother.get(school.diary).body.contains("Уроки по 30 минут, до 12:20"))
+            try await expect(mother.get(school.diary).body.contains("Уроки по 30 минут, до 12:20"))
             let today = try await terminal.get("/journal/kiosk")
             #expect(today.status == .ok && today.body.contains("10:15–10:45") && today.body.contains("Уроки по 30 минут"))
-            #expect(try await mother.get("/journal/timetable?week=2026-11-23").body.contains("10:30–11:15"))
+            try await expect(mother.get("/journal/timetable?week=2026-11-23").body.contains("10:30–11:15"))
 
             // Its bells are bells like others.
             let variant = try #require(try await school.database.rows("select id from bell_variant", as: UUID.self).first)
-            #expect(try await deputy.get("\(year)?shift=1&variant=\(variant.text)").body.contains("value=\"10:15\""))
+            try await expect(deputy.get("\(year)?shift=1&variant=\(variant.text)").body.contains("value=\"10:15\""))
             let bells = ["shift": "1", "weekday": "0", "variant": variant.text, "from-3": "10:20", "to-3": "10:50"]
-            #expect(try await deputy.post("\(year)/bells", bells).status == .seeOther)
-            #expect(try await terminal.get("/journal/kiosk").body.contains("10:20–10:50"))
-            #expect(try await deputy.post("\(year)/short-days/2026-11-20/end").status == .seeOther)
-            #expect(try await terminal.get("/journal/kiosk").body.contains("10:30–11:15"))
+            try await expectEqual(deputy.post("\(year)/bells", bells).status, .seeOther)
+            try await expect(terminal.get("/journal/kiosk").body.contains("10:20–10:50"))
+            try await expectEqual(deputy.post("\(year)/short-days/2026-11-20/end").status, .seeOther)
+            try await expect(terminal.get("/journal/kiosk").body.contains("10:30–11:15"))
 
-            #expect(try await deputy.post("\(year)/weeks", ["counted": "2026-11-18", "parity": "1"]).status == .seeOther)
-            #expect(try await deputy.get(year).body.contains("Идёт 1-я неделя, нечётная."))
+            try await expectEqual(deputy.post("\(year)/weeks", ["counted": "2026-11-18", "parity": "1"]).status, .seeOther)
+            try await expect(deputy.get(year).body.contains("Идёт 1-я неделя, нечётная."))
         }
     }
 }

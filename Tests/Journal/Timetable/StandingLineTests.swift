@@ -67,24 +67,24 @@ import Web
             for reason in ["в это время ведёт урок", "в это время занят", "другой урок"] {
                 #expect(clash.body.contains(reason), "\(reason)")
             }
-            #expect(try await stored("История") == ["5/4 14 2026-09-01–"])
+            try await expectEqual(stored("История"), ["5/4 14 2026-09-01–"])
 
             (form["weekday"], form["number"], form["room"]) = ("4", "4", "15, 16")
-            for _ in 1...2 { #expect(try await deputy.post(history, form).status == .seeOther) }
-            #expect(try await stored("История") == ["5/4 14 2026-09-01–2026-11-22", "4/4 15+16 2026-11-23–"])
-            #expect(try await week() == before)
-            #expect(try await mother.get("/journal/timetable.json?week=2026-11-23").body.contains("15, 16"))
+            for _ in 1...2 { try await expectEqual(deputy.post(history, form).status, .seeOther) }
+            try await expectEqual(stored("История"), ["5/4 14 2026-09-01–2026-11-22", "4/4 15+16 2026-11-23–"])
+            try await expectEqual(week(), before)
+            try await expect(mother.get("/journal/timetable.json?week=2026-11-23").body.contains("15, 16"))
             // Sent with nothing new it stays one lesson.
             let next = "\(lines)/\(try await line("История").text)"
-            #expect(try await deputy.post(next, form.merging(["from": "2026-12-07"]) { $1 }).status == .seeOther)
-            #expect(try await stored("История").count == 2)
+            try await expectEqual(deputy.post(next, form.merging(["from": "2026-12-07"]) { $1 }).status, .seeOther)
+            try await expectEqual(stored("История").count, 2)
 
-            #expect(try await deputy.post(next + "/end", ["last": "когда-то"]).status == .unprocessableContent)
-            for _ in 1...2 { #expect(try await deputy.post(next + "/end", ["last": "2026-12-04"]).status == .seeOther) }
-            #expect(try await stored("История").last == "4/4 15+16 2026-11-23–2026-12-04")
+            try await expectEqual(deputy.post(next + "/end", ["last": "когда-то"]).status, .unprocessableContent)
+            for _ in 1...2 { try await expectEqual(deputy.post(next + "/end", ["last": "2026-12-04"]).status, .seeOther) }
+            try await expectEqual(stored("История").last, "4/4 15+16 2026-11-23–2026-12-04")
             let over = try await deputy.post(next, form.merging(["from": "2026-12-07", "room": "1"]) { $1 })
             #expect(over.status == .unprocessableContent && over.body.contains("только по 4"))
-            for address in [lines, history, next] { #expect(try await mother.get(address).status == .notFound) }
+            for address in [lines, history, next] { try await expectEqual(mother.get(address).status, .notFound) }
         }
     }
 
@@ -101,8 +101,8 @@ import Web
                 wrong.status == .unprocessableContent && wrong.body.contains("value=\"20, 21\"")
                     && wrong.body.contains("<details id=\"add\" open>"))
             form["subject"] = "Физика"
-            for _ in 1...2 { #expect(try await deputy.post(lines, form).status == .seeOther) }
-            #expect(try await stored("Физика") == ["1/2 20+21 2026-11-23–"])
+            for _ in 1...2 { try await expectEqual(deputy.post(lines, form).status, .seeOther) }
+            try await expectEqual(stored("Физика"), ["1/2 20+21 2026-11-23–"])
             let timetable = try await school.database.read { tx in try SchoolTimetable.of(school: school.school, in: tx) }
             // Week 13 is odd.
             let slots = timetable.slots(of: school.schoolClass, on: try #require(Day("2026-11-23")))
@@ -114,11 +114,11 @@ import Web
             let other = try await deputy.post(lines, form)
             #expect(other.status == .unprocessableContent && other.body.contains("изучает предмет «Английский язык»"))
             form["subject"] = "Английский язык"
-            #expect(try await deputy.post(lines + "?class=\(school.schoolClass.text)", form).status == .seeOther)
+            try await expectEqual(deputy.post(lines + "?class=\(school.schoolClass.text)", form).status, .seeOther)
             // A lesson 0 is allowed, with a word about it (LS-9).
             form.merge(["id": UUID.v7().text, "number": "0", "weekday": "5"]) { $1 }
-            #expect(try await deputy.post(lines, form).status == .seeOther)
-            #expect(try await deputy.get(lines).body.contains("нулевой урок"))
+            try await expectEqual(deputy.post(lines, form).status, .seeOther)
+            try await expect(deputy.get(lines).body.contains("нулевой урок"))
         }
     }
 

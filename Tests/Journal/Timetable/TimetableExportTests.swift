@@ -33,7 +33,7 @@ import Testing
 
     @Test("Week 1 beside week 2 is the first of two; alone it is every week") func weeks() throws {
         let head = "Класс;День;Урок;Предмет;Неделя\n9А;Ср;1;Химия;1\n"
-        #expect(try read(head).told == ["9А 3/1 Химия"])
+        try expectEqual(read(head).told, ["9А 3/1 Химия"])
         let file = try read(head + "9А;Ср;1;Право;2\n9А;Ср;2;Этика;\n9А;Ср;3;Логика;иногда")
         #expect(file.told == ["9А 3/1 Право 01", "9А 3/1 Химия 10", "9А 3/2 Этика"] && file.left.map(\.reason) == [.noWeeks])
     }
@@ -49,15 +49,15 @@ import Testing
         func card(_ period: Int, _ days: String) -> String { #"<card lessonid="a" period="\#(period)" days="\#(days)"/>"# }
         let ten = try asc(card(1, "0100000000") + card(2, "0000001000") + card(3, "0000100000") + card(3, "0000000001"))
         #expect(ten.told == ["9А 2/1 Химия 10", "9А 2/2 Химия 01", "9А 5/3 Химия"] && ten.said.contains("cycle of 10 days"))
-        #expect(try asc(card(1, "000001000000") + card(2, "000000100000")).told == ["9А 1/2 Химия 01", "9А 6/1 Химия 10"])
+        try expectEqual(asc(card(1, "000001000000") + card(2, "000000100000")).told, ["9А 1/2 Химия 01", "9А 6/1 Химия 10"])
     }
 
     @Test("A card's day is counted as the file counts its days, else from 0") func cardDays() throws {
         let card = #"<card lessonid="a" period="5" day="2"/>"#
         let bare = try asc(card)
         #expect(bare.told == ["9А 3/5 Химия"] && bare.said.contains("day 0 is read as Monday"))
-        #expect(try asc(card, days: #"<day day="1" name="Пн"/><day day="2" name="Вт"/>"#).told == ["9А 2/5 Химия"])
-        #expect("\(try asc(#"<card lessonid="a" period="5"/>"#).whyEmpty)".contains("No day of the week was found"))
+        try expectEqual(asc(card, days: #"<day day="1" name="Пн"/><day day="2" name="Вт"/>"#).told, ["9А 2/5 Химия"])
+        expect("\(try asc(#"<card lessonid="a" period="5"/>"#).whyEmpty)".contains("No day of the week was found"))
     }
 
     @Test("Untis' GPU001 is read with either separator", arguments: [";", ","]) func untis(separator: String) throws {
@@ -75,6 +75,6 @@ import Testing
 
     @Test("A file that was stored without an account opens") func stored() throws {
         let json = #"{"lessons": [], "left": [{"place": 3, "reason": "noDay", "what": "9А Химия"}]}"#
-        #expect(try JSONDecoder().decode(FileTimetable.self, from: Data(json.utf8)).said == "row 3 9А Химия")
+        try expectEqual(JSONDecoder().decode(FileTimetable.self, from: Data(json.utf8)).said, "row 3 9А Химия")
     }
 }

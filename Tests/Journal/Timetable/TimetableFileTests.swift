@@ -60,7 +60,7 @@ private let root = Repository.root
             rows: lessons.map { TableRow($0.map(TableCell.text)) })
         let sheet = Spreadsheet(name: "Расписание", heading: "Расписание на 2 полугодие", table: table)
         let book = try Table(try TableFile(try sheet.xlsx(), name: "Расписание.xlsx"), as: [LessonList.kind])
-        #expect(words(try LessonList.read(book)) == ["7Б * 1/1 Алгебра Ветрова А. П. 1", "7Б * 2/2 Музыка 1"])
+        expectEqual(words(try LessonList.read(book)), ["7Б * 1/1 Алгебра Ветрова А. П. 1", "7Б * 2/2 Музыка 1"])
     }
 
     @Test("aSc's XML: the card's room wins, a double lesson is two cards, what has no card is listed by name") func asc() throws {
@@ -158,9 +158,9 @@ private let root = Repository.root
             let week = { (monday: String) in try await mother.get("/journal/timetable.json?week=\(monday)").body }
             let before = try await week("2026-11-16")
             let content = Data(try #require(Windows1251.encode(TimetableFileTests.asc)))
-            #expect(
-                try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: "x.xml", Data("<a/>".utf8)).status
-                    == .unprocessableContent)
+            try await expectEqual(
+                deputy.post(files, ["from": "2026-11-23"], file: "file", named: "x.xml", Data("<a/>".utf8)).status,
+                .unprocessableContent)
             for round in 1...2 {
                 let brought = try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: "asc.xml", content)
                 let address = try #require(brought.location)
@@ -175,12 +175,12 @@ private let root = Repository.root
                         && page.contains("+ вторник, 3. Английский язык, 1 группа"))
                 let field = try #require(page.firstMatch(of: /<label for="(name-[^"]+)">Учитель «Кто-то»/)).output.1
                 let decision = ["from": "2026-11-23", "take": "yes", String(field): school.classTeacher.text]
-                #expect(try await deputy.post(address, decision).location == files + "?taken=1")
+                try await expectEqual(deputy.post(address, decision).location, files + "?taken=1")
             }
-            #expect(try await week("2026-11-16") == before)
+            try await expectEqual(week("2026-11-16"), before)
             let after = try await week("2026-11-23").replacing("\u{A0}", with: " ")
             #expect(after.contains("2 группа · И. П. Громова") && after.contains("Музыка") && !after.contains("Биология"))
-            #expect(try await mother.get(files).status == .notFound)
+            try await expectEqual(mother.get(files).status, .notFound)
         }
     }
 }

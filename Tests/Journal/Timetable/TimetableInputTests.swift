@@ -16,7 +16,7 @@ import Web
     private static func letters(_ count: Int) -> String { String(repeating: "я", count: count) }
 
     /// Expects that a form was refused with these words beside a field.
-    private static func expect(_ seen: Browser.Seen, says words: String, beside field: String) {
+    private static func expectRefusal(_ seen: Browser.Seen, says words: String, beside field: String) {
         #expect(seen.status == .unprocessableContent)
         #expect(seen.body.contains("id=\"\(field)-wrong\">\(words)"), "\(field): \(words)")
     }
@@ -28,14 +28,14 @@ import Web
                 "name-0": "1 полугодие", "starts-0": "1.09.2026", "ends-0": "28 декабря 2026", "name-1": Self.letters(40),
                 "starts-1": "2027-01-11", "ends-1": "2027-05-26",
             ]
-            #expect(try await deputy.post("\(root)/school-year/terms", form).status == .seeOther)
+            try await expectEqual(deputy.post("\(root)/school-year/terms", form).status, .seeOther)
             form["name-1"] = Self.letters(41)
             let refused = try await deputy.post("\(root)/school-year/terms", form)
-            Self.expect(refused, says: "Напишите не больше 40 знаков.", beside: "name-1")
+            Self.expectRefusal(refused, says: "Напишите не больше 40 знаков.", beside: "name-1")
             #expect(refused.body.contains("value=\"\(Self.letters(41))\""))
-            #expect(
-                try await school.database.rows("select name || ' ' || ends_on from term order by starts_on", as: String.self)
-                    == ["1 полугодие 2026-12-28", "\(Self.letters(40)) 2027-05-26"])
+            try await expectEqual(
+                school.database.rows("select name || ' ' || ends_on from term order by starts_on", as: String.self),
+                ["1 полугодие 2026-12-28", "\(Self.letters(40)) 2027-05-26"])
         }
     }
 
@@ -50,14 +50,14 @@ import Web
                 "name-0": "1 полугодие", "starts-0": "2026-09-01", "ends-0": "2026-12-28", "name-1": "2 полугодие",
                 "starts-1": "2027-01-11", "ends-1": "2027-05-26",
             ]
-            #expect(try await deputy.post(address, both).status == .seeOther)
+            try await expectEqual(deputy.post(address, both).status, .seeOther)
             let refused = try await deputy.post(address, both.merging(["needs-names": "yes", "name-1": " "]) { $1 })
-            Self.expect(refused, says: "Напишите название или очистите всю строку.", beside: "name-1")
-            #expect(try await count() == [2])
+            Self.expectRefusal(refused, says: "Напишите название или очистите всю строку.", beside: "name-1")
+            try await expectEqual(count(), [2])
             for removal in [["needs-names": "yes", "name-1": "", "starts-1": "", "ends-1": ""], ["name-1": ""]] {
-                #expect(try await deputy.post(address, both).status == .seeOther)
-                #expect(try await deputy.post(address, both.merging(removal) { $1 }).status == .seeOther)
-                #expect(try await count() == [1])
+                try await expectEqual(deputy.post(address, both).status, .seeOther)
+                try await expectEqual(deputy.post(address, both.merging(removal) { $1 }).status, .seeOther)
+                try await expectEqual(count(), [1])
             }
         }
     }
@@ -79,11 +79,11 @@ import Web
                     ? "select subject from timetable_line where number = 8" : "select subject from lesson_change"
                 return try await school.database.rows(sql, as: String.self)
             }
-            for empty in ["", " \u{a0}\n"] { Self.expect(try await add(empty), says: "Заполните это поле.", beside: "subject") }
-            Self.expect(try await add(Self.letters(121)), says: "Напишите не больше 120 знаков.", beside: "subject")
-            #expect(try await stored().isEmpty)
-            #expect(try await add(" \(Self.letters(120)) ").status == .seeOther)
-            #expect(try await stored() == [Self.letters(120)])
+            for empty in ["", " \u{a0}\n"] { Self.expectRefusal(try await add(empty), says: "Заполните это поле.", beside: "subject") }
+            Self.expectRefusal(try await add(Self.letters(121)), says: "Напишите не больше 120 знаков.", beside: "subject")
+            try await expect(stored().isEmpty)
+            try await expectEqual(add(" \(Self.letters(120)) ").status, .seeOther)
+            try await expectEqual(stored(), [Self.letters(120)])
         }
     }
 
@@ -92,8 +92,8 @@ import Web
             let deputy = try await school.reader(school.director, client)
             let refused = try await deputy.post(
                 "\(root)/school-year/days", ["day": "20.11.2026", "works": "0", "reason": Self.letters(81)])
-            Self.expect(refused, says: "Напишите не больше 80 знаков.", beside: "reason")
-            #expect(try await school.database.rows("select count(*) from unusual_day where day = '2026-11-20'", as: Int.self) == [0])
+            Self.expectRefusal(refused, says: "Напишите не больше 80 знаков.", beside: "reason")
+            try await expectEqual(school.database.rows("select count(*) from unusual_day where day = '2026-11-20'", as: Int.self), [0])
         }
     }
 
@@ -102,11 +102,11 @@ import Web
             let deputy = try await school.reader(school.director, client)
             let year = "\(root)/school-year"
             let form = ["shift": "2", "weekday": "0", "from-12": "19-00", "to-12": "19.40"]
-            #expect(try await deputy.post("\(year)/bells", form).status == .seeOther)
-            #expect(try await deputy.post("\(year)/bells", ["shift": "2", "weekday": "0", "variant": "короткие"]).status == .badRequest)
-            #expect(try await deputy.get("\(year)?shift=2").body.contains("name=\"to-12\" type=\"time\" value=\"19:40\""))
+            try await expectEqual(deputy.post("\(year)/bells", form).status, .seeOther)
+            try await expectEqual(deputy.post("\(year)/bells", ["shift": "2", "weekday": "0", "variant": "короткие"]).status, .badRequest)
+            try await expect(deputy.get("\(year)?shift=2").body.contains("name=\"to-12\" type=\"time\" value=\"19:40\""))
             let refused = try await deputy.post("\(year)/bells", form.merging(["from-12": "вечер"]) { $1 })
-            Self.expect(refused, says: "Укажите время", beside: "from-12")
+            Self.expectRefusal(refused, says: "Укажите время", beside: "from-12")
         }
     }
 }

@@ -101,7 +101,7 @@ import Testing
             try await school.database.execute(change)
             let after = Content(try await cached(), school)
             #expect(after != before, "change \(place) is not seen")
-            #expect(after == (try await plain()), "after change \(place)")
+            expectEqual(after, try await plain(), "after change \(place)")
         }
 
         // A table that the snapshot begins to read needs its trigger too.
@@ -118,7 +118,7 @@ import Testing
         let first = try await cached()
         let groups = try await divided.groups()
         try await school.database.transaction { try GroupStates.changed(Set(groups.values), in: $0) }
-        #expect(try await cached() === first, "a new version of a group is no new timetable")
+        try await expect(cached() === first, "a new version of a group is no new timetable")
         await #expect(throws: Undone.self) {
             try await school.database.transaction { [school] tx in
                 for number in [4, 3] {
@@ -129,7 +129,7 @@ import Testing
                 throw Undone()
             }
         }
-        #expect(try await cached().bells.usual.keys.sorted() == [2, 3, 4])
+        try await expectEqual(cached().bells.usual.keys.sorted(), [2, 3, 4])
     }
 
     @Test("of changes made at once, between readers, none is missed") func writersAtOnce() async throws {
@@ -142,11 +142,11 @@ import Testing
                         try tx.execute("insert into unusual_day values (\(school.school), \(day), null, 'Карантин')")
                         _ = try SchoolCalendar.of(school: school.school, in: tx)
                     }
-                    #expect(try await cached().calendar.unusual[day] != nil)
+                    try await expect(cached().calendar.unusual[day] != nil)
                 }
             }
             try await group.waitForAll()
         }
-        #expect(try await cached().calendar.unusual.count == 12)
+        try await expectEqual(cached().calendar.unusual.count, 12)
     }
 }

@@ -22,7 +22,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             ("2026-08-31", 1), ("2026-09-06", 1), ("2026-09-07", 2), ("2026-12-13", 15), ("2026-12-14", 16), ("2027-01-11", 20),
             ("2027-08-31", 1), ("2025-09-01", 1),
         ] {
-            #expect(calendar.cycleWeek(of: try day(text)) == week, "\(text)")
+            expectEqual(calendar.cycleWeek(of: try day(text)), week, "\(text)")
         }
         let odd = try #require(WeekMask("10"))
         #expect(!odd.holds(inWeek: 16) && odd.holds(inWeek: 15))
@@ -66,7 +66,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
                 ])
             #expect([unplanned, planned].map { $0.firstDay(ofYearBegunBy: today).iso } == ["2026-09-01", "2026-09-01"])
         }
-        #expect(SchoolCalendar(terms: over + next, unusual: [:]).firstDay(ofYearBegunBy: try day("2027-08-30")).iso == "2027-08-30")
+        expectEqual(SchoolCalendar(terms: over + next, unusual: [:]).firstDay(ofYearBegunBy: try day("2027-08-30")).iso, "2027-08-30")
     }
 }
 
@@ -112,17 +112,17 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let director = try await school.reader(school.director, client)
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             for family in [masha, mother] {
-                #expect(try await ShownTimetable.read(family).lessons(on: "17") == ["3 Английский язык 2 группа · И. П. Громова · 310"])
+                try await expectEqual(ShownTimetable.read(family).lessons(on: "17"), ["3 Английский язык 2 группа · И. П. Громова · 310"])
             }
             let all = [
                 "3 Английский язык 1 группа · А. П. Ветрова · 214", "3 Английский язык 2 группа · И. П. Громова · 310",
             ]
             let ofClass = "?of=class-\(school.schoolClass.text)"
-            #expect(try await ShownTimetable.read(director, ofClass).lessons(on: "17") == all)
+            try await expectEqual(ShownTimetable.read(director, ofClass).lessons(on: "17"), all)
             let odd = try await ShownTimetable.read(director, ofClass + "&week=2026-11-23")
             #expect(odd.lessons(on: "24") == all + ["4 Информатика И. П. Чужих · 12"])
             // JR-13: any class, teacher and room, for families too; the time stands beside.
-            #expect(try await ShownTimetable.read(mother, ofClass).lessons(on: "17") == all)
+            try await expectEqual(ShownTimetable.read(mother, ofClass).lessons(on: "17"), all)
             let room = try await ShownTimetable.read(mother, "?of=room-310")
             #expect(room.lessons(on: "17") == ["3 Английский язык 7 «Б» · 2 группа · И. П. Громова"])
             let teacher = try await ShownTimetable.read(mother, "?of=teacher-\(school.biologist.text)")
@@ -134,7 +134,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             }
             for wrong in ["[[", "{{"] { #expect(!html.body.contains(wrong)) }
             for nothing in ["class-\(UUID.v7().text)", "teacher-\(UUID.v7().text)", "child-\(school.egor.text)"] {
-                #expect(try await mother.get("/journal/timetable?of=\(nothing)").status == .notFound, "\(nothing)")
+                try await expectEqual(mother.get("/journal/timetable?of=\(nothing)").status, .notFound, "\(nothing)")
             }
         }
     }
@@ -147,19 +147,19 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let ivanova = try await school.reader(divided.ivanova, client)
             let lesson = "/journal/groups/\(second.text)/lessons/2026-11-17/3"
             let form = ["homework": "Unit 4", "weight": "1", "cell-\(school.masha.text)": "5", "cell-\(school.egor.text)": "2"]
-            #expect(try await ivanova.post(lesson, form).status == .notFound)
+            try await expectEqual(ivanova.post(lesson, form).status, .notFound)
             let saved = try await petrova.post(lesson, form)
             #expect(saved.status == .seeOther)
             let book = try await petrova.get(saved.location ?? "")
             #expect(book.status == .ok && book.body.contains("Белова") && !book.body.contains("Агапов"))
-            #expect(try await school.database.rows("select value from mark", as: String.self) == ["5"])
+            try await expectEqual(school.database.rows("select value from mark", as: String.self), ["5"])
             let diary = try await school.reader(school.mother, client, kids: [school.masha]).get(school.diary + "?week=2026-11-23")
             #expect(diary.body.contains("Unit 4"))
             let egor = try await school.reader(school.egor, client, isPupil: true)
                 .get("/journal/children/\(school.egor.text)/diary?week=2026-11-23")
             #expect(egor.status == .ok && egor.body.contains("Английский язык") && !egor.body.contains("Unit 4"))
             // The class as a whole has no English now.
-            #expect(try await petrova.get("/journal/gradebook").body.contains("7\u{A0}«Б», 2 группа Английский язык"))
+            try await expect(petrova.get("/journal/gradebook").body.contains("7\u{A0}«Б», 2 группа Английский язык"))
         }
     }
 

@@ -159,7 +159,7 @@ extension School {
                 #expect(!page.contains("[["))
                 if round == 1 {
                     for name in ["Класс «1-ESO-A»", "Учитель «CARME_Q2»"] { #expect(page.contains(name), "\(name)") }
-                    #expect(try await deputy.post(address, form).location == files + "?taken=1")
+                    try await expectEqual(deputy.post(address, form).location, files + "?taken=1")
                 } else {
                     #expect(page.contains("Ничего: все эти уроки уже стоят") && !page.contains("id=\"names\""))
                 }
@@ -247,7 +247,7 @@ struct OutsideTimetableTests {
             for left in ["8 б Физика: непонятен день", "8 б: не указан предмет", "Музика: не указан класс"] {
                 #expect(page.contains(left), "\(left)")
             }
-            #expect(try await deputy.post(address, form).location == files + "?taken=1")
+            try await expectEqual(deputy.post(address, form).location, files + "?taken=1")
         }
         let taken = try await school.database.rows(
             "select count(*) from timetable_line where from_on = \(Self.monday) and until_on is null", as: Int.self)

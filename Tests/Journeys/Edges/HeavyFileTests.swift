@@ -98,10 +98,10 @@ import Testing
                     }
                     if route.most > Oversize.usual, route.path.contains("timetable") {
                         let values = "{\"a\":[" + String(repeating: "1,", count: 3_000_000) + "1]}"
-                        #expect(try await browser.postJSON(request.address, values).status == .badRequest)
+                        try await expectEqual(browser.postJSON(request.address, values).status, .badRequest)
                     }
                     guard let full = Self.full(request, bytes: route.most) else { continue }
-                    #expect(try await bring(full, request, browser).code < 500)
+                    try await expect(bring(full, request, browser).code < 500)
                 }
             }
         }

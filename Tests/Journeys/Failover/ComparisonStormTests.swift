@@ -39,7 +39,7 @@ import Testing
 
                 let movements = try await ledger.database.rows("select count(*) from movement", as: Int.self)
                 try await storm.calmDown()
-                #expect(try await ledger.database.rows("select count(*) from movement", as: Int.self) == movements, "comparing again")
+                try await expectEqual(ledger.database.rows("select count(*) from movement", as: Int.self), movements, "comparing again")
             }
         }
     }
@@ -139,8 +139,8 @@ private struct Storm {
             let balance = try await ledger.database.rows("select balance from meals_account where person_id = \(child)", as: Money.self)
             #expect(balance == [Self.paid - Buffet.price * posted.count { $0.1 == child }])
         }
-        #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
-        #expect(try await canteen.database.rows("select count(*) from sales_comparison where finished_at is null", as: Int.self) == [0])
+        try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+        try await expectEqual(canteen.database.rows("select count(*) from sales_comparison where finished_at is null", as: Int.self), [0])
     }
 
     /// A new sale or one that was sent before, at the till or without the network.

@@ -53,7 +53,7 @@ import Testing
         try await watch.look()
         await six.stop(name)
         try await snapshot.restore(six.member(name).database)
-        #expect(try await watch.look() != .unchanged)
+        try await expect(watch.look() != .unchanged)
         await six.start(name)
     }
 
@@ -115,7 +115,7 @@ import Testing
                 try await canteen.rows("select kind from sale_difference where settled_at is not null", as: String.self)
                     == ["notCharged", "notCharged"]
             }
-            #expect(try await purchasesInFeed(six) == 3)
+            try await expectEqual(purchasesInFeed(six), 3)
         }
     }
 
@@ -136,7 +136,7 @@ import Testing
 
             try await compare(six)
             try await eventually("the lost purchase has left the feed") { try await purchasesInFeed(six) == 2 }
-            #expect(try await six.member("canteen").database.rows("select kind from sale_difference", as: String.self) == ["unknownSale"])
+            try await expectEqual(six.member("canteen").database.rows("select kind from sale_difference", as: String.self), ["unknownSale"])
             try await sell(six, sale: lost, inFeed: 3)
             try await expectBalance(4_500, six)
         }

@@ -49,9 +49,9 @@ struct AccountantAtWork: Sendable {
         for line in try await browser.monthPage("/canteen/sales/waiting", as: Waiting.self).lines {
             let queue: Queue = try await browser.monthPage(line.address, as: Queue.self)
             for sale in queue.repeated ?? [] { try await post(sale.address, ["meal": "lunch"]) }
-            for proposal in queue.proposals ?? [] { #expect(try await confirm(proposal.recounting)) }
+            for proposal in queue.proposals ?? [] { try await expect(confirm(proposal.recounting)) }
         }
-        #expect(try await browser.monthPage("/canteen/sales/waiting", as: Waiting.self).lines.isEmpty)
+        try await expect(browser.monthPage("/canteen/sales/waiting", as: Waiting.self).lines.isEmpty)
     }
 
     /// - Returns: whether the month's page proposed a recount.
@@ -69,7 +69,7 @@ struct AccountantAtWork: Sendable {
         }
         if isClosed {
             let query: String = form.map { "&\($0.key)=\($0.value)" }.joined()
-            #expect(try await confirm("\(list)/corrections?change=strike\(query)"))
+            try await expect(confirm("\(list)/corrections?change=strike\(query)"))
         } else {
             try await post(
                 "\(list)/striking", form.merging(["month": Self.months[month], "reason": "Больница"]) { $1 })

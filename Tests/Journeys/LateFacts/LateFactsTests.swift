@@ -24,7 +24,7 @@ import Testing
             }
             try await played.expectPapers()
             // A recount would hide a wrongly divided charge, so on time only a refund or a return may cause one.
-            #expect(try await played.recountedDays().isSubset(of: model.unsettled) == !isLate)
+            try await expectEqual(played.recountedDays().isSubset(of: model.unsettled), !isLate)
         }
     }
 }
@@ -63,7 +63,7 @@ private struct PlayedHistory: Sendable {
                     try await played.finish()
                     try await check(played)
                 }
-                #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+                try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
             }
         }
     }
@@ -101,7 +101,7 @@ private struct PlayedHistory: Sendable {
         try await sumUp()
         for accountant in accountants {
             for month in AccountantAtWork.months.indices {
-                #expect(try await !accountant.recount(month: month), "nothing had led to month \(month)")
+                try await expect(!accountant.recount(month: month), "nothing had led to month \(month)")
             }
         }
     }
@@ -133,8 +133,8 @@ private struct PlayedHistory: Sendable {
             for fund in [Fund.federal, .regional, .municipal] {
                 sums["\(fund.rawValue) budget \(school)"] = all.part(of: fund).kopecks
             }
-            #expect(try await booked(.supplier, of: accountant.school) == all.amount)
-            #expect(try await booked(.municipality, of: accountant.school) == -all.budget)
+            try await expectEqual(booked(.supplier, of: accountant.school), all.amount)
+            try await expectEqual(booked(.municipality, of: accountant.school), -all.budget)
         }
         return sums.filter { $0.value != 0 }
     }

@@ -78,9 +78,9 @@ import Testing
         func confirm(_ address: String, _ reason: String) async throws {
             let preview: Corrections.Preview = try #require(try await read(address).preview)
             for _ in 1...2 {
-                #expect(
-                    try await accountant.post(preview.action, ["seen": preview.seen, "reason": reason]).status
-                        == .seeOther)
+                try await expectEqual(
+                    accountant.post(preview.action, ["seen": preview.seen, "reason": reason]).status,
+                    .seeOther)
             }
         }
 
@@ -102,19 +102,19 @@ import Testing
             let shown: String = try await desk.accountant.get(striking).body
             #expect(shown.contains("504,12") && !shown.lowercased().contains(school.id(.atHome).text))
             for form in [["seen": preview.seen, "reason": " "], ["seen": UUID.v7().text, "reason": "Больница"]] {
-                #expect(try await desk.accountant.post(preview.action, form).status == .unprocessableContent)
+                try await expectEqual(desk.accountant.post(preview.action, form).status, .unprocessableContent)
             }
-            #expect(
-                try await readers.director.post(preview.action, ["seen": preview.seen, "reason": "Нет"]).status
-                    == .notFound)
+            try await expectEqual(
+                readers.director.post(preview.action, ["seen": preview.seen, "reason": "Нет"]).status,
+                .notFound)
             // November has 18 school days.
-            #expect(try await desk.list("2026-11").toBePaid == 18 * Self.rate)
+            try await expectEqual(desk.list("2026-11").toBePaid, 18 * Self.rate)
             let october: String = school.canteen("compensation?month=2026-10")
-            #expect(try await !desk.accountant.get(october).body.contains("Поздние исправления"))
+            try await expect(!desk.accountant.get(october).body.contains("Поздние исправления"))
             try await desk.confirm(striking, "Больница")
-            #expect(try await desk.accountant.get(october).body.contains("сняли за этот месяц 504,12"))
-            #expect(try await desk.list("2026-11").toBePaid == 15 * Self.rate)
-            #expect(try await desk.paper("2026-11").contains("Исправление за 16, 19, 20 октября: Больница"))
+            try await expect(desk.accountant.get(october).body.contains("сняли за этот месяц 504,12"))
+            try await expectEqual(desk.list("2026-11").toBePaid, 15 * Self.rate)
+            try await expect(desk.paper("2026-11").contains("Исправление за 16, 19, 20 октября: Больница"))
             let made: Corrections = try await desk.read()
             #expect(made.proposals.isEmpty && made.corrections.map(\.reason) == ["Больница"])
             #expect(made.corrections.first?.author.contains("Счётова") == true)
@@ -128,14 +128,15 @@ import Testing
 
             school.setClock(School.november(31))
             try await school.close("2026-11", desk.accountant)
-            #expect(try await desk.list("2026-12").total == Self.rate)
+            try await expectEqual(desk.list("2026-12").total, Self.rate)
             try await desk.confirm(
                 desk.address("restore", from: School.october(20), until: School.october(20)), "Выписан")
-            #expect(
-                try await [desk.list("2026-11").toBePaid, desk.list("2026-12").toBePaid] == [
+            try await expectEqual(
+                [desk.list("2026-11").toBePaid, desk.list("2026-12").toBePaid],
+                [
                     15 * Self.rate, 2 * Self.rate,
                 ])
-            #expect(try await desk.paper("2026-10") == frozen)
+            try await expectEqual(desk.paper("2026-10"), frozen)
         }
     }
 
@@ -146,25 +147,25 @@ import Testing
         try await School.run { school, readers in
             let desk: Desk = try await Desk(school, readers)
             let frozen: String = try await desk.paper("2026-10")
-            #expect(try await !desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт"))
+            try await expect(!desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт"))
             try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: School.october(21))
             try await school.give(.atHome, to: .paying, from: 19)
             let proposal: Corrections.Proposal = try #require(try await desk.read().proposals.first)
             #expect(proposal.amount == 4 * Self.rate && !proposal.recounting.contains(school.id(.paying).text))
-            #expect(try await desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт компенсации"))
-            #expect(try await desk.list("2026-11").total == 0)
+            try await expect(desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт компенсации"))
+            try await expectEqual(desk.list("2026-11").total, 0)
             try await desk.confirm(proposal.recounting, "Приказ принесли в ноябре")
-            #expect(try await desk.list("2026-11").toBePaid == 4 * Self.rate)
-            #expect(try await !desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт"))
+            try await expectEqual(desk.list("2026-11").toBePaid, 4 * Self.rate)
+            try await expect(!desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт"))
 
             try await school.publishCalendar(daysOff: [School.october(22)], version: 2)
             let both: [Corrections.Proposal] = try await desk.read().proposals
             try #require(both.map(\.amount) == [-Self.rate, -Self.rate])
             try await desk.confirm(both[0].keeping, "По приказу директора")
             try await desk.confirm(both[1].recounting, "Карантин")
-            #expect(try await desk.read().proposals.isEmpty)
-            #expect(try await desk.list("2026-11").toBePaid == 3 * Self.rate)
-            #expect(try await desk.paper("2026-10") == frozen)
+            try await expect(desk.read().proposals.isEmpty)
+            try await expectEqual(desk.list("2026-11").toBePaid, 3 * Self.rate)
+            try await expectEqual(desk.paper("2026-10"), frozen)
         }
     }
 
@@ -185,7 +186,7 @@ import Testing
             let open: List = try await desk.list("2026-12")
             #expect(open.total > 3 * Self.rate && open.toBePaid == open.total - 3 * Self.rate)
             try await school.close("2026-12", desk.accountant)
-            #expect(try await desk.list("2026-12").toBePaid == open.toBePaid)
+            try await expectEqual(desk.list("2026-12").toBePaid, open.toBePaid)
             school.setClock(School.november(92))
             let january: List = try await desk.list("2027-01")
             #expect(january.total > 0 && january.toBePaid == january.total)

@@ -53,16 +53,17 @@ import Testing
             let offline: UUID = try await school.sell(lunchFor: lunch, to: .paying, on: School.october(5))
             let undone: UUID = try await school.sell(lunchFor: lunch, to: .paying, on: School.october(2))
             try await school.undo(undone)
-            #expect(try await Self.booked(.supplier, of: school.id, school) == 2 * lunch + primary)
-            #expect(try await Self.booked(.municipality, of: school.id, school) == -primary)
+            try await expectEqual(Self.booked(.supplier, of: school.id, school), 2 * lunch + primary)
+            try await expectEqual(Self.booked(.municipality, of: school.id, school), -primary)
             try await school.refund(lunch, of: offline, to: .paying)
-            #expect(
-                try await school.site.ledger.database.rows("select school_id from refund_request", as: UUID.self) == [
+            try await expectEqual(
+                school.site.ledger.database.rows("select school_id from refund_request", as: UUID.self),
+                [
                     school.id
                 ])
-            #expect(try await Self.booked(.supplier, of: school.id, school) == lunch + primary)
-            #expect(try await Self.booked(.supplier, of: school.otherSchool, school) == 0)
-            #expect(try await Self.spent(.paying, school) == lunch)
+            try await expectEqual(Self.booked(.supplier, of: school.id, school), lunch + primary)
+            try await expectEqual(Self.booked(.supplier, of: school.otherSchool, school), 0)
+            try await expectEqual(Self.spent(.paying, school), lunch)
             try await school.sumUp()
             let sheets: MonthPages.Sheets = try await readers.accountant.monthPage(
                 school.canteen("meal-sheets?month=2026-10"), as: MonthPages.Sheets.self)
@@ -104,12 +105,12 @@ import Testing
                     "/ledger/children/\(request.child.text)/\(end)",
                     "/ledger/schools/\(school.otherSchool.text)/\(end)",
                 ] {
-                    #expect(try await readers[1].post(path).status == .notFound)
+                    try await expectEqual(readers[1].post(path).status, .notFound)
                 }
-                #expect(try await readers[0].get("/ledger/refunds").body.contains(school.ledger(end)))
-                #expect(try await readers[0].post(school.ledger(end)).status == .seeOther)
+                try await expect(readers[0].get("/ledger/refunds").body.contains(school.ledger(end)))
+                try await expectEqual(readers[0].post(school.ledger(end)).status, .seeOther)
             }
-            #expect(try await Self.spent(.paying, school) == 0)
+            try await expectEqual(Self.spent(.paying, school), 0)
         }
     }
 
@@ -120,16 +121,16 @@ import Testing
             let day: Day = School.october(5)
             school.setClock(School.october(6))
             try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: day)
-            #expect(try await Self.report(of: day, accountant).isRight)
+            try await expect(Self.report(of: day, accountant).isRight)
             for _ in 1...2 { try await school.sell(lunchFor: School.prices.lunch, withBun: true, to: .paying, on: day) }
             let listed: Report = try await Self.report(of: day, accountant)
             try #require(listed.repeated.count == 2 && !listed.isRight)
-            #expect(try await accountant.get("/canteen/sales?day=\(day)").body.contains("Вернуть 110"))
+            try await expect(accountant.get("/canteen/sales?day=\(day)").body.contains("Вернуть 110"))
             let waiting: String = try await accountant.get("/canteen/sales/waiting").body
             #expect(waiting.contains("Продано дважды") && waiting.contains(">2<"))
-            #expect(try await readers.teacher.post(listed.repeated[0].address, ["meal": "lunch"]).status == .notFound)
-            #expect(
-                try await accountant.post(listed.repeated[0].address, ["meal": "soup"]).status == .unprocessableContent)
+            try await expectEqual(readers.teacher.post(listed.repeated[0].address, ["meal": "lunch"]).status, .notFound)
+            try await expectEqual(
+                accountant.post(listed.repeated[0].address, ["meal": "soup"]).status, .unprocessableContent)
             for one in listed.repeated + listed.repeated {
                 async let other: Browser.Seen = accountant.post(one.address, ["meal": "lunch"])
                 let statuses: [HTTPResponse.Status] = try await [
@@ -138,11 +139,11 @@ import Testing
                 #expect(statuses == [.seeOther, .seeOther])
                 try await school.site.deliver()
             }
-            #expect(try await Self.spent(.paying, school) == School.prices.lunch + 2 * School.prices.bun)
-            #expect(
-                try await Self.booked(.supplier, of: school.id, school) == School.prices.lunch + 2 * School.prices.bun)
-            #expect(try await Self.report(of: day, accountant).repeated.isEmpty)
-            #expect(try await !accountant.get("/canteen/sales/waiting").body.contains("Продано дважды"))
+            try await expectEqual(Self.spent(.paying, school), School.prices.lunch + 2 * School.prices.bun)
+            try await expectEqual(
+                Self.booked(.supplier, of: school.id, school), School.prices.lunch + 2 * School.prices.bun)
+            try await expect(Self.report(of: day, accountant).repeated.isEmpty)
+            try await expect(!accountant.get("/canteen/sales/waiting").body.contains("Продано дважды"))
         }
     }
 
@@ -160,23 +161,23 @@ import Testing
                 return (second, listed[0].address)
             }
             func press(_ address: String, _ more: [String: String] = [:]) async throws {
-                #expect(try await accountant.post(address, more.merging(["meal": "lunch"]) { $1 }).status == .seeOther)
+                try await expectEqual(accountant.post(address, more.merging(["meal": "lunch"]) { $1 }).status, .seeOther)
                 try await school.site.deliver()
             }
             try await press(sellTwice(on: School.october(5)).address)
-            #expect(try await Self.spent(.primary, school) == 0)
+            try await expectEqual(Self.spent(.primary, school), 0)
 
             let eaten: String = try await sellTwice(on: School.october(6)).address
             try await press(eaten, ["second": "yes"])
             try await press(eaten)
-            #expect(try await Self.spent(.primary, school) == price)
+            try await expectEqual(Self.spent(.primary, school), price)
 
             let (sale, refunded) = try await sellTwice(on: School.october(7))
             try await school.refund(price, of: sale, to: .primary)
             try await press(refunded)
-            #expect(try await Self.spent(.primary, school) == price)
-            #expect(try await Self.booked(.municipality, of: school.id, school) == -3 * price)
-            #expect(try await !accountant.get("/canteen/sales/waiting").body.contains("Продано дважды"))
+            try await expectEqual(Self.spent(.primary, school), price)
+            try await expectEqual(Self.booked(.municipality, of: school.id, school), -3 * price)
+            try await expect(!accountant.get("/canteen/sales/waiting").body.contains("Продано дважды"))
         }
     }
 
@@ -214,8 +215,8 @@ import Testing
                     "6 «Б»: 2 октября"
                 ])
             #expect(partly.passed.first?.contains("кроме 2") == true)
-            #expect(
-                try await readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains(
+            try await expect(
+                readers.accountant.get(school.canteen("month/steps?month=2026-10")).body.contains(
                     "Не удалось проверить"))
             try await teach(on: School.october(2))
             let whole: Checks = try await readers.accountant.monthPage(address, as: Checks.self)

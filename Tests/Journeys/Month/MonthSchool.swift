@@ -64,7 +64,7 @@ struct MonthSchool: Sendable {
                 try await school.site.withPages(of: [school.accountant, school.director, school.teacher].map { ($0, []) }) {
                     try await story(school, Readers(accountant: $0[0], director: $0[1], teacher: $0[2]))
                 }
-                #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+                try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
             }
         }
     }
@@ -233,11 +233,11 @@ struct MonthSchool: Sendable {
 
     func sign(_ accountant: Browser, head: String = "И. П. Главнова") async throws {
         let names = ["head": head, "chief-accountant": "О. Н. Балансова", "author": "А. Счётова", "telephone": "8 (495) 123-45-67"]
-        #expect(try await accountant.post(ledger("month/signers"), names).status == .seeOther)
+        try await expectEqual(accountant.post(ledger("month/signers"), names).status, .seeOther)
     }
 
     func close(_ month: String, _ accountant: Browser) async throws {
-        #expect(try await accountant.post(ledger("month/closing"), ["month": month]).status == .seeOther)
+        try await expectEqual(accountant.post(ledger("month/closing"), ["month": month]).status, .seeOther)
         try await site.deliver()
     }
 

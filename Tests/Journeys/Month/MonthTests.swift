@@ -35,7 +35,7 @@ import Testing
             let struck = [
                 "month": "2026-10", "child": alias, "from": "16.10.2026", "until": "20.10.2026", "reason": "Санаторий",
             ]
-            for _ in 1...2 { #expect(try await accountant.post(school.canteen("compensation/striking"), struck).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(accountant.post(school.canteen("compensation/striking"), struck).status, .seeOther) }
             try await school.sign(accountant)
             try await school.close("2026-10", accountant)
 
@@ -51,12 +51,12 @@ import Testing
             let month = Month(of: School.october(1))
             let act = try await school.site.ledger.database.read { try $0.supplierAct(of: school.id, month: month).total }
             #expect(act == Money(kopecks: 579_303))
-            #expect(try await accountant.get(school.ledger("month")).body.contains("5793,03"))
-            #expect(try await accountant.monthPage(school.canteen("compensation"), as: MonthPages.Compensation.self).total == 235_256)
+            try await expect(accountant.get(school.ledger("month")).body.contains("5793,03"))
+            try await expectEqual(accountant.monthPage(school.canteen("compensation"), as: MonthPages.Compensation.self).total, 235_256)
             let home = school.id(.atHome)
-            #expect(
-                try await school.site.ledger.database.read { try $0.account(of: home, at: school.site.now) }?.balance
-                    == Money(roubles: 5000))
+            try await expectEqual(
+                school.site.ledger.database.read { try $0.account(of: home, at: school.site.now) }?.balance,
+                Money(roubles: 5000))
 
             let report = try await accountant.monthWorkbook(school.ledger("meal-report.xlsx"))
             for line in [
@@ -135,8 +135,9 @@ import Testing
             try await school.save(.disabled, rates: [(1, 16_804), (2, 10_000)])
             school.setClock(School.october(3))
             let checks = school.canteen("month/checks?month=2026-10")
-            #expect(
-                try await readers.director.monthPage(checks, as: MonthPages.Checks.self).lines == [
+            try await expectEqual(
+                readers.director.monthPage(checks, as: MonthPages.Checks.self).lines,
+                [
                     "absent Орлова Анна: 1 октября", "absent Яшина Анна: 2 октября", "overclaimed Орлова Анна: 2 октября",
                     "unclaimed Котова Анна: 2 октября", "unconfirmed 2 «А»: 1 октября",
                 ])
@@ -153,15 +154,15 @@ import Testing
             for path in ofSchool + ofClass {
                 let seen = try await readers.accountant.get(path)
                 #expect(seen.status == .ok && !School.Pupil.allCases.contains { seen.body.contains($0.surname) }, "\(path)")
-                #expect(try await readers.teacher.get(path).status == (ofClass.contains(path) ? .ok : .notFound), "\(path)")
+                try await expectEqual(readers.teacher.get(path).status, ofClass.contains(path) ? .ok : .notFound, "\(path)")
             }
             for path in [
                 "compensation", "meal-sheets.pdf", "meal-sheet.xlsx?\(other)", "meal-sheet",
                 "meal-sheet/lines?\(own)&child=\(school.id(.paying).text)",
             ] {
-                #expect(try await readers.teacher.get(school.canteen(path)).status == .notFound, "\(path)")
+                try await expectEqual(readers.teacher.get(school.canteen(path)).status, .notFound, "\(path)")
             }
-            #expect(try await readers.director.post(school.ledger("month/closing"), ["month": "2026-09"]).status == .notFound)
+            try await expectEqual(readers.director.post(school.ledger("month/closing"), ["month": "2026-09"]).status, .notFound)
         }
     }
 
@@ -172,20 +173,21 @@ import Testing
             }
             school.setClock(School.october(1))
             let lost = try await school.sell(lunchFor: School.prices.primary, to: .primary, on: School.october(1))
-            #expect(try await agreement().state == "waiting")
-            #expect(try await school.sumUp() == 1)
-            #expect(try await school.sumUp() == 0)
-            #expect(try await agreement().state == "agrees")
+            try await expectEqual(agreement().state, "waiting")
+            try await expectEqual(school.sumUp(), 1)
+            try await expectEqual(school.sumUp(), 0)
+            try await expectEqual(agreement().state, "agrees")
             school.setClock(School.october(2))
             try await school.sell(lunchFor: School.prices.primary, withBun: true, to: .primary, on: School.october(2))
-            #expect(try await agreement().state == "agreedThen")
+            try await expectEqual(agreement().state, "agreedThen")
             try await school.sumUp()
             // As after a restore of Canteen.
             try await school.site.canteen.database.transaction {
                 try $0.pipeline(["delete from attempt where sale_id = \(lost)", "delete from sale where id = \(lost)"])
             }
-            #expect(
-                try await agreement().differences.map { $0.replacing("\u{A0}", with: " ") } == [
+            try await expectEqual(
+                agreement().differences.map { $0.replacing("\u{A0}", with: " ") },
+                [
                     "Начальная школа: продано на 71,09 ₽, по данным учёта 142,18 ₽. Дни: 1 октября."
                 ])
         }
@@ -208,40 +210,40 @@ import Testing
             let rate = Int64(16_804)
             school.setClock(School.october(31), hour: 23)
             let eaten = try await school.sell(lunchFor: School.prices.lunch, to: .atHome, on: School.october(5))
-            #expect(try await compensation("2026-10") == 16 * rate)
+            try await expectEqual(compensation("2026-10"), 16 * rate)
             let alias = try await Self.listedChild(school, accountant)
             var day = [
                 "month": "2026-10", "child": alias, "from": "2026-10-06", "reason": "Болезнь", "day": "2026-10-06",
             ]
-            #expect(try await accountant.post(striking, day).status == .seeOther)
-            #expect(try await compensation("2026-10") == 15 * rate)
-            #expect(try await accountant.post(school.canteen("compensation/restoring"), day).status == .seeOther)
+            try await expectEqual(accountant.post(striking, day).status, .seeOther)
+            try await expectEqual(compensation("2026-10"), 15 * rate)
+            try await expectEqual(accountant.post(school.canteen("compensation/restoring"), day).status, .seeOther)
             for (field, wrong) in [("from", "2026-10-04"), ("from", "2026-09-30"), ("child", school.id(.paying).text), ("reason", " ")] {
                 _ = try await refusal(striking, day.merging([field: wrong]) { $1 })
             }
-            #expect(try await refusal(closing, ["month": "2026-10"]).contains("Закрыть месяц можно"))
+            try await expect(refusal(closing, ["month": "2026-10"]).contains("Закрыть месяц можно"))
             school.setClock(School.november(1), hour: 0)
-            #expect(try await refusal(closing, ["month": "2026-10"]).contains("Сначала укажите"))
+            try await expect(refusal(closing, ["month": "2026-10"]).contains("Сначала укажите"))
             try await school.sign(accountant)
             // Until Canteen's fragment replaces its placeholder, the step and the question say that the check is missing.
             let unchecked = try await accountant.get(school.ledger("month?month=2026-10")).body
             #expect(unchecked.contains("Проверка пока не загрузилась") && unchecked.contains("Открыть проверку"))
-            #expect(try await refusal(closing, ["month": "2026-10", "kopecks": "100"]).contains("только что изменилась"))
+            try await expect(refusal(closing, ["month": "2026-10", "kopecks": "100"]).contains("только что изменилась"))
             for _ in 1...2 { try await school.close("2026-10", accountant) }
             day["from"] = "2026-10-07"
-            #expect(try await refusal(striking, day).contains("Месяц закрыт"))
+            try await expect(refusal(striking, day).contains("Месяц закрыт"))
 
             school.setClock(School.november(2))
             try await school.sell(lunchFor: School.prices.lunch, to: .atHome, on: School.october(8))
-            #expect(try await [compensation("2026-10"), compensation("2026-11")] == [16 * rate, -rate])
+            try await expectEqual([compensation("2026-10"), compensation("2026-11")], [16 * rate, -rate])
             try await school.refund(School.prices.lunch, of: eaten, to: .atHome)
-            #expect(try await compensation("2026-11") == 0)
+            try await expectEqual(compensation("2026-11"), 0)
             try await school.save(.atHome, rates: [(1, rate), (22, rate + 100), (24, rate)])
-            #expect(try await [compensation("2026-10"), compensation("2026-11")] == [16 * rate, 200])
+            try await expectEqual([compensation("2026-10"), compensation("2026-11")], [16 * rate, 200])
             // December closes November with it, which has 18 school days; the corrections are not made again.
             school.setClock(School.november(62))
             try await school.close("2026-12", accountant)
-            #expect(try await [compensation("2026-11"), compensation("2027-01")] == [18 * rate + 200, 0])
+            try await expectEqual([compensation("2026-11"), compensation("2027-01")], [18 * rate + 200, 0])
             let closed = try await school.site.ledger.database.rows("select month from closed_month order by month", as: Day.self)
             #expect(closed.map(\.iso) == ["2026-10-01", "2026-11-01", "2026-12-01"])
         }
@@ -255,16 +257,16 @@ import Testing
             let child = school.id(.atHome).text
             let list = school.canteen("compensation?month=2026-10")
             let alias = try await Self.listedChild(school, accountant)
-            #expect(try await Self.listedChild(school, readers.director) == child)
+            try await expectEqual(Self.listedChild(school, readers.director), child)
             for (id, opens) in [(child, true), (alias, false)] {
                 for path in ["/ledger/children/\(id)/statement", "/canteen/children/\(id)/purchases"] {
-                    #expect(try await accountant.get(path).status == (opens ? .ok : .notFound), "\(path)")
+                    try await expectEqual(accountant.get(path).status, opens ? .ok : .notFound, "\(path)")
                 }
                 let form = ["month": "2026-10", "child": id, "from": "2026-10-06", "reason": "Больница"]
                 let answer = try await accountant.post(school.canteen("compensation/striking"), form)
                 #expect(answer.status == (opens ? .unprocessableContent : .seeOther))
             }
-            #expect(try await !accountant.get(list).body.lowercased().contains(child))
+            try await expect(!accountant.get(list).body.lowercased().contains(child))
 
             try await school.sign(accountant)
             try await school.close("2026-10", accountant)
@@ -273,7 +275,7 @@ import Testing
                 _ = try await sweeper.sweep(at: school.site.now + days * 86_400)
                 let page = try await accountant.get(list).body
                 #expect(page.contains("Больница") == isKept && page.contains("Приказ 17") == isKept)
-                #expect(try await accountant.monthPage(list, as: MonthPages.Compensation.self).total == 16 * 16_804)
+                try await expectEqual(accountant.monthPage(list, as: MonthPages.Compensation.self).total, 16 * 16_804)
             }
         }
     }

@@ -25,7 +25,7 @@ import Testing
     private static func recount(_ school: School, _ accountant: Browser) async throws {
         let shown: RecountShown = try await accountant.monthPage(school.ledger("recount"), as: RecountShown.self)
         let form: [String: String] = ["seen": shown.preview.seen, "reason": "Справка"]
-        #expect(try await accountant.post(shown.preview.action, form).status == .seeOther)
+        try await expectEqual(accountant.post(shown.preview.action, form).status, .seeOther)
         try await school.site.deliver()
     }
 
@@ -34,7 +34,7 @@ import Testing
         try await school.sumUp()
         return try await school.site.canteen.database.read { tx in
             let booked: BookedMonth = try BookedMonth.of(school.id, SheetMonth(of: month), in: tx)
-            #expect(try MonthAgreement(of: booked, in: tx).state == .agrees)
+            try expectEqual(MonthAgreement(of: booked, in: tx).state, .agrees)
             return try FedDay.all(of: booked, in: tx).map(\.sums).total
         }
     }
@@ -51,22 +51,22 @@ import Testing
             let checks: String = school.canteen("month/checks?month=2026-10")
             let found: [String] = try await readers.director.monthPage(checks, as: MonthPages.Checks.self).lines
             #expect(found.contains("unclaimed Котова Анна: 1, 2 октября"))
-            #expect(try await readers.accountant.get(checks).body.contains(school.ledger("recount")))
-            #expect(try await !readers.director.get(checks).body.contains(school.ledger("recount")))
+            try await expect(readers.accountant.get(checks).body.contains(school.ledger("recount")))
+            try await expect(!readers.director.get(checks).body.contains(school.ledger("recount")))
             try await Self.recount(school, readers.accountant)
-            #expect(try await !readers.accountant.get(checks).body.contains(school.ledger("recount")))
+            try await expect(!readers.accountant.get(checks).body.contains(school.ledger("recount")))
             let october: MealSums = MealSums(cost: Money(roubles: 220), budget: Money(roubles: 164), childDays: 2)
-            #expect(try await Self.sheets(first, school) == october)
+            try await expectEqual(Self.sheets(first, school), october)
 
             school.setClock(School.november(2))
             try await school.sign(readers.accountant)
             try await school.close("2026-10", readers.accountant)
             try await school.save(.poor, rates: [(1, 9_000)])
             try await Self.recount(school, readers.accountant)
-            #expect(try await Self.sheets(first, school) == october)
-            #expect(try await Self.sheets(School.november(1), school) == MealSums(budget: Money(roubles: 16)))
+            try await expectEqual(Self.sheets(first, school), october)
+            try await expectEqual(Self.sheets(School.november(1), school), MealSums(budget: Money(roubles: 16)))
             let lines: String = school.canteen("meal-sheet/lines?month=2026-11&class=\(school.senior.text)")
-            #expect(try await readers.director.get(lines).body.contains("перерасчёт"))
+            try await expect(readers.director.get(lines).body.contains("перерасчёт"))
         }
     }
 
@@ -85,9 +85,9 @@ import Testing
             let breakfast: UUID = ConfirmMeal.saleID(of: school.id(.disabled), .breakfast, on: day)
             try await school.refund(School.prices.breakfast, of: breakfast, to: .disabled)
             try await school.sumUp()
-            #expect(try await readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            try await expect(readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
             try await Self.recount(school, readers.accountant)
-            #expect(try await !readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            try await expect(!readers.accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
             let account: Account? = try await school.site.ledger.database.read {
                 try $0.account(of: school.id(.disabled), at: school.site.now)
             }
@@ -110,7 +110,7 @@ import Testing
                     .run(in: tx, school.site.ledger.outbox, at: school.site.now)
             }
             try await school.site.deliver()
-            #expect(try await Self.sheets(day, school) == MealSums())
+            try await expectEqual(Self.sheets(day, school), MealSums())
             let served: [UUID: [Serving]] = try await school.site.canteen.database.read {
                 try Serving.of([request.child], on: day, in: $0)
             }

@@ -196,7 +196,8 @@ private struct MonthStory {
                 let shown = (0..<3).map { place in own.reduce(0) { $0 + $1.figures[place] } }
                 #expect(shown == figures { $0.pupil == pupil && Self.isJunior(pupil, on: $0.day) == isJunior }, "\(month), \(pupil)")
                 guard let row = own.first, let address = row.address else { continue }
-                #expect(try await director.monthPage(address, as: MonthPages.SheetLines.self).lines.reduce(0) { $0 + $1.cost } == row.cost)
+                try await expectEqual(
+                    director.monthPage(address, as: MonthPages.SheetLines.self).lines.reduce(0) { $0 + $1.cost }, row.cost)
             }
         }
 

@@ -37,7 +37,7 @@ import Testing
                 let charges: [Int] = try await books.rows(
                     "select count(*) from charge where state = 'posted'", as: Int.self)
                 #expect(charges[0] <= model.mostCharges)
-                #expect(try await books.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+                try await expect(books.read { try VerifyBooks.firstDifference(in: $0) } == nil)
             }
         }
     }

@@ -29,7 +29,7 @@ import Testing
                     for day in WeekModel.days { try await week.expectPages(of: day, staff) }
                     for child in WeekModel.children { try await week.expectPages(ofChild: child, mother) }
                 }
-                #expect(try await ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
+                try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
             }
         }
     }

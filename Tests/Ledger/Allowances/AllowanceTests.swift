@@ -31,11 +31,11 @@ import Testing
         try await school.topUp(school.egor, 200)
         try await school.limit(school.egor, 100)
         try await school.topUp(school.timur, 100)
-        #expect(try await grant(128) == 1)
-        #expect(try await grant(128) == 0)
-        #expect(try await school.account(school.masha)?.held == .roubles(128))
-        #expect(try await allowance(school.masha)?.state == .granted)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(grant(128), 1)
+        try await expectEqual(grant(128), 0)
+        try await expectEqual(school.account(school.masha)?.held, .roubles(128))
+        try await expectEqual(allowance(school.masha)?.state, .granted)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a lunch bought online uses the allowance up; a bun leaves it; what is held cannot be spent twice")
@@ -44,13 +44,13 @@ import Testing
         try await school.topUp(school.masha, 200)
         _ = try await grant(128)
         try await school.decide([school.charge(school.masha, 40)])
-        #expect(try await school.account(school.masha)?.held == .roubles(128))
+        try await expectEqual(school.account(school.masha)?.held, .roubles(128))
         let lunch = try await school.decide([school.charge(school.masha, 128, .collective)])
         #expect(lunch.first??.answer == .ended(.posted, nil))
         #expect(lunch.first??.usedAllowance != nil)
-        #expect(try await school.account(school.masha)?.held == .zero)
-        #expect(try await allowance(school.masha)?.state == .used)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.held, .zero)
+        try await expectEqual(allowance(school.masha)?.state, .used)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: what a till holds is not spent online, and settling it can never fail")
@@ -59,13 +59,13 @@ import Testing
         try await school.topUp(school.masha, 128)
         _ = try await grant(128)
         try await school.database.execute("update allowance set state = 'lent', till_id = \(school.accountant)")
-        #expect(try await school.decide([school.charge(school.masha, 10)]).first??.answer == .ended(.declined, .notEnoughMoney))
+        try await expectEqual(school.decide([school.charge(school.masha, 10)]).first??.answer, .ended(.declined, .notEnoughMoney))
         let id = try #require(try await allowance(school.masha)?.allowanceID)
         let settled = try await school.decide([school.charge(school.masha, 128, .collective, offline: school.today, allowance: id)])
         #expect(settled.first??.answer == .ended(.posted, nil))
         #expect(settled.first??.usedAllowance == id)
-        #expect(try await school.account(school.masha)?.balance == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: what was not eaten is given back when the day is over; settled later all the same, it is a debt")
@@ -77,12 +77,12 @@ import Testing
         let release = ReleaseAllowances(schoolID: school.school, before: school.today + 1)
         let count = try await school.database.transaction { [school] in try release.run(in: $0, school.outbox) }
         #expect(count == 1)
-        #expect(try await school.account(school.masha)?.held == .zero)
+        try await expectEqual(school.account(school.masha)?.held, .zero)
         try await school.decide([school.charge(school.masha, 128)])
         let late = try await school.decide([school.charge(school.masha, 128, offline: school.today, allowance: id)])
         #expect(late.first??.answer == .ended(.posted, nil))
         #expect(late.first??.usedAllowance == nil)
-        #expect(try await school.account(school.masha)?.balance == .roubles(-128))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(-128))
+        try await expect(school.firstDifference() == nil)
     }
 }

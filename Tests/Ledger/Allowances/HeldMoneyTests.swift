@@ -31,8 +31,8 @@ import Testing
                 #expect(page.body.contains("150<small>,00") && page.body.contains(words), "\(path)")
                 #expect(!page.body.contains("отложено на обед"), "\(path)")
             }
-            #expect(try await cabinet.accountant().get("/ledger/desk?code=0270000001").body.contains(words))
-            #expect(try await mother.get(child + "/balance.json").body.contains(#""free":5000"#))
+            try await expect(cabinet.accountant().get("/ledger/desk?code=0270000001").body.contains(words))
+            try await expect(mother.get(child + "/balance.json").body.contains(#""free":5000"#))
         }
     }
 
@@ -42,7 +42,7 @@ import Testing
             let school = cabinet.school
             try await askForMoney()
             let grant = GrantAllowances(schoolID: school.school, day: school.today, amount: .roubles(40))
-            #expect(try await school.database.transaction { try grant.run(in: $0, school.outbox) } == 1)
+            try await expectEqual(school.database.transaction { try grant.run(in: $0, school.outbox) }, 1)
             let account = try #require(try await school.account(school.masha))
             #expect(account.free == .roubles(50) && account.available == .roubles(10))
             let page = try await cabinet.mother().get("/ledger/money")
@@ -54,7 +54,7 @@ import Testing
     func events() async throws {
         try await school.open()
         try await askForMoney()
-        #expect(try await school.account(school.masha)?.state.free == .roubles(50))
+        try await expectEqual(school.account(school.masha)?.state.free, .roubles(50))
         let bought = try await school.decide([school.charge(school.masha, 10), school.charge(school.masha, 45)])
         #expect(bought.map { $0?.account?.free } == [.roubles(40), .roubles(40)])
         #expect(bought.map { $0?.state } == [.posted, .declined])
@@ -64,8 +64,8 @@ import Testing
         try await school.database.transaction { [school] in try end.run(in: $0, school.outbox, at: school.now) }
         let after = try #require(try await school.account(school.masha))
         #expect(after.state.held == .zero && after.state.free == after.balance && after.balance == .roubles(40))
-        #expect(try await school.said().suffix(2) == [MoneyMoved.name, AccountChanged.name])
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.said().suffix(2), [MoneyMoved.name, AccountChanged.name])
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-05: a purchase has the time at which it was made, however late the books hear of it")
@@ -80,7 +80,7 @@ import Testing
             let path = "/ledger/children/\(school.masha.text)"
             let statement = try await cabinet.mother().get(path + "/statement")
             #expect(statement.body.contains("10:47"))
-            #expect(try await cabinet.mother().get(path + "/charges/\(lunch.chargeID.text)/refund").body.contains("10:47"))
+            try await expect(cabinet.mother().get(path + "/charges/\(lunch.chargeID.text)/refund").body.contains("10:47"))
         }
     }
 }

@@ -24,12 +24,12 @@ import Testing
         try await family.open()
         try await family.agree(school.mother, source: source)
         for hours in [0, 2.9] { try await family.round(at: hours) }
-        #expect(await family.debits == 0)
+        await expectEqual(family.debits, 0)
         for hours in [3.0, 4, 30] { try await family.round(at: hours) }
-        #expect(try await family.balance() == .roubles(500))
-        #expect(try await family.told() == ["warning", "debited"])
-        #expect(try await school.database.rows("select by_sbp from card_payment", as: Bool.self) == [source == .sbp])
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(family.balance(), .roubles(500))
+        try await expectEqual(family.told(), ["warning", "debited"])
+        try await expectEqual(school.database.rows("select by_sbp from card_payment", as: Bool.self), [source == .sbp])
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("the notice of a night's warning runs from the morning, by the school's clock") func night() throws {
@@ -64,9 +64,9 @@ import Testing
             }
         }
         try await family.round(at: cause == "late" ? 24 : 3)
-        #expect(await family.debits == 0)
+        await expectEqual(family.debits, 0)
         let next: [String] = cause == "paid" ? [] : cause == "late" ? ["warning"] : ["ended \(cause)"]
-        #expect(try await family.told() == ["warning"] + next)
+        try await expectEqual(family.told(), ["warning"] + next)
         let methods: [String] = try await school.database.rows(
             "select method from auto_top_up where state = 'ended' and method is not null", as: String.self)
         #expect(methods.isEmpty)
@@ -81,7 +81,7 @@ import Testing
         try await family.give(school.mother, [school.masha], version: 3)
         try await family.spend(400, day: 1)
         try await family.live(day: 1)
-        #expect(try await family.told() == ["ended guardianshipEnded"])
+        try await expectEqual(family.told(), ["ended guardianshipEnded"])
     }
 
     @Test("nobody is debited who could not be warned, and the other parent steps in") func unwarned() async throws {
@@ -89,9 +89,9 @@ import Testing
         try await family.agree(family.father, at: 0.01)
         try await family.round(at: 0.1, isWarned: false)
         try await family.round(at: 3.1)
-        #expect(await family.debits == 0)
+        await expectEqual(family.debits, 0)
         try await family.round(at: 6.1)
-        #expect(try await family.payers() == [family.father])
+        try await expectEqual(family.payers(), [family.father])
     }
 
     @Test("the cap holds under new terms too, is told once, and opens with the school's month")
@@ -102,22 +102,22 @@ import Testing
             try await family.live(day: day)
             try await family.spend(500, day: day + 1)
         }
-        #expect(try await family.told() == ["warning", "debited", "warning", "debited", "capReached"])
+        try await expectEqual(family.told(), ["warning", "debited", "warning", "debited", "capReached"])
         // 23:47 on 30 November in Moscow, and an hour later, when it is still November by UTC.
         try await family.round(at: 251)
-        #expect(try await family.told().last == "capReached")
+        try await expectEqual(family.told().last, "capReached")
         try await family.round(at: 252)
-        #expect(try await family.told().last == "warning")
+        try await expectEqual(family.told().last, "warning")
     }
 
     @Test("two parents do not both pay for one low balance, and take turns") func twoParents() async throws {
         try await begin()
         try await family.agree(family.father, below: 1000, at: 0.01)
         for day in 1...2 { try await family.live(day: day) }
-        #expect(try await family.payers() == [school.mother])
+        try await expectEqual(family.payers(), [school.mother])
         try await family.spend(400, day: 3)
         try await family.live(day: 3)
-        #expect(try await family.payers() == [school.mother, family.father])
+        try await expectEqual(family.payers(), [school.mother, family.father])
     }
 
     @Test(
@@ -137,8 +137,8 @@ import Testing
         try await begin()
         await family.acquirer.refuseDebits(reasons)
         for hours in [0, 3.0, 3.1, 6.1, 24, 27, 48, 51] { try await family.round(at: hours) }
-        #expect(try await family.told() == told)
-        #expect(try await family.balance() == .roubles(told.last == "debited" ? 500 : 0))
+        try await expectEqual(family.told(), told)
+        try await expectEqual(family.balance(), .roubles(told.last == "debited" ? 500 : 0))
     }
 
     @Test("a debit whose answer was lost is found, also days after its key is forgotten")
@@ -150,11 +150,11 @@ import Testing
         await family.acquirer.forgetKeys()
         await family.acquirer.lose(10)
         for day in 1...3 { try await family.live(day: day) }
-        #expect(try await family.told() == ["warning"])
+        try await expectEqual(family.told(), ["warning"])
         await family.acquirer.beGood()
         try await family.live(day: 4)
-        #expect(await family.debits == 1)
-        #expect(try await family.balance() == .roubles(500))
+        await expectEqual(family.debits, 1)
+        try await expectEqual(family.balance(), .roubles(500))
     }
 
     @Test("a debit that never arrived is not sent again: a new one has its own warning") func lostQuestion()
@@ -164,9 +164,9 @@ import Testing
         try await family.round(at: 0)
         await family.acquirer.plan([.question])
         for hours in [3, 3.1, 8, 9.1] { try await family.round(at: hours) }
-        #expect(await family.debits == 0)
+        await expectEqual(family.debits, 0)
         try await family.live(day: 1)
-        #expect(try await family.told() == ["warning", "refused", "warning", "debited"])
+        try await expectEqual(family.told(), ["warning", "refused", "warning", "debited"])
     }
 
     @Test("after the database went back, lost debits are credited and counted, and the payer is asked")
@@ -191,13 +191,13 @@ import Testing
         try await family.round(at: 50)
         try await AskAboutPayments(settle: family.settle, logger: family.settle.logger).round(at: family.moment(50))
         try await family.round(at: 50.1)
-        #expect(try await family.balance() == .roubles(1000))
+        try await expectEqual(family.balance(), .roubles(1000))
         try await family.spend(1000, day: 3)
         try await family.live(day: 3)
         try await school.database.transaction { try AutoTopUp.resume(of: school.mother, for: school.masha, in: $0) }
         try await family.live(day: 4)
-        #expect(try await family.told() == ["warning", "paused", "debited", "debited", "capReached"])
-        #expect(await family.debits == 2)
+        try await expectEqual(family.told(), ["warning", "paused", "debited", "debited", "capReached"])
+        await expectEqual(family.debits, 2)
     }
 
     @Test("nothing is sent from restored tables before the watch has looked at them") func unweighed() async throws {
@@ -206,7 +206,7 @@ import Testing
         try await school.database.execute(
             "insert into database_history (origin, timeline, epoch) values ('1/1', '1', 1)")
         try await family.round(at: 3)
-        #expect(await family.debits == 0)
+        await expectEqual(family.debits, 0)
     }
 
     @Test("a mother reads the terms, agrees, links her card and stops it; the terms stay") func pages() async throws {
@@ -215,20 +215,20 @@ import Testing
             let school: SchoolOfTests = cabinet.school
             let mother: Browser = try await cabinet.mother()
             let path: String = "/ledger/children/\(school.masha.text)/auto-top-up"
-            #expect(try await mother.get("/ledger/money").body.contains(path))
-            #expect(
-                try await mother.get(path + "?below=300&amount=500&cap=400").body.contains("Лимит не может быть меньше")
+            try await expect(mother.get("/ledger/money").body.contains(path))
+            try await expect(
+                mother.get(path + "?below=300&amount=500&cap=400").body.contains("Лимит не может быть меньше")
             )
             let terms: String = "не больше 900\u{a0}₽ за календарный месяц"
-            #expect(try await mother.get(path + "?below=300&amount=500&cap=900").body.contains(terms))
+            try await expect(mother.get(path + "?below=300&amount=500&cap=900").body.contains(terms))
             var form: [String: String] = [
                 "id": UUID.v7().text, "below": "300", "amount": "500", "cap": "900", "source": "card",
             ]
             _ = try await mother.post(path, form)
-            #expect(try await school.database.rows("select terms from auto_top_up", as: String.self).isEmpty)
+            try await expect(school.database.rows("select terms from auto_top_up", as: String.self).isEmpty)
             form["agrees"] = "yes"
-            for _ in 1...2 { #expect(try await mother.post(path, form).location == path + "/bank?go=1") }
-            #expect(try await mother.get(path + "/bank?go=1").body.contains("Банк ещё не подтвердил привязку"))
+            for _ in 1...2 { try await expectEqual(mother.post(path, form).location, path + "/bank?go=1") }
+            try await expect(mother.get(path + "/bank?go=1").body.contains("Банк ещё не подтвердил привязку"))
             let bank: [String] = try await school.database.rows("select link_at from auto_top_up", as: String.self)
             #expect(bank.count == 1)
             try await emulator.payer(try #require(bank.first), says: "pay")
@@ -244,9 +244,9 @@ import Testing
                     \(Month(of: school.today).first)
                 from auto_top_up
                 """)
-            #expect(try await mother.get(path).body.contains("превысит ваш лимит"))
+            try await expect(mother.get(path).body.contains("превысит ваш лимит"))
             _ = try await mother.post(path + "/stop", [:])
-            #expect(try await mother.get(path).body.contains("Автопополнение отключено. Вы его отключили."))
+            try await expect(mother.get(path).body.contains("Автопополнение отключено. Вы его отключили."))
             let kept: [String] = try await school.database.rows("select terms from auto_top_up", as: String.self)
             #expect(kept.joined().contains(terms))
         }

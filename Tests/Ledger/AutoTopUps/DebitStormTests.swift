@@ -83,8 +83,8 @@ private struct DebitStorm {
                 "id": UUID.v7().text, "below": Self.below.typed, "amount": "500", "cap": Self.cap.typed,
                 "source": index % 3 == 0 ? "sbp" : "card", "agrees": "yes",
             ]
-            #expect(
-                try await site.post("/ledger/children/\(payer.child.text)/auto-top-up", form, by: payer.parent) < 400)
+            try await expect(
+                site.post("/ledger/children/\(payer.child.text)/auto-top-up", form, by: payer.parent) < 400)
         }
         try await wait(whileAny: "auto_top_up where link_at is null")
         let links: [(String, String, UUID)] = try await site.ledger.rows(

@@ -55,7 +55,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             #expect(said.contains(words), "\(words)")
         }
         for (file, words) in [(statement(paid, end: ""), "not whole"), (statement(refund), "no incoming payment")] {
-            #expect(#expect(throws: FileRefused.self) { try PartnerRegister.read(file, name: "") }?.description.contains(words) == true)
+            expectEqual(#expect(throws: FileRefused.self) { try PartnerRegister.read(file, name: "") }?.description.contains(words), true)
         }
     }
 
@@ -130,10 +130,10 @@ private func statement(_ documents: String..., end: String = "КонецФайл
             let online = document(555, "5.00", "л/с 0270000003", day: "23.11.2026")
             let unclear = document(1, "9.00", "питание")
             let later = document(1, "300.00", "л/с 0270000001", day: "23.11.2026")
-            #expect(try await credit(statement(first)) == 1)
-            #expect(try await credit(statement(unclear, second, first, first, online)) == 2)
-            #expect(try await credit(statement(later, first, online, first, second, unclear)) == 1)
-            #expect(try await credit(statement(second, unclear, first, first, later, online)) == 0)
+            try await expectEqual(credit(statement(first)), 1)
+            try await expectEqual(credit(statement(unclear, second, first, first, online)), 2)
+            try await expectEqual(credit(statement(later, first, online, first, second, unclear)), 1)
+            try await expectEqual(credit(statement(second, unclear, first, first, later, online)), 0)
             let sums = try await school.database.read { try $0.rows("select amount from partner_payment order by 1", as: Money.self) }
             #expect(sums == [5, 200, 300, 300, 300].map { Money.roubles($0) })
         }
@@ -182,10 +182,10 @@ private func statement(_ documents: String..., end: String = "КонецФайл
                 let seen = try await accountant.get(address).body
                 for text in ["исходящий", "300,00", "ждёт", "Загрузить</button>"] { #expect(seen.contains(text), "\(text)") }
             }
-            #expect(try await !accountant.get(desk).body.contains("счёт не определён"))
+            try await expect(!accountant.get(desk).body.contains("счёт не определён"))
             _ = try await accountant.post(previews[0])
-            #expect(try await accountant.get(desk).body.contains("счёт не определён"))
-            #expect(try await accountant.get(try await bring(desk, ["partner": "osmp"])).body.contains("исходящий"))
+            try await expect(accountant.get(desk).body.contains("счёт не определён"))
+            try await expect(accountant.get(try await bring(desk, ["partner": "osmp"])).body.contains("исходящий"))
             let kept = try await school.database.read {
                 try $0.rows("select convert_from(content, 'UTF8') || to_jsonb(b)::text from brought_list b", as: String.self)
             }

@@ -129,8 +129,8 @@ extension SchoolOfTests {
                 let answer: Browser.Seen = try await accountant.post(root + "/register-credits")
                 #expect(answer.location == "/ledger/desk/registers?credited=\(count)")
             }
-            #expect(try await school.roubles() == [300, 0, 50])
-            #expect(try await accountant.get("/ledger/desk/registers").body.contains("за учеников другой школы"))
+            try await expectEqual(school.roubles(), [300, 0, 50])
+            try await expect(accountant.get("/ledger/desk/registers").body.contains("за учеников другой школы"))
 
             let bank: String = try #require(try await school.queue().unclear.first).payment.partnerName
             func send(_ number: Int, _ act: String, _ fields: [String: String] = [:]) async throws -> Browser.Seen {
@@ -140,27 +140,27 @@ extension SchoolOfTests {
             let slip: String = try await accountant.get("\(root)/registers/14?partner=\(bank)").body
             #expect(slip.contains(#"name="account" value="0270000002""#) && slip.contains("одной опечаткой"))
             let other: Browser = try await cabinet.reader(cabinet.otherAccountant)
-            #expect(try await !other.get("/ledger/desk/registers").body.contains("Агеева"))
-            #expect(try await other.get("\(root)/registers/13?partner=\(bank)").status == .notFound)
-            #expect(try await send(13, "assignment", ["account": "0279999999"]).body.contains("Такого счёта нет"))
+            try await expect(!other.get("/ledger/desk/registers").body.contains("Агеева"))
+            try await expectEqual(other.get("\(root)/registers/13?partner=\(bank)").status, .notFound)
+            try await expect(send(13, "assignment", ["account": "0279999999"]).body.contains("Такого счёта нет"))
             for _ in 1...2 {
-                #expect(try await send(13, "assignment", ["account": "0270 000 002"]).status == .seeOther)
+                try await expectEqual(send(13, "assignment", ["account": "0270 000 002"]).status, .seeOther)
             }
-            #expect(try await send(13, "assignment", ["account": "0270000001"]).body.contains("уже принято решение"))
-            #expect(try await send(13, "reopening").status == .unprocessableContent)
+            try await expect(send(13, "assignment", ["account": "0270000001"]).body.contains("уже принято решение"))
+            try await expectEqual(send(13, "reopening").status, .unprocessableContent)
             let returned: String = try #require(try await send(14, "return", ["paper": "77"]).location)
-            #expect(try await accountant.get(returned).body.contains("поручением № 77"))
-            #expect(try await send(14, "assignment", ["account": "0270000002"]).status == .unprocessableContent)
-            for act in ["not-ours", "reopening", "not-ours"] { #expect(try await send(15, act).status == .seeOther) }
-            #expect(try await school.roubles() == [300, 700, 50])
+            try await expect(accountant.get(returned).body.contains("поручением № 77"))
+            try await expectEqual(send(14, "assignment", ["account": "0270000002"]).status, .unprocessableContent)
+            for act in ["not-ours", "reopening", "not-ours"] { try await expectEqual(send(15, act).status, .seeOther) }
+            try await expectEqual(school.roubles(), [300, 700, 50])
             let settled: String = try await accountant.get("/ledger/desk/registers").body
             #expect(settled.contains("расхождений нет") && !settled.contains("расходится"))
-            #expect(try await !accountant.get("/ledger/desk").body.contains("Невыясненные"))
+            try await expect(!accountant.get("/ledger/desk").body.contains("Невыясненные"))
 
             try await school.load(statement([Paid(number: 16, day: "23.11.2026", roubles: 5, purpose: "За Ваню")]))
             let again: String = try await accountant.get("\(root)/registers/16?partner=\(bank)").body
             #expect(again.contains(#"name="account" value="0270000002""#) && again.contains("уже пополнял"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -187,15 +187,15 @@ extension SchoolOfTests {
                     """, as: String.self)
             }
         }
-        #expect(try await kept(afterDays: 0) == ["1", "2 words", "3 words", "4 words"])
+        try await expectEqual(kept(afterDays: 0), ["1", "2 words", "3 words", "4 words"])
         try await school.database.transaction { try WhatIsKept.book.forget(school.egor, in: $0) }
         try await school.load(file)
-        #expect(try await kept(afterDays: 29) == ["1", "2 words", "4 words"])
-        #expect(try await kept(afterDays: 30) == ["1", "2", "4 words"])
-        #expect(try await kept(afterDays: 365) == [])
+        try await expectEqual(kept(afterDays: 29), ["1", "2 words", "4 words"])
+        try await expectEqual(kept(afterDays: 30), ["1", "2", "4 words"])
+        try await expectEqual(kept(afterDays: 365), [])
         try await school.load(file)
-        #expect(try await school.queue().unclear.map(\.payment.words.purpose) == ["За Тимура"])
-        #expect(try await school.queue().ready.isEmpty)
+        try await expectEqual(school.queue().unclear.map(\.payment.words.purpose), ["За Тимура"])
+        try await expect(school.queue().ready.isEmpty)
     }
 
     @Test("EX-9: one statement at two schools: each payment waits at one, and a stranger's account is not credited")
@@ -207,16 +207,16 @@ extension SchoolOfTests {
         try await school.load(file)
         let first: PaymentQueue = try await school.queue()
         #expect(first.ready.isEmpty && first.unclear.map(\.doubt) == [.unknownAccount, .noAccount])
-        #expect(try await !school.settle(first.unclear[1].payment, .assign("0270000007")))
-        #expect(try await school.queue(at: other).ready.isEmpty)
+        try await expect(!school.settle(first.unclear[1].payment, .assign("0270000007")))
+        try await expect(school.queue(at: other).ready.isEmpty)
         try await school.load(file, at: other)
-        #expect(try await school.queue(at: other).ready.count == 1)
-        #expect(try await school.queue(at: other).unclear.isEmpty)
+        try await expectEqual(school.queue(at: other).ready.count, 1)
+        try await expect(school.queue(at: other).unclear.isEmpty)
         try await school.settle(first.unclear[1].payment, .notOurs)
         try await school.load(file)
-        #expect(try await school.queue().unclear.isEmpty)
+        try await expect(school.queue().unclear.isEmpty)
         try await school.load(file, at: other)
-        #expect(try await school.queue(at: other).unclear.map(\.payment.words.purpose) == ["Питание"])
+        try await expectEqual(school.queue(at: other).unclear.map(\.payment.words.purpose), ["Питание"])
     }
 
     @Test("EX-9: lines of an earlier release get a school, and their statement under another partner adds none")
@@ -242,9 +242,9 @@ extension SchoolOfTests {
         let purposes: [String] = ["л/с 0270000001", "За Егора", "л/с 0270000903", "За Машу"]
         try await school.load(
             statement(purposes.enumerated().map { Paid(number: $0 + 1, roubles: Int64($0 + 1), purpose: $1) }))
-        #expect(try await school.queue().ready.isEmpty)
-        #expect(try await school.queue().unclear.map(\.payment.words.purpose) == ["За Машу"])
-        #expect(try await school.roubles() == [1, 2, 3])
+        try await expect(school.queue().ready.isEmpty)
+        try await expectEqual(school.queue().unclear.map(\.payment.words.purpose), ["За Машу"])
+        try await expectEqual(school.roubles(), [1, 2, 3])
     }
 
     @Test("BY-04: a leaver's debt is paid by bank; more than that takes the accountant's decision")
@@ -260,9 +260,9 @@ extension SchoolOfTests {
         #expect(queue.ready.map(\.amount) == [.roubles(80)] && queue.unclear.map(\.doubt) == [.closedAccount])
         try await school.credit(queue.ready[0])
         try await school.credit(queue.unclear[0].payment)
-        #expect(try await school.roubles() == [0, 0, 0])
+        try await expectEqual(school.roubles(), [0, 0, 0])
         try await school.settle(queue.unclear[0].payment, .assign("0270000001"))
-        #expect(try await school.roubles() == [5, 0, 0])
+        try await expectEqual(school.roubles(), [5, 0, 0])
     }
 
     @Test("BY-04: a leaver's later payments give the school back what it wrote off, and no more")
@@ -289,7 +289,7 @@ extension SchoolOfTests {
             balances.append(try await school.roubles()[0])
         }
         #expect(balances == [0, 50])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("EX-9: another partner's register of a credited payment takes a decision, and is no other school's day")
@@ -301,13 +301,13 @@ extension SchoolOfTests {
         try await school.load(statement([Paid(roubles: 40, purpose: "л/с 0270000001")]))
         try await school.load(Data("txn_id,date,account,sum\n777,2026-11-20,0270000001,40.00\n".utf8), under: partner)
         for payment in try await school.queue().ready { try await school.credit(payment) }
-        #expect(try await school.roubles() == [40, 0, 0])
+        try await expectEqual(school.roubles(), [40, 0, 0])
         let queue: PaymentQueue = try await school.queue()
         #expect(queue.unclear.map(\.doubt) == [.maybeCredited])
         try await school.settle(try #require(queue.unclear.first).payment, .assign("0270000001"))
-        #expect(try await school.roubles() == [80, 0, 0])
-        #expect(try await school.database.read { try $0.registerDays(schools: [school.school]) }.count == 2)
-        #expect(try await school.database.read { try $0.registerDays(schools: [.v7()]) }.isEmpty)
+        try await expectEqual(school.roubles(), [80, 0, 0])
+        try await expectEqual(school.database.read { try $0.registerDays(schools: [school.school]) }.count, 2)
+        try await expect(school.database.read { try $0.registerDays(schools: [.v7()]) }.isEmpty)
     }
 
     @Test("EX-9: a payment is credited once, whoever presses what and whichever statement brings it", arguments: 0..<8)
@@ -361,16 +361,16 @@ extension SchoolOfTests {
                 try await group.waitForAll()
             }
             seen += try await school.database.read { try ListedPayment.waiting(at: school.school, in: $0) }
-            #expect(zip(try await school.roubles(), expected).allSatisfy { $0 <= $1 })
+            expect(zip(try await school.roubles(), expected).allSatisfy { $0 <= $1 })
         }
         for payment in seen {
             try await school.settle(payment, .reopen)
             try await school.settle(payment, .assign("027000000\(meant[payment.payerDigest] ?? 0)"))
         }
-        #expect(try await school.roubles() == expected)
-        #expect(
-            try await school.database.rows("select count(*) from partner_payment", as: Int.self) == [payments.count])
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.roubles(), expected)
+        try await expectEqual(
+            school.database.rows("select count(*) from partner_payment", as: Int.self), [payments.count])
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test(

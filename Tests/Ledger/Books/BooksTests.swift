@@ -32,7 +32,7 @@ import Testing
             try await school.database.execute("\(unescaped: statement)")
         }
         #expect(refusal?.sqlState == "23001")
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-02: legs that do not sum to zero are refused by the database itself")
@@ -95,7 +95,7 @@ import Testing
                 where (m.time_zone, m.supplier_id) is distinct from (b.time_zone, b.supplier_id)
                 """, as: UUID.self)
             #expect(astray == [], "seed \(seed), round \(round)")
-            #expect(try await school.account(school.children[child])?.schoolID == goal)
+            try await expectEqual(school.account(school.children[child])?.schoolID, goal)
         }
     }
 
@@ -203,14 +203,14 @@ import Testing
                 taken += attempt.transfers.count
             } catch let error as PostgresError { refusal = error.constraint ?? error.message }
             #expect((refusal == nil) == attempt.isRight, "seed \(seed), step \(step): \(refusal ?? "taken"): \(attempt)")
-            #expect(try await school.database.rows("select count(*) from transfer", as: Int.self) == [taken], "seed \(seed), step \(step)")
+            try await expectEqual(school.database.rows("select count(*) from transfer", as: Int.self), [taken], "seed \(seed), step \(step)")
         }
         #expect(taken > 10, "seed \(seed)")
         let unbalanced = try await school.database.rows(
             "select count(*) from (select from entry group by transfer_id having sum(amount) <> 0 or count(*) < 2) e", as: Int.self)
         #expect(unbalanced == [0])
         // What the check needs aside is set back again.
-        #expect(try await school.database.rows("select current_setting('enable_seqscan')", as: String.self) == ["on"])
+        try await expectEqual(school.database.rows("select current_setting('enable_seqscan')", as: String.self), ["on"])
     }
 
     @Test("BY-01: an attempt that has ended cannot be ended again, whoever tries")
@@ -243,8 +243,8 @@ import Testing
         await #expect(throws: TopUpRefused.receiptUsed) { try await school.topUp(school.egor, 5, receipt: "пко-118") }
         await #expect(throws: TopUpRefused.notAnAmount) { try await school.topUp(school.egor, 0) }
         await #expect(throws: TopUpRefused.noAccount) { try await school.topUp(.v7(), 5) }
-        #expect(try await school.account(school.egor)?.balance == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.egor)?.balance, .zero)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-02: an organisation's balance is the same before, between and after roll-ups")
@@ -254,11 +254,11 @@ import Testing
         let supplier = OrganisationAccount.supplier.id(of: school.school)
         for round in 1...3 {
             try await school.decide([school.charge(school.masha, 100)])
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
             try await rollUp(supplier, until: .roubles(Int64(100 * round)))
         }
         let terminal = OrganisationAccount.cashDesk.id(of: school.school)
-        #expect(try await balance(terminal) == -.roubles(500))
+        try await expectEqual(balance(terminal), -.roubles(500))
     }
 
     private func balance(_ organisation: UUID) async throws -> Money? {
@@ -277,7 +277,7 @@ import Testing
         try await eventually("the balance of \(sum)") {
             if try await balance(organisation) == sum { return true }
             try await rollUp()
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
             return false
         }
     }
@@ -302,7 +302,7 @@ import Testing
         for await _ in written.stream {}
         try await school.decide([quick])
         for _ in 1...4 { try await rollUp() }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
         try await ended
         try await rollUp(supplier, until: .roubles(Int64(seed) + 17))
     }
@@ -354,10 +354,10 @@ import Testing
             try move.run(in: tx, school.outbox, at: school.now)
         }
         try await school.decide([school.charge(school.timur, 60, .collective)])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
         try await school.database.transaction { tx in
             for table in ["entry", "transfer", "charge"] { try tx.execute("alter table \(unescaped: table) disable trigger user") }
-            #expect(try tx.execute("\(unescaped: statement)") > 0)
+            try expect(tx.execute("\(unescaped: statement)") > 0)
         }
         let difference = try await school.firstDifference()
         #expect(difference?.hasPrefix(claim) == true, "\(difference ?? "nothing")")

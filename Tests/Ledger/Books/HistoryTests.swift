@@ -65,7 +65,7 @@ import Testing
                 #expect(account.spentToday == naive.purses[child]?.spent[today] ?? .zero, "seed \(seed), step \(step)")
             }
         }
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     /// A new charge, a repeat, a repeat with another sum, or another attempt of a sale.

@@ -54,7 +54,7 @@ private final class Acknowledged: Sendable {
                 for _ in 1...2 { group.addTask { [school] in _ = try await AccrueSubsidies.bringUpToDate(school.database, at: now) } }
                 try await group.waitForAll()
             }
-            #expect(try await school.firstDifference() == nil, "seed \(seed), day \(day)")
+            try await expect(school.firstDifference() == nil, "seed \(seed), day \(day)")
             try await compare(seed, at: now)
         }
     }

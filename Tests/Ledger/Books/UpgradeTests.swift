@@ -54,7 +54,7 @@ private let before = LedgerService.migrations.map { series in
         }
         func takeBack(at now: Date) async throws {
             let (charge, left) = paid.remove(at: dice.below(paid.count))
-            #expect(try await school.withdraw([charge], at: now).first??.state == .reversed)
+            try await expectEqual(school.withdraw([charge], at: now).first??.state, .reversed)
             balances[charge.personID, default: .zero] += left
         }
         // As the program of that time asked for them; the first is taken back.
@@ -78,7 +78,7 @@ private let before = LedgerService.migrations.map { series in
 
         try await school.database.execute("alter table meals_account drop column is_staff")
         try await Migrations.apply(LedgerService.migrations, to: school.database)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
         let later = school.now.addingTimeInterval(60)
         for step in 1...30 {
             switch dice.below(4) {
@@ -98,11 +98,11 @@ private let before = LedgerService.migrations.map { series in
                 if part == left { paid.remove(at: at) } else { paid[at].left = left - part }
             default: try await buy(1 + dice.below(3), at: later)
             }
-            #expect(try await school.firstDifference() == nil, "seed \(seed), step \(step)")
+            try await expect(school.firstDifference() == nil, "seed \(seed), step \(step)")
         }
         #expect(old > 5)
         for child in school.children {
-            #expect(try await school.account(child)?.balance == balances[child], "seed \(seed)")
+            try await expectEqual(school.account(child)?.balance, balances[child], "seed \(seed)")
             let statement = try await school.database.read { [school] tx in
                 try tx.statement(of: Account.id(of: child), from: .distantPast, until: school.now.addingTimeInterval(600))
             }
@@ -149,8 +149,8 @@ private let beforeSchools = LedgerService.migrations.map { series in
         }
         for child in school.children {
             try await school.topUp(child, 10)
-            #expect(try await school.decide([school.charge(child, 3)]).first??.state == .posted)
+            try await expectEqual(school.decide([school.charge(child, 3)]).first??.state, .posted)
         }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 }

@@ -25,11 +25,11 @@ import Testing
         let now = school.now
         async let first = one.verifyIfDue(at: now)
         async let second = other.verifyIfDue(at: now)
-        #expect(try await [first, second].count { $0 } == 1)
+        try await expectEqual([first, second].count { $0 }, 1)
         let night = SchoolZone.moscow.start(of: school.today + 1) + 2 * 3600
-        #expect(try await !copy().verifyIfDue(at: night - 1))
-        #expect(try await [one.verifyIfDue(at: night), other.verifyIfDue(at: night + 60)] == [true, false])
-        #expect(try await copy().verifyIfDue(at: now + 3 * 86_400))
+        try await expect(!copy().verifyIfDue(at: night - 1))
+        try await expectEqual([one.verifyIfDue(at: night), other.verifyIfDue(at: night + 60)], [true, false])
+        try await expect(copy().verifyIfDue(at: now + 3 * 86_400))
         #expect(log.count(of: "the books are right") == 3)
     }
 
@@ -50,10 +50,10 @@ import Testing
             }
         }
         try await shiftBalance(by: 1)
-        #expect(try await shown(at: school.now) == 1)
+        try await expectEqual(shown(at: school.now), 1)
         try await shiftBalance(by: -1)
-        #expect(try await shown(at: school.now + 60) == 1)
+        try await expectEqual(shown(at: school.now + 60), 1)
         #expect(log.count(of: "the books are wrong") == 1)
-        #expect(try await shown(at: school.now + 86_400) == 0)
+        try await expectEqual(shown(at: school.now + 86_400), 0)
     }
 }

@@ -21,13 +21,13 @@ import Testing
         await shop.acquirer.refundInCabinet(.roubles(2000), of: payment)
         for _ in 1...3 { try await shop.notify(payment) }
         try await shop.compare(afterDays: 1)
-        #expect(try await shop.balances() == [-300, 0])
+        try await expectEqual(shop.balances(), [-300, 0])
         let told: Int = try await school.said().count { $0 == MoneyMoved.name }
         #expect(told == 1)
-        #expect(try await shop.kinds() == [.cabinetRefund])
+        try await expectEqual(shop.kinds(), [.cabinetRefund])
         try await shop.decide(.close, try #require(try await shop.differences().first))
         try await shop.compare(afterDays: 2)
-        #expect(try await shop.kinds() == [])
+        try await expectEqual(shop.kinds(), [])
     }
 
     @Test("AC-02: the night finds one that was never notified, also of a closed account; the fee goes last")
@@ -41,9 +41,9 @@ import Testing
         for (day, roubles, left) in [(1.0, 40, 60), (2, 61, 0), (3, 1, 0)] as [(Double, Int64, Int64)] {
             await shop.acquirer.refundInCabinet(.roubles(roubles), of: payment)
             try await shop.compare(afterDays: day)
-            #expect(try await shop.balances() == [left, 0])
+            try await expectEqual(shop.balances(), [left, 0])
         }
-        #expect(try await shop.differences().count == 3)
+        try await expectEqual(shop.differences().count, 3)
     }
 
     @Test("AC-02: a refund of ours whose answer was lost is not taken for the cabinet's", arguments: [false, true])
@@ -52,14 +52,14 @@ import Testing
         let payment: UUID = try await shop.pay(100)
         let ours: UUID = try await shop.askRefund(30, of: payment)
         await shop.acquirer.plan([.answer])
-        #expect(try await shop.settle.refunds.run(ours, at: school.now)?.state == .asked)
+        try await expectEqual(shop.settle.refunds.run(ours, at: school.now)?.state, .asked)
         if isTwinned { await shop.acquirer.refundInCabinet(.roubles(30), of: payment) }
         try await shop.notify(payment)
-        #expect(try await shop.balances() == [100, 0])
+        try await expectEqual(shop.balances(), [100, 0])
         // Nobody says it again: the reading has stayed due.
         try await AskAboutPayments(settle: shop.settle, logger: shop.logger).round(at: school.now + 60)
-        #expect(try await shop.balances() == [isTwinned ? 40 : 70, 0])
-        #expect(try await shop.kinds() == (isTwinned ? [.cabinetRefund] : []))
+        try await expectEqual(shop.balances(), [isTwinned ? 40 : 70, 0])
+        try await expectEqual(shop.kinds(), isTwinned ? [.cabinetRefund] : [])
     }
 
     @Test("AC-02: a refund of ours that the cabinet has overtaken is refused, and the cabinet's is taken whole")
@@ -70,8 +70,8 @@ import Testing
         await shop.acquirer.refundInCabinet(.roubles(50), of: payment)
         try await shop.notify(payment)
         try await shop.notify(payment, after: 60)
-        #expect(try await shop.balances() == [50, 0])
-        #expect(try await school.account(school.masha)?.held == .zero)
+        try await expectEqual(shop.balances(), [50, 0])
+        try await expectEqual(school.account(school.masha)?.held, .zero)
     }
 
     @Test(
@@ -82,7 +82,7 @@ import Testing
         let payment: UUID = try await shop.pay(100, egor: 300)
         await shop.acquirer.refundInCabinet(.roubles(roubles), of: payment)
         for _ in 1...2 { try await shop.notify(payment) }
-        #expect(try await shop.balances() == left)
+        try await expectEqual(shop.balances(), left)
     }
 
     @Test("A refund is divided without a kopeck lost, and takes no more of an account than the payment has left there")
@@ -121,15 +121,15 @@ import Testing
             }
             let accountant = try await cabinet.accountant()
             let page: String = "/ledger/schools/\(school.school.text)/card-payments/\(payment.text)"
-            #expect(try await accountant.get(page).body.contains("Списать оспоренную сумму"))
+            try await expect(accountant.get(page).body.contains("Списать оспоренную сумму"))
             var form: [String: String] = ["id": UUID.v7().text, "taken": "103", "notice": "№ 7 от 20.11.2026"]
-            #expect(try await accountant.post(page + "/chargebacks", form).body.contains("От платежа осталось"))
+            try await expect(accountant.post(page + "/chargebacks", form).body.contains("От платежа осталось"))
             form["taken"] = "102"
             let stranger = try await cabinet.reader(cabinet.otherAccountant, sections: ["desk"])
-            #expect(try await stranger.post(page + "/chargebacks", form).status == .notFound)
-            for _ in 1...2 { #expect(try await accountant.post(page + "/chargebacks", form).status == .seeOther) }
-            #expect(try await shop.balances() == [-30, 0])
-            #expect(try await accountant.get(page).body.contains("Оспорено 102"))
+            try await expectEqual(stranger.post(page + "/chargebacks", form).status, .notFound)
+            for _ in 1...2 { try await expectEqual(accountant.post(page + "/chargebacks", form).status, .seeOther) }
+            try await expectEqual(shop.balances(), [-30, 0])
+            try await expect(accountant.get(page).body.contains("Оспорено 102"))
         }
     }
 

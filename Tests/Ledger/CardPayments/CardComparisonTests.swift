@@ -28,11 +28,11 @@ import Testing
             let refund: UUID = try await shop.askRefund(10, of: try await shop.pay(100))
             try await shop.settle.refunds.run(refund, at: school.now)
         }
-        #expect(try await shop.compare(afterDays: 1) == 0)
+        try await expectEqual(shop.compare(afterDays: 1), 0)
         try await lostPayment("")
-        #expect(try await shop.compare(afterDays: 1.1) == 0)
-        #expect(try await shop.compare(afterDays: 2) == 1)
-        #expect(try await shop.balances() == [630, 0])
+        try await expectEqual(shop.compare(afterDays: 1.1), 0)
+        try await expectEqual(shop.compare(afterDays: 2), 1)
+        try await expectEqual(shop.balances(), [630, 0])
     }
 
     @Test("AC-02: a payment that is on no account is credited by one press, once, less what has been refunded")
@@ -49,8 +49,8 @@ import Testing
         await #expect(throws: DecideDifference.Refused.noDifference) { try await shop.decide(.takeOff, difference) }
         for _ in 1...2 { try await shop.decide(.credit, difference, account: "027 000 0002") }
         try await shop.compare(afterDays: 2)
-        #expect(try await shop.balances() == [0, 50])
-        #expect(try await shop.kinds() == [.cabinetRefund])
+        try await expectEqual(shop.balances(), [0, 50])
+        try await expectEqual(shop.kinds(), [.cabinetRefund])
     }
 
     @Test("AC-02: money that the acquirer never had, or had in a test shop, is taken off", arguments: [false, true])
@@ -60,11 +60,11 @@ import Testing
         try await shop.pay(100, egor: 50)
         let shops = CardShops(only: isTest ? shop.acquirer : BadAcquirer(seed: 2, losses: 0), isTrial: false)
         try await shop.compare(afterDays: 1, shops)
-        #expect(try await shop.kinds() == [isTest ? .testPayment : .notPaid])
+        try await expectEqual(shop.kinds(), [isTest ? .testPayment : .notPaid])
         let difference: CardDifference = try #require(try await shop.differences().first)
         for _ in 1...2 { try await shop.decide(.takeOff, difference) }
-        #expect(try await shop.balances() == [0, 0])
-        #expect(try await shop.compare(afterDays: 2, shops) == 0)
+        try await expectEqual(shop.balances(), [0, 0])
+        try await expectEqual(shop.compare(afterDays: 2, shops), 0)
     }
 
     @Test("AC-02: a cancelled receipt waits at once, a pending one after three days")
@@ -75,9 +75,9 @@ import Testing
         await shop.acquirer.receipts(end: .canceled)
         try await shop.settle.refunds.run(try await shop.askRefund(10, of: payment), at: school.now)
         try await shop.compare(afterDays: 1)
-        #expect(try await shop.kinds() == [.refundReceipt])
+        try await expectEqual(shop.kinds(), [.refundReceipt])
         try await shop.compare(afterDays: 4)
-        #expect(Set(try await shop.kinds()) == [.refundReceipt, .paymentReceipt])
+        expectEqual(Set(try await shop.kinds()), [.refundReceipt, .paymentReceipt])
     }
 
     @Test("A shop that cannot be asked is named, keeps no other waiting, and is tried again")
@@ -91,7 +91,7 @@ import Testing
             let failed = await #expect(throws: ItemsFailed.self) { try await shop.compare(afterDays: days) }
             #expect(failed?.errors.count == 1 && failed?.errors["shop 1"] != nil)
         }
-        #expect(try await shop.kinds() == [.notCredited])
+        try await expectEqual(shop.kinds(), [.notCredited])
     }
 
     @Test("AC-02: a shop of several schools shows each only the payments of its own accounts")
@@ -104,7 +104,7 @@ import Testing
         try await lostPayment("Пополнение лицевого счёта 0270000001")
         try await lostPayment("Аренда зала")
         try await shop.compare(afterDays: 1)
-        #expect(try await shop.kinds() == [.notCredited])
+        try await expectEqual(shop.kinds(), [.notCredited])
         let ofOther: Int = try await school.database.read { try $0.countOfCardDifferences(at: other) }
         #expect(ofOther == 0)
     }
@@ -116,24 +116,24 @@ import Testing
             try await cabinet.introduceSchool()
             let accountant = try await cabinet.accountant()
             let page: String = "/ledger/schools/\(school.school.text)/card-differences"
-            #expect(try await accountant.get("/ledger/desk/cards").body.contains(page))
+            try await expect(accountant.get("/ledger/desk/cards").body.contains(page))
             try await shop.compare(afterDays: 0)
             try await lostPayment("")
-            #expect(try await accountant.post(page + "/comparison", [:]).status == .seeOther)
-            #expect(try await accountant.get(page).body.contains("Идёт сверка"))
-            #expect(try await shop.compare(afterDays: 0) == 1)
-            #expect(try await accountant.get("/ledger/desk").body.contains("Расхождения с ЮKassa"))
+            try await expectEqual(accountant.post(page + "/comparison", [:]).status, .seeOther)
+            try await expect(accountant.get(page).body.contains("Идёт сверка"))
+            try await expectEqual(shop.compare(afterDays: 0), 1)
+            try await expect(accountant.get("/ledger/desk").body.contains("Расхождения с ЮKassa"))
             let shown: String = try await accountant.get(page).body
             #expect(shown.contains("Оплачено, но не зачислено") && !shown.contains("Идёт сверка"))
             let id: UUID = try #require(try await shop.differences().first).id(at: school.school)
             var form: [String: String] = ["difference": id.text, "decision": "credit", "account": "7"]
-            #expect(try await accountant.post(page, form).body.contains("В школе нет счёта"))
+            try await expect(accountant.post(page, form).body.contains("В школе нет счёта"))
             form["account"] = "0270000001"
             let stranger = try await cabinet.reader(cabinet.otherAccountant, sections: ["desk"])
-            #expect(try await stranger.post(page, form).status == .notFound)
-            #expect(try await accountant.post(page, form).status == .seeOther)
-            #expect(try await shop.balances() == [70, 0])
-            #expect(try await accountant.get(page).body.contains("Неразобранных расхождений нет"))
+            try await expectEqual(stranger.post(page, form).status, .notFound)
+            try await expectEqual(accountant.post(page, form).status, .seeOther)
+            try await expectEqual(shop.balances(), [70, 0])
+            try await expect(accountant.get(page).body.contains("Неразобранных расхождений нет"))
         }
     }
 }

@@ -50,7 +50,7 @@ import Testing
             let school = cabinet.school
             let mother = try await cabinet.mother()
             let path = "/ledger/children/\(school.masha.text)/top-up"
-            #expect(try await mother.get("/ledger/money").body.contains(path))
+            try await expect(mother.get("/ledger/money").body.contains(path))
             let empty = try await mother.get(path)
             #expect(empty.status == .ok && empty.body.contains("Без комиссии") && empty.body.contains("amount=500"))
             #expect(!empty.body.contains("[[") && !empty.body.contains("{{"))
@@ -79,17 +79,17 @@ import Testing
             try await school.database.execute("update card_payment set asked_at = made_at - interval '5 s'")
             let done = try await mother.get(payment.path)
             #expect(done.body.contains("500\u{a0}₽ зачислено на счёт") && done.body.contains("500<small>,00"))
-            #expect(try await school.account(school.masha)?.balance == .roubles(500))
-            #expect(try await mother.get(payment.path + ".json").body.contains(#""state":"credited""#))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
+            try await expect(mother.get(payment.path + ".json").body.contains(#""state":"credited""#))
             let statement = try await mother.get("/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Пополнение банковской картой") && statement.body.contains("···· 4477"))
-            #expect(try await mother.post(path, form).location == payment.path + "?go=1")
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(mother.post(path, form).location, payment.path + "?go=1")
+            try await expect(school.firstDifference() == nil)
             // Another family's child has no such payment, and neither has a brother.
-            #expect(try await mother.get("/ledger/children/\(school.egor.text)/payments/\(payment.id.text)").status == .notFound)
+            try await expectEqual(mother.get("/ledger/children/\(school.egor.text)/payments/\(payment.id.text)").status, .notFound)
             let stranger = try await cabinet.reader(cabinet.otherMother)
-            #expect(try await stranger.get(payment.path).status == .notFound)
-            #expect(try await stranger.get(path).status == .notFound)
+            try await expectEqual(stranger.get(payment.path).status, .notFound)
+            try await expectEqual(stranger.get(path).status, .notFound)
         }
     }
 
@@ -105,15 +105,15 @@ import Testing
             var payment = try await Self.kept(cabinet, try #require(form["id"]))
             // It says "succeeded" before anybody paid.
             try await ask()
-            #expect(try await Self.notify(cabinet, payment) == .ok)
-            #expect(try await school.account(school.masha)?.balance == .zero)
+            try await expectEqual(Self.notify(cabinet, payment), .ok)
+            try await expectEqual(school.account(school.masha)?.balance, .zero)
             try await emulator.payer(try #require(payment.payAt), says: "pay")
             for _ in 1...3 {
                 try await ask()
-                #expect(try await Self.notify(cabinet, payment) == .ok)
+                try await expectEqual(Self.notify(cabinet, payment), .ok)
             }
-            #expect(try await Self.notify(cabinet, payment, event: "payment.waiting_for_capture") == .ok)
-            #expect(try await school.account(school.masha)?.balance == .roubles(100))
+            try await expectEqual(Self.notify(cabinet, payment, event: "payment.waiting_for_capture"), .ok)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(100))
             // Two creations are made and never answered: the third answer is of the same payment.
             try await emulator.trouble(#"{"drop": 2}"#)
             let second = Self.form("200")
@@ -125,7 +125,7 @@ import Testing
             for _ in 1...2 {
                 // The notification comes before we know the payment's number.
                 try await ask()
-                #expect(try await Self.notify(cabinet, payment) == .ok)
+                try await expectEqual(Self.notify(cabinet, payment), .ok)
             }
             payment = try await Self.kept(cabinet, try #require(second["id"]))
             #expect(payment.state == .open)
@@ -136,9 +136,9 @@ import Testing
                 settings: emulator.settings)
             let loop = AskAboutPayments(settle: try #require(LedgerService.settle(parts)), logger: Logger(label: "test"))
             try await loop.round(at: school.now + 3600)
-            #expect(try await school.account(school.masha)?.balance == .roubles(300))
-            #expect(try await Self.notify(cabinet, CardPayment.unknown) == .ok)
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(300))
+            try await expectEqual(Self.notify(cabinet, CardPayment.unknown), .ok)
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -157,7 +157,7 @@ import Testing
             var payment = try await Self.kept(cabinet, try #require(form["id"]))
             try await emulator.payer(try #require(payment.payAt), says: "refuse")
             try await settle.run(payment.id, at: school.now)
-            #expect(try await mother.get(payment.path).body.contains("Оплата не прошла"))
+            try await expect(mother.get(payment.path).body.contains("Оплата не прошла"))
 
             let late = Self.form("300")
             _ = try await mother.post(path, late)
@@ -167,10 +167,10 @@ import Testing
             try await emulator.payer(try #require(payment.payAt), says: "pay")
             // The refund is done and its answer lost: the same key asks again.
             try await emulator.trouble(#"{"fail": 1}"#)
-            #expect(try await settle.run(payment.id, at: school.now)?.state == .returning)
-            #expect(try await settle.run(payment.id, at: school.now)?.state == .returned)
-            #expect(try await mother.get(payment.path).body.contains("Деньги вернулись на карту"))
-            #expect(try await school.account(school.masha)?.balance == .zero)
+            try await expectEqual(settle.run(payment.id, at: school.now)?.state, .returning)
+            try await expectEqual(settle.run(payment.id, at: school.now)?.state, .returned)
+            try await expect(mother.get(payment.path).body.contains("Деньги вернулись на карту"))
+            try await expectEqual(school.account(school.masha)?.balance, .zero)
         }
     }
 
@@ -218,13 +218,13 @@ import Testing
             // The form that is shown again has an id of its own.
             #expect(taken.body.contains(#"name="id""#) && !taken.body.contains(#"value="\#(token.text)""#))
             // By the id of a receipt of the desk: another thing, so it is given back, once.
-            for _ in 1...3 { #expect(try await giveBack(desk, "10").status == .seeOther) }
+            for _ in 1...3 { try await expectEqual(giveBack(desk, "10").status, .seeOther) }
             let other = try await giveBack(desk, "11")
             #expect(other.status == .unprocessableContent && other.body.contains("уже отправлена с другими данными"))
-            #expect(try await accountant.get(page).body.contains("возвращено на карту"))
-            #expect(try await school.account(school.masha)?.balance == .roubles(90))
-            #expect(try await school.account(school.egor)?.balance == .roubles(50))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(accountant.get(page).body.contains("возвращено на карту"))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(90))
+            try await expectEqual(school.account(school.egor)?.balance, .roubles(50))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -235,7 +235,7 @@ import Testing
             let mother = try await cabinet.mother()
             let path = "/ledger/children/\(school.masha.text)/top-up"
             try await school.database.transaction { try $0.set(CardTerms(receipts: true, taxSystem: 2, vat: 1), of: school.school, at: school.now) }
-            #expect(try await mother.get(path + "?amount=100").body.contains("Электронная почта для чека"))
+            try await expect(mother.get(path + "?amount=100").body.contains("Электронная почта для чека"))
             for wrong in ["", "нет", "a@b", "a b@example.ru"] {
                 let again = try await mother.post(path, Self.form("100").merging(["email": wrong]) { $1 })
                 #expect(again.status == .unprocessableContent && again.body.contains("Укажите адрес электронной почты"), "\(wrong)")
@@ -268,12 +268,12 @@ import Testing
             return payment
         }
         let first = try await begin()
-        #expect(try await settle.run(first.id, at: school.now)?.state == .credited)
+        try await expectEqual(settle.run(first.id, at: school.now)?.state, .credited)
         let second = try await begin()
         let gone = school.pupil(school.masha, number: 1, version: 2, ended: true)
         try await school.database.transaction { [school] in try WhenPupilAppears(pupil: gone, version: 2).react(in: $0, school.outbox, at: school.now) }
-        #expect(try await settle.run(second.id, at: school.now)?.state == .cancelled)
-        #expect(try await school.account(school.masha)?.balance == .roubles(100))
+        try await expectEqual(settle.run(second.id, at: school.now)?.state, .cancelled)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(100))
     }
 
     @Test("AC-02: the adapter takes 500 and silence for «not known», everything else of four hundred for «no»")
@@ -284,7 +284,7 @@ import Testing
         let unknown = await #expect(throws: AcquirerFailure.self) { _ = try await emulator.client().create(order) }
         #expect(unknown?.isRefusal == false && unknown?.description.contains("answers 500; error ") == true)
         let made = try await emulator.client().create(order)
-        #expect(try await emulator.client().create(order) == made)
+        try await expectEqual(emulator.client().create(order), made)
         let other = CardOrder(id: order.id, total: .roubles(101), description: "Пополнение", returnAddress: "https://localhost/", receipt: nil)
         func refusal(_ ask: () async throws -> Void) async -> String? {
             do {
@@ -292,10 +292,10 @@ import Testing
                 return nil
             } catch AcquirerFailure.refused(let code, _) { return code } catch { return "\(error)" }
         }
-        #expect(await refusal { _ = try await emulator.client().create(other) } == "invalid_request")
+        await expectEqual(refusal { _ = try await emulator.client().create(other) }, "invalid_request")
         let distrust = await #expect(throws: AcquirerFailure.self) { try await emulator.client(secret: "other").me() }
         #expect(distrust?.code == "invalid_credentials" && distrust?.description.contains("; error ") == true)
-        #expect(await refusal { _ = try await emulator.client().capture(made.id, amount: .roubles(100), key: .v7()) } == "invalid_request")
+        await expectEqual(refusal { _ = try await emulator.client().capture(made.id, amount: .roubles(100), key: .v7()) }, "invalid_request")
         await #expect(throws: AcquirerFailure.notFound) { _ = try await emulator.client().payment("none") }
         let nobody = YooKassa(address: "http://127.0.0.1:1/v3", shop: "1", secret: "2", timeout: .seconds(2))
         do {

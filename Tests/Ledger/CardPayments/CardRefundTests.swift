@@ -26,7 +26,7 @@ import Testing
         let settle = settle(acquirer)
         try await settle.run(id, at: school.now)
         await acquirer.payer(id, says: true)
-        #expect(try await settle.run(id, at: school.now)?.state == .credited)
+        try await expectEqual(settle.run(id, at: school.now)?.state, .credited)
         return id
     }
 
@@ -47,12 +47,12 @@ import Testing
         await acquirer.refunds(takeTime: true)
         let refund = try await ask(payment, .roubles(40))
         #expect(refund.total == .roubles(40))
-        #expect(try await school.account(school.masha)?.available == .roubles(60))
+        try await expectEqual(school.account(school.masha)?.available, .roubles(60))
         let back = settle(acquirer).refunds
-        #expect(try await back.run(refund.id, at: school.now)?.state == .asked)
+        try await expectEqual(back.run(refund.id, at: school.now)?.state, .asked)
         await #expect(throws: CardRefundRefused.waitsAlready) { _ = try await ask(payment, .roubles(1)) }
         await acquirer.finishRefunds()
-        for _ in 1...3 { #expect(try await back.run(refund.id, at: school.now)?.state == .returned) }
+        for _ in 1...3 { try await expectEqual(back.run(refund.id, at: school.now)?.state, .returned) }
         let account = try #require(try await school.account(school.masha))
         #expect(account.balance == .roubles(60) && account.held == .zero)
         await #expect(throws: CardRefundRefused.tooMuch(.roubles(60))) { _ = try await ask(payment, .roubles(61)) }
@@ -60,14 +60,14 @@ import Testing
         await acquirer.refunds()
         let rest = try await ask(payment, .roubles(60))
         #expect(rest.total == Money(kopecks: 6150))
-        #expect(try await back.run(rest.id, at: school.now)?.state == .returned)
-        #expect(try await school.account(school.masha)?.balance == .zero)
-        #expect(await acquirer.given(of: payment) == Money(kopecks: 10_150))
+        try await expectEqual(back.run(rest.id, at: school.now)?.state, .returned)
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
+        await expectEqual(acquirer.given(of: payment), Money(kopecks: 10_150))
         let lines = try await school.database.read { [school] tx in
             try tx.statement(of: Account.id(of: school.masha), from: school.now - 60, until: school.now + 60).lines.map(\.happening)
         }
         #expect(lines == [.returned(.bankCard), .returned(.bankCard), .topUp(.bankCard)])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02: what the acquirer refuses is free again; what is spent or held cannot go back; a repeat asks once, another form is refused")
@@ -77,23 +77,23 @@ import Testing
         let payment = try await paid(acquirer, school.masha, .roubles(100))
         await acquirer.refunds(areRefused: true)
         let refused = try await ask(payment, .roubles(100))
-        #expect(try await settle(acquirer).refunds.run(refused.id, at: school.now)?.state == .refused)
-        #expect(try await school.account(school.masha)?.available == .roubles(100))
+        try await expectEqual(settle(acquirer).refunds.run(refused.id, at: school.now)?.state, .refused)
+        try await expectEqual(school.account(school.masha)?.available, .roubles(100))
         await acquirer.refunds(takeTime: true)
         let id = UUID.v7()
-        for _ in 1...3 { #expect(try await ask(payment, .roubles(10), id: id).id == id) }
-        #expect(try await school.account(school.masha)?.held == .roubles(10))
+        for _ in 1...3 { try await expectEqual(ask(payment, .roubles(10), id: id).id, id) }
+        try await expectEqual(school.account(school.masha)?.held, .roubles(10))
         await #expect(throws: CardRefundRefused.repeatedWithOtherContents) { _ = try await ask(payment, .roubles(11), id: id) }
         try await settle(acquirer).refunds.run(id, at: school.now)
         await acquirer.finishRefunds(well: false)
-        #expect(try await settle(acquirer).refunds.run(id, at: school.now)?.answer == "insufficient_funds")
+        try await expectEqual(settle(acquirer).refunds.run(id, at: school.now)?.answer, "insufficient_funds")
         try await school.decide([school.charge(school.masha, 70)])
         await #expect(throws: CardRefundRefused.tooMuch(.roubles(30))) { _ = try await ask(payment, .roubles(31)) }
         await #expect(throws: CardRefundRefused.tooMuch(.roubles(30))) { _ = try await ask(payment, .zero) }
         await #expect(throws: CardRefundRefused.noReason) { _ = try await ask(payment, .roubles(1), reason: "") }
         await #expect(throws: CardRefundRefused.noPayment) { _ = try await ask(.v7(), .roubles(1)) }
         await #expect(throws: CardRefundRefused.noPayment) { _ = try await ask(payment, .roubles(1), school: .v7()) }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02, AC-12: an id that means something else already gives nothing back, and a refund's id that is used later holds nothing up")
@@ -119,16 +119,16 @@ import Testing
         try await school.database.transaction { [outbox = school.outbox, now = school.now] in _ = try taken.run(in: $0, outbox, at: now) }
         try await settle(acquirer).refunds.run(id, at: school.now)
         await acquirer.finishRefunds()
-        for _ in 1...2 { #expect(try await settle(acquirer).refunds.run(id, at: school.now)?.state == .returned) }
+        for _ in 1...2 { try await expectEqual(settle(acquirer).refunds.run(id, at: school.now)?.state, .returned) }
         let child = refund.paymentID == payment ? school.masha : school.egor
-        #expect(try await school.account(child)?.balance == .roubles(90))
-        #expect(try await school.account(school.timur)?.balance == .roubles(7))
+        try await expectEqual(school.account(child)?.balance, .roubles(90))
+        try await expectEqual(school.account(school.timur)?.balance, .roubles(7))
         // Of a transfer: it is another thing, and the money goes back once.
         let again = try await ask(payment, .roubles(1), id: .derived(from: payment, "ledger.card"))
         try await settle(acquirer).refunds.run(again.id, at: school.now)
         await acquirer.finishRefunds()
-        #expect(try await settle(acquirer).refunds.run(again.id, at: school.now)?.state == .returned)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(settle(acquirer).refunds.run(again.id, at: school.now)?.state, .returned)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02: what the bank has given back is written even if a sale without a connection has left less: a visible debt")
@@ -141,9 +141,9 @@ import Testing
         try await settle(acquirer).refunds.run(refund.id, at: school.now)
         try await school.decide([school.charge(school.masha, 30, offline: school.today)])
         await acquirer.finishRefunds()
-        #expect(try await settle(acquirer).refunds.run(refund.id, at: school.now)?.state == .returned)
-        #expect(try await school.account(school.masha)?.balance == .roubles(-30))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(settle(acquirer).refunds.run(refund.id, at: school.now)?.state, .returned)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(-30))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02: a day without an answer ends by the acquirer's list: nothing is given back twice, and nothing is held for ever", arguments: [true, false])
@@ -153,15 +153,15 @@ import Testing
         let payment = try await paid(acquirer, school.masha, .roubles(100))
         let refund = try await ask(payment, .roubles(50))
         await acquirer.plan([wasHeard ? .answer : .question])
-        #expect(try await settle(acquirer).refunds.run(refund.id, at: school.now + 60)?.state == .asked)
-        #expect(try await school.account(school.masha)?.held == .roubles(50))
+        try await expectEqual(settle(acquirer).refunds.run(refund.id, at: school.now + 60)?.state, .asked)
+        try await expectEqual(school.account(school.masha)?.held, .roubles(50))
         await acquirer.forgetKeys()
         let later = try await settle(acquirer).refunds.run(refund.id, at: school.now + 24 * 3600)
         #expect(later?.state == (wasHeard ? .returned : .refused) && later?.answer == (wasHeard ? nil : "no_answer"))
-        #expect(await acquirer.countOfRefunds(of: payment) == (wasHeard ? 1 : 0))
+        await expectEqual(acquirer.countOfRefunds(of: payment), wasHeard ? 1 : 0)
         let account = try #require(try await school.account(school.masha))
         #expect(account.held == .zero && account.balance == .roubles(wasHeard ? 50 : 100))
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02: any 4xx frees the money, but not while an earlier question may have been heard", arguments: [true, false])
@@ -178,8 +178,8 @@ import Testing
         for step in 1...6 { try await back.run(refund.id, at: school.now + Double(step) * 30) }
         let ended = try await school.database.read { try $0.cardRefund(refund.id) }
         #expect(ended?.state == (wasHeard ? .returned : .refused))
-        #expect(try await school.account(school.masha)?.held == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.held, .zero)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02: the acquirer's emulator: 403 and 404 say that nothing was given back, and a lost answer is found in its list")
@@ -196,7 +196,7 @@ import Testing
         try await school.database.transaction { [now = school.now] in _ = try start.run(in: $0, at: now) }
         let page = try #require(try await settle.run(id, at: school.now)?.payAt)
         try await emulator.payer(page, says: "pay")
-        #expect(try await settle.run(id, at: school.now)?.state == .credited)
+        try await expectEqual(settle.run(id, at: school.now)?.state, .credited)
         func back(_ roubles: Int64, _ email: String?) async throws -> CardRefund? {
             let ask = AskCardRefund(
                 id: .v7(), paymentID: id, schoolID: school.school, amount: .roubles(roubles), reason: "Ошиблись суммой", email: email,
@@ -212,10 +212,10 @@ import Testing
         #expect(forbidden?.state == .refused && forbidden?.answer == "forbidden")
         await #expect(throws: CardRefundRefused.noAddress) { _ = try await back(10, nil) }
         try await emulator.trouble(#"{"drop": 1}"#)
-        #expect(try await back(10, "olga@example.ru")?.state == .returned)
-        #expect(try await back(90, "olga@example.ru")?.state == .returned)
-        #expect(try await school.account(school.masha)?.balance == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(back(10, "olga@example.ru")?.state, .returned)
+        try await expectEqual(back(90, "olga@example.ru")?.state, .returned)
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-02, BY-02: the books refuse a return of more than came, of something else, and a refund that changes its end")
@@ -236,12 +236,12 @@ import Testing
                 return nil
             } catch let error as PostgresError { return error.constraint } catch { return "\(error)" }
         }
-        #expect(await post(.roubles(101), of: topUp, accountID) == "transfer_returns_within")
-        #expect(await post(.roubles(60), of: topUp, accountID) == nil)
-        #expect(await post(.roubles(41), of: topUp, accountID) == "transfer_returns_within")
-        #expect(await post(.roubles(1), of: topUp, Account.id(of: school.egor)) != nil)
+        await expectEqual(post(.roubles(101), of: topUp, accountID), "transfer_returns_within")
+        await expect(post(.roubles(60), of: topUp, accountID) == nil)
+        await expectEqual(post(.roubles(41), of: topUp, accountID), "transfer_returns_within")
+        await expect(post(.roubles(1), of: topUp, Account.id(of: school.egor)) != nil)
         // The nightly check sees what nobody asked for.
-        #expect(try await school.firstDifference()?.contains("went back") == true)
+        try await expectEqual(school.firstDifference()?.contains("went back"), true)
         let refund = try await ask(payment, .roubles(40))
         await acquirer.refunds(areRefused: true)
         try await settle(acquirer).refunds.run(refund.id, at: school.now)
@@ -286,7 +286,7 @@ import Testing
             case 5: try await school.decide([school.charge(school.masha, Int64.random(in: 1...60, using: &dice), .collective)], at: now)
             default: _ = try? await AskAboutPayments(settle: copy, logger: Logger(label: "test")).round(at: now)
             }
-            #expect(try #require(try await school.account(school.masha)).available >= .zero, "seed \(seed)")
+            try expect(#require(try await school.account(school.masha)).available >= .zero, "seed \(seed)")
         }
         await acquirer.beGood()
         await acquirer.refunds()
@@ -299,14 +299,14 @@ import Testing
             let refunds = try await school.database.read { try $0.cardRefunds(of: [payment]) }
             #expect(refunds.allSatisfy { $0.state != .asked }, "seed \(seed)")
             let back = refunds.filter { $0.state == .returned }
-            #expect(await acquirer.doneRefunds(of: payment) == back.map(\.total).total, "seed \(seed)")
+            await expectEqual(acquirer.doneRefunds(of: payment), back.map(\.total).total, "seed \(seed)")
             let returned = try await school.database.read { tx in
                 try tx.first(
                     "select coalesce(sum(amount), 0)::bigint from transfer where returns = \(tx.cardPayment(.id(payment))?.transferID)", as: Money.self)
             }
             #expect(returned == back.map(\.amount).total, "seed \(seed)")
         }
-        #expect(try await school.account(school.masha)?.held == .zero)
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expectEqual(school.account(school.masha)?.held, .zero)
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 }

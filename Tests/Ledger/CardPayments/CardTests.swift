@@ -69,7 +69,7 @@ import Testing
         try await settle(acquirer).run(id, at: school.now)
         await acquirer.payer(id, says: true)
         try await settle(acquirer).run(id, at: school.now)
-        #expect(try await state(id) == .credited)
+        try await expectEqual(state(id), .credited)
         for change in [
             "update card_payment set state = 'open', transfer_id = null, ended_at = null, ask_at = now()",
             "update card_payment set amount = amount + 1", "update card_payment set acquirer_id = 'other'", "delete from card_payment",
@@ -107,13 +107,13 @@ import Testing
         let first = try #require(ids.first)
         await #expect(throws: CardPaymentRefused.tooManyOpen) { _ = try await start(school.masha, 100) }
         // The same form is the same payment, and a brother has his own.
-        #expect(try await start(school.masha, 100, id: first) == first)
+        try await expectEqual(start(school.masha, 100, id: first), first)
         _ = try await start(school.egor, 100)
         try await settle(acquirer).run(first, at: school.now)
         await #expect(throws: CardPaymentRefused.tooManyOpen) { _ = try await start(school.masha, 100) }
         await acquirer.payer(first, says: false)
         try await settle(acquirer).run(first, at: school.now)
-        #expect(try await state(first) == .cancelled)
+        try await expectEqual(state(first), .cancelled)
         _ = try await start(school.masha, 100)
         await #expect(throws: CardPaymentRefused.tooManyOpen) { _ = try await start(school.masha, 100) }
     }
@@ -126,8 +126,8 @@ import Testing
         try await settle(acquirer).run(id, at: school.now)
         await acquirer.falsify(id, total: .roubles(1000))
         try await settle(acquirer).run(id, at: school.now)
-        #expect(try await state(id) == .disputed)
-        #expect(try await school.account(school.masha)?.balance == .zero)
+        try await expectEqual(state(id), .disputed)
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
     }
 
     @Test("AC-02: whoever never got an answer for a day never got an address to pay at: the attempt ends")
@@ -136,9 +136,9 @@ import Testing
         let acquirer = BadAcquirer(seed: 1, losses: 10)
         let id = try await start(school.masha, 100)
         try await settle(acquirer).run(id, at: school.now + 3600)
-        #expect(try await state(id) == .asked)
+        try await expectEqual(state(id), .asked)
         try await settle(acquirer).run(id, at: school.now + 24 * 3600)
-        #expect(try await state(id) == .cancelled)
+        try await expectEqual(state(id), .cancelled)
     }
 
     /// What may happen to a payment once it was begun.
@@ -157,8 +157,8 @@ import Testing
             }
         }
         #expect(count == 240)
-        #expect(try await topUps() == count)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(topUps(), count)
+        try await expect(school.firstDifference() == nil)
     }
 
     private func tell(
@@ -195,9 +195,9 @@ import Testing
             try await copies[0].run(id, at: now)
             try await pay()
         }
-        #expect(try await state(id) == .credited, "\(story)")
-        #expect(await acquirer.made[id]?.count == 1, "\(story)")
-        #expect(try await school.account(child)?.balance == before + amount, "\(story)")
+        try await expectEqual(state(id), .credited, "\(story)")
+        await expectEqual(acquirer.made[id]?.count, 1, "\(story)")
+        try await expectEqual(school.account(child)?.balance, before + amount, "\(story)")
     }
 
     private static func orders<Element>(_ elements: [Element]) -> [[Element]] {
@@ -216,14 +216,14 @@ import Testing
         func settle(_ secret: String) -> SettleCardPayment { self.settle(emulator.client(secret: secret)) }
         let id = try await start(school.masha, 100)
         try await settle("wrong").run(id, at: school.now)
-        #expect(try await state(id) == .asked)
+        try await expectEqual(state(id), .asked)
         let open = try #require(try await settle(Emulator.secret).run(id, at: school.now))
         #expect(open.state == .open)
         try await emulator.payer(try #require(open.payAt), says: "pay")
         try await settle("wrong").run(id, at: school.now)
-        #expect(try await state(id) == .open)
+        try await expectEqual(state(id), .open)
         try await settle(Emulator.secret).run(id, at: school.now)
-        #expect(try await state(id) == .credited)
+        try await expectEqual(state(id), .credited)
     }
 
     @Test("AC-02: half a configuration is a fault that `check` names, none is none, and the secret goes nowhere in the open")
@@ -237,11 +237,11 @@ import Testing
                 return "FAULT \(error)"
             }
         }
-        #expect(try await fault([:]) == nil)
-        #expect(try await fault(["acquirer.shop": "1"])?.contains("acquirer.secret is not") == true)
-        #expect(try await fault(["acquirer.secret": "1"])?.contains("acquirer.shop is not") == true)
+        try await expect(fault([:]) == nil)
+        try await expectEqual(fault(["acquirer.shop": "1"])?.contains("acquirer.secret is not"), true)
+        try await expectEqual(fault(["acquirer.secret": "1"])?.contains("acquirer.shop is not"), true)
         let both = ["acquirer.shop": "100500", "acquirer.secret": "s"]
-        #expect(try await fault(both) == "100500 https://api.yookassa.ru/v3")
+        try await expectEqual(fault(both), "100500 https://api.yookassa.ru/v3")
         for (address, isFine) in [
             ("http://127.0.0.1:8080/v3/", true), ("http://api.yookassa.ru/v3", false), ("api.yookassa.ru", false), ("ftp://x", false), ("", false),
             ("https://", false),
@@ -308,26 +308,26 @@ import Testing
         for order in orders {
             let state = try #require(try await state(order.id))
             let told = await acquirer.status(of: order.id)
-            #expect(await acquirer.made[order.id]?.count == 1, "seed \(seed): one payment for one order")
+            await expectEqual(acquirer.made[order.id]?.count, 1, "seed \(seed): one payment for one order")
             #expect(state.isEnd, "seed \(seed)")
             switch told {
             case .succeeded:
                 #expect(state == .credited || state == .returned, "seed \(seed)")
-                #expect(await acquirer.countOfRefunds(of: order.id) == (state == .returned ? 1 : 0), "seed \(seed)")
+                await expectEqual(acquirer.countOfRefunds(of: order.id), state == .returned ? 1 : 0, "seed \(seed)")
                 if state == .credited { expected[order.child, default: .zero] += order.amount }
             case .canceled: #expect(state == .cancelled, "seed \(seed)")
             default: Issue.record("seed \(seed): \(String(describing: told)) at the end")
             }
         }
         for child in [school.masha, school.egor] {
-            #expect(try await school.account(child)?.balance == (expected[child] ?? .zero), "seed \(seed)")
+            try await expectEqual(school.account(child)?.balance, expected[child] ?? .zero, "seed \(seed)")
         }
         let credited = try await school.database.read {
             try $0.first("select count(*) from card_payment where state = 'credited'", as: Int.self)
         }
-        #expect(try await topUps() == credited, "seed \(seed)")
-        #expect(try await school.said().filter { $0 == "ledger.top-up.posted.v1" }.count == credited, "seed \(seed)")
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expectEqual(topUps(), credited, "seed \(seed)")
+        try await expectEqual(school.said().filter { $0 == "ledger.top-up.posted.v1" }.count, credited, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     @Test("AC-03: a payment code says what ГОСТ Р 56042 wants, and refuses what would not fit")
@@ -335,9 +335,9 @@ import Testing
         let details = BankDetails(
             payee: "ООО «Питание»", account: "40702810500000000001", bank: "ПАО Сбербанк", bic: "044525225",
             correspondent: "30101810400000000225", inn: "7707083893", kpp: "770701001")
-        #expect(
-            try details.code(for: "0270000001", sum: Money(kopecks: 50_050)).text
-                == "ST00012|Name=ООО «Питание»|PersonalAcc=40702810500000000001|BankName=ПАО Сбербанк|BIC=044525225|CorrespAcc=30101810400000000225|Sum=50050|Purpose=Питание, лицевой счёт 0270000001|PayeeINN=7707083893|KPP=770701001|PersAcc=0270000001")
+        try expectEqual(
+            details.code(for: "0270000001", sum: Money(kopecks: 50_050)).text,
+            "ST00012|Name=ООО «Питание»|PersonalAcc=40702810500000000001|BankName=ПАО Сбербанк|BIC=044525225|CorrespAcc=30101810400000000225|Sum=50050|Purpose=Питание, лицевой счёт 0270000001|PayeeINN=7707083893|KPP=770701001|PersAcc=0270000001")
         func field(_ change: [String]) -> String? {
             let typed = ["--payee", "ООО", "--account", "40702810500000000001", "--bank", "Банк", "--bic", "044525225"] + change
             do {
@@ -361,7 +361,7 @@ import Testing
         ] {
             #expect(field(wrong)?.contains(name) == true, "\(wrong)")
         }
-        #expect(try SetCardTermsCommand.parse(["--fee", "1,5"]).terms().fee == 150)
+        try expectEqual(SetCardTermsCommand.parse(["--fee", "1,5"]).terms().fee, 150)
         for wrong in [["--fee", "11"], ["--fee=-1"], ["--receipts"], ["--vat", "13"]] {
             #expect(throws: (any Error).self) { try SetCardTermsCommand.parse(wrong).terms() }
         }

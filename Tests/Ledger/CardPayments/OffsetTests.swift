@@ -43,17 +43,17 @@ import Testing
         try await shop.pay(200, fee: 4)
         try await eat(120, inMonth: 0)
         try await round(at: school.now + 60)
-        #expect(await offsets() == [])
+        await expectEqual(offsets(), [])
         try await eat(100, inMonth: 1)
         for minutes in [0.0, 20] { try await round(at: second(ofMonth: 1) + minutes * 60) }
-        #expect(await offsets() == [70])
+        await expectEqual(offsets(), [70])
         let receipt: CardReceipt? = await shop.acquirer.offsets.first?.receipt
         #expect(receipt?.line == "Питание за 11.2026, лицевой счёт 0270000001" && receipt?.vat == 11)
-        #expect(try await addresses() == 1)
+        try await expectEqual(addresses(), 1)
         try await eat(30, inMonth: 1)
         try await round(at: second(ofMonth: 2))
-        #expect(await offsets() == [70, 134])
-        #expect(try await addresses() == 0)
+        await expectEqual(offsets(), [70, 134])
+        try await expectEqual(addresses(), 0)
     }
 
     @Test("AC-02: nothing is offset without a receipt of an advance, or for money that went back")
@@ -65,8 +65,8 @@ import Testing
         try await shop.pay(100)
         try await eat(60, inMonth: 0)
         try await round(at: second(ofMonth: 1))
-        #expect(await offsets() == [])
-        #expect(try await addresses() == 0)
+        await expectEqual(offsets(), [])
+        try await expectEqual(addresses(), 0)
     }
 
     @Test("AC-02: a receipt whose answer was lost is not made again after its key has died")
@@ -76,11 +76,11 @@ import Testing
         try await eat(100, inMonth: 0)
         await shop.acquirer.plan([.nothing, .answer])
         try await round(at: second(ofMonth: 1))
-        #expect(try await addresses() == 1)
+        try await expectEqual(addresses(), 1)
         await shop.acquirer.forgetKeys()
         try await round(at: second(ofMonth: 1) + 2 * 86_400)
-        #expect(await offsets() == [100])
-        #expect(try await addresses() == 0)
+        await expectEqual(offsets(), [100])
+        try await expectEqual(addresses(), 0)
     }
 
     @Test("AC-02: a cancelled receipt waits for the accountant, who sends it again")
@@ -91,13 +91,13 @@ import Testing
         await shop.acquirer.receipts(end: .canceled)
         let now: Date = second(ofMonth: 1)
         try await round(at: now)
-        #expect(try await shop.kinds() == [.offsetRefused])
+        try await expectEqual(shop.kinds(), [.offsetRefused])
         await shop.acquirer.receipts(end: .succeeded)
         try await shop.decide(.sendAgain, try #require(try await shop.differences().first), at: now)
         try await round(at: now)
-        #expect(await offsets() == [100, 100])
-        #expect(try await shop.kinds() == [])
-        #expect(try await addresses() == 0)
+        await expectEqual(offsets(), [100, 100])
+        try await expectEqual(shop.kinds(), [])
+        try await expectEqual(addresses(), 0)
     }
 
     @Test("AC-02: a payment that lasts for years is offset whole by no more than thirty receipts")
@@ -111,7 +111,7 @@ import Testing
         let made: [Int64] = await offsets()
         let sum: Int64 = made.reduce(0, +)
         #expect(made.count == 29 && sum == 330)
-        #expect(try await shop.kinds() == [])
+        try await expectEqual(shop.kinds(), [])
     }
 
     @Test("The oldest money pays first; what is taken back or paid out is not given, and a debt is paid by the next")

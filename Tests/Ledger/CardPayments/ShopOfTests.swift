@@ -86,7 +86,7 @@ struct ShopOfTests {
 
     /// In whole roubles, of Masha and of Egor; the books must be right.
     func balances() async throws -> [Int64] {
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
         let accounts: [Account?] = [try await school.account(school.masha), try await school.account(school.egor)]
         return accounts.map { ($0?.balance.kopecks ?? 0) / 100 }
     }

@@ -74,15 +74,15 @@ import Testing
             let shop = try await scene.connectShop()
             let late = try await scene.begin(["amount": "200"])
             #expect(early.shop == Emulator.shop && late.shop == shop["shop"] && early.isTest && !late.isTest)
-            #expect(try await scene.pay(early)?.state == .credited)
-            #expect(try await accountant.post(scene.root + "/shop/removal", [:]).status == .seeOther)
-            #expect(try await scene.pay(late)?.state == .credited)
+            try await expectEqual(scene.pay(early)?.state, .credited)
+            try await expectEqual(accountant.post(scene.root + "/shop/removal", [:]).status, .seeOther)
+            try await expectEqual(scene.pay(late)?.state, .credited)
             _ = try await accountant.post(
                 "/ledger/schools/\(school.school.text)/card-payments/\(late.id.text)/refunds",
                 ["id": UUID.v7().text, "amount": "50", "reason": "Ошиблись суммой"])
-            #expect(try await school.account(school.masha)?.balance == .roubles(250))
-            #expect(try await scene.begin(["amount": "10"]).shop == Emulator.shop)
-            #expect(try await scene.changesTold() == 2)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(250))
+            try await expectEqual(scene.begin(["amount": "10"]).shop, Emulator.shop)
+            try await expectEqual(scene.changesTold(), 2)
             // As a copy of the released version would count its question before it asks the installation's shop.
             try await scene.connectShop()
             let own = try await scene.begin(["amount": "10"])
@@ -115,8 +115,8 @@ import Testing
             let secret: String = try #require(shop["secret"])
             let wrong = try await accountant.post(scene.root + "/shop", shop.merging(["secret": "live_other"]) { $1 })
             #expect(wrong.body.contains("не принимает этот ключ") && !wrong.body.contains("live_other"))
-            #expect(try await accountant.post(scene.root + "/shop", shop).status == .seeOther)
-            #expect(try await scene.changesTold() == 1)
+            try await expectEqual(accountant.post(scene.root + "/shop", shop).status, .seeOther)
+            try await expectEqual(scene.changesTold(), 1)
             for path in ["/shop", "/shop.json", "/terms", "/details"] {
                 let page = try await accountant.get(scene.root + path)
                 #expect(page.status == .ok && !page.body.contains(secret) && !page.body.contains("{{"), "\(path)")
@@ -129,11 +129,11 @@ import Testing
             let unreadable: [String] = try await scene.school.database.transaction { try $0.resealShops(with: rotated) }
             let resealed: StoredShop? = try await scene.school.database.read { try $0.storedShop(stored.number) }
             #expect(unreadable.isEmpty)
-            #expect(ShopSecrets(key: "new").open(try #require(resealed).sealedSecret, of: stored.number) == secret)
+            expectEqual(ShopSecrets(key: "new").open(try #require(resealed).sealedSecret, of: stored.number), secret)
             // This copy still has the old key alone: the money must not go to the installation's shop.
             let refused = try await scene.cabinet.mother().post(scene.topUp, ["amount": "100", "fee": "0"])
             #expect(refused.status == .notFound)
-            #expect(try await scene.watch.refresh(at: scene.school.now) == [stored.number])
+            try await expectEqual(scene.watch.refresh(at: scene.school.now), [stored.number])
         }
     }
 
@@ -143,10 +143,10 @@ import Testing
             let stale = try await scene.cabinet.reader(scene.school.accountant, provedUntil: .distantPast)
             let other = try await scene.cabinet.reader(scene.cabinet.otherAccountant)
             for path in ["/shop", "/shop/removal", "/details"] {
-                #expect(try await stale.post(scene.root + path, shop).body.contains("Подтвердите, что это вы"))
-                #expect(try await other.post(scene.root + path, shop).status != .seeOther)
+                try await expect(stale.post(scene.root + path, shop).body.contains("Подтвердите, что это вы"))
+                try await expect(other.post(scene.root + path, shop).status != .seeOther)
             }
-            #expect(try await scene.school.database.rows("select count(*) from card_shop", as: Int.self) == [0])
+            try await expectEqual(scene.school.database.rows("select count(*) from card_shop", as: Int.self), [0])
         }
     }
 
@@ -156,7 +156,7 @@ import Testing
             let mother = try await scene.cabinet.mother()
             let refused = try await scene.begin(["amount": "100"])
             #expect(refused.state == .refused && refused.payAt == nil)
-            #expect(try await mother.get(refused.path).body.contains("тестовый магазин"))
+            try await expect(mother.get(refused.path).body.contains("тестовый магазин"))
             // One that was opened before test shops were refused.
             var shops: CardShops = scene.settle.shops
             shops.isTrial = true
@@ -168,10 +168,10 @@ import Testing
                 by: scene.school.mother)
             _ = try await scene.school.database.transaction { try start.run(in: $0, at: scene.school.now) }
             let open: CardPayment? = try await before.run(start.id, at: scene.school.now)
-            #expect(try await scene.pay(try #require(open))?.state == .cancelled)
-            #expect(try await scene.school.account(scene.school.masha)?.balance == .zero)
-            #expect(try await scene.watch.refresh(at: scene.school.now) == [Emulator.shop])
-            #expect(try await mother.get(scene.topUp).body.contains("сейчас не пополнить"))
+            try await expectEqual(scene.pay(try #require(open))?.state, .cancelled)
+            try await expectEqual(scene.school.account(scene.school.masha)?.balance, .zero)
+            try await expectEqual(scene.watch.refresh(at: scene.school.now), [Emulator.shop])
+            try await expect(mother.get(scene.topUp).body.contains("сейчас не пополнить"))
             let another = try await scene.emulator.control("shops", #"{"test": true}"#)
             let entered = try await scene.cabinet.accountant().post(scene.root + "/shop", another)
             #expect(entered.status == .unprocessableContent && entered.body.contains("Это тестовый магазин"))
@@ -182,9 +182,9 @@ import Testing
         try await story { scene in
             let mother = try await scene.cabinet.mother()
             let payment = try await scene.begin(["amount": "100"])
-            for path in [scene.topUp, payment.path] { #expect(try await mother.get(path).body.contains("пробная")) }
+            for path in [scene.topUp, payment.path] { try await expect(mother.get(path).body.contains("пробная")) }
             try await scene.connectShop()
-            #expect(try await !mother.get(scene.topUp).body.contains("пробная"))
+            try await expect(!mother.get(scene.topUp).body.contains("пробная"))
         }
     }
 
@@ -193,15 +193,15 @@ import Testing
         try await story { scene in
             let now: Date = scene.school.now
             let number: String = try #require(try await scene.connectShop()["shop"])
-            #expect(try await scene.watch.refresh(at: now) == [])
+            try await expectEqual(scene.watch.refresh(at: now), [])
             let changed = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)
-            #expect(try await scene.watch.refresh(at: now) == [number])
+            try await expectEqual(scene.watch.refresh(at: now), [number])
             let faults: [String] = try await scene.watch.report().faults
             #expect(faults == ["shop \(number) has a secret that the acquirer does not accept"])
             let accountant = try await scene.cabinet.accountant()
-            #expect(try await accountant.get("/ledger/desk/paying-in").body.contains("больше не действует"))
-            #expect(try await accountant.post(scene.root + "/shop", changed).status == .seeOther)
-            #expect(try await scene.watch.refresh(at: now) == [])
+            try await expect(accountant.get("/ledger/desk/paying-in").body.contains("больше не действует"))
+            try await expectEqual(accountant.post(scene.root + "/shop", changed).status, .seeOther)
+            try await expectEqual(scene.watch.refresh(at: now), [])
         }
     }
 
@@ -222,7 +222,7 @@ import Testing
             let director: Browser = try await scene.cabinet.reader(head)
             let address: String = "/ledger/schools/\(school.school.text)/needs"
             let number: String = try #require(try await scene.connectShop()["shop"])
-            #expect(try await director.get(address).body.contains("data-done"))
+            try await expect(director.get(address).body.contains("data-done"))
             _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)
             _ = try await scene.watch.refresh(at: school.now)
             let broken: String = try await director.get(address).body
@@ -236,18 +236,18 @@ import Testing
             let school = scene.school
             let accountant = try await scene.cabinet.accountant()
             var terms = ["open": "yes", "receipts": "yes", "tax-system": "0", "vat": "1", "mode": "advance", "fee": "1,5"]
-            #expect(try await accountant.post(scene.root + "/terms", terms).status == .unprocessableContent)
+            try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .unprocessableContent)
             terms["tax-system"] = "2"
-            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
+            try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .seeOther)
             let stored: CardTerms = try await school.database.read { try $0.cardTerms(of: school.school) }
             #expect(stored == CardTerms(fee: 150, receipts: true, taxSystem: 2))
             var details = [
                 "name": "ООО «Школьное питание»", "inn": "7707083893", "kpp": "770701001", "bank": "ПАО Сбербанк",
                 "account": "40702810200000000002", "bic": "044525225", "correspondent": "30101810400000000225",
             ]
-            #expect(try await accountant.post(scene.root + "/details", details).status == .unprocessableContent)
+            try await expectEqual(accountant.post(scene.root + "/details", details).status, .unprocessableContent)
             details["account"] = "40702810200000000001"
-            #expect(try await accountant.post(scene.root + "/details", details).status == .seeOther)
+            try await expectEqual(accountant.post(scene.root + "/details", details).status, .seeOther)
             let page = try await accountant.get("/ledger/desk/paying-in").body
             #expect(page.contains("ст. 16.1") && page.contains("40702810200000000001"))
         }
@@ -259,17 +259,17 @@ import Testing
             let accountant = try await scene.cabinet.accountant()
             let number: String = try #require(try await scene.connectShop()["shop"])
             var terms = ["open": "yes", "receipts": "yes", "tax-system": "2", "vat": "1", "mode": "advance"]
-            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
+            try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .seeOther)
             _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "register": "own"}"#)
             let faults: [String] = try await scene.watch.report().faults
             #expect(faults == ["shop \(number) refuses the receipts' payment mode of 1 of its schools"])
             // No round has asked the acquirer since: the form does.
-            #expect(try await accountant.post(scene.root + "/terms", terms).status == .unprocessableContent)
-            #expect(try await accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
+            try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .unprocessableContent)
+            try await expect(accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
             terms["mode"] = "full_prepayment"
-            #expect(try await accountant.post(scene.root + "/terms", terms).status == .seeOther)
-            #expect(try await !accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
-            #expect(try await scene.watch.report().faults.isEmpty)
+            try await expectEqual(accountant.post(scene.root + "/terms", terms).status, .seeOther)
+            try await expect(!accountant.get("/ledger/desk/paying-in").body.contains("отклоняет все платежи"))
+            try await expect(scene.watch.report().faults.isEmpty)
         }
     }
 
@@ -277,9 +277,9 @@ import Testing
         try await story { scene in
             let school = scene.school
             let mother = try await scene.cabinet.mother()
-            #expect(try await mother.get(scene.topUp + "?amount=100").body.contains("Через СБП"))
+            try await expect(mother.get(scene.topUp + "?amount=100").body.contains("Через СБП"))
             let payment = try await scene.begin(["amount": "100", "way": "sbp"])
-            #expect(try await scene.pay(payment)?.isBySBP == true)
+            try await expectEqual(scene.pay(payment)?.isBySBP, true)
             _ = try await scene.cabinet.accountant().post(
                 "/ledger/schools/\(school.school.text)/card-payments/\(payment.id.text)/refunds",
                 ["id": UUID.v7().text, "amount": "40", "reason": "Ошиблись суммой"])
@@ -299,7 +299,7 @@ import Testing
             sbp["way"] = "sbp"
             for form in [card, sbp, sbp, card] { _ = try await mother.post(scene.topUp, form) }
             let ways: SQL = "select by_sbp from card_payment order by by_sbp"
-            #expect(try await scene.school.database.rows(ways, as: Bool.self) == [false, true])
+            try await expectEqual(scene.school.database.rows(ways, as: Bool.self), [false, true])
 
             let token: UUID = .v7()
             _ = try await mother.post(scene.topUp, ["id": token.text, "amount": "200", "fee": "0"])
@@ -307,7 +307,7 @@ import Testing
             let begun: CardPayment? = try await scene.school.database.read { try $0.cardPayment(.id(id)) }
             try await scene.pay(try #require(begun))
             _ = try await mother.post(scene.topUp, ["id": token.text, "amount": "200", "fee": "0", "way": "sbp"])
-            #expect(try await scene.school.database.rows(ways, as: Bool.self) == [false, false, true])
+            try await expectEqual(scene.school.database.rows(ways, as: Bool.self), [false, false, true])
         }
     }
 
@@ -323,11 +323,11 @@ import Testing
             try await scene.pay(payment)
             let shared: SharedPayment? = try await school.database.read { try $0.sharedPayment(of: payment.id) }
             for id in try #require(shared).ids { try await scene.settle.run(id, at: school.now) }
-            #expect(try await school.account(school.masha)?.balance == .roubles(100))
-            #expect(try await school.account(school.egor)?.balance == .roubles(250))
-            #expect(try await school.database.rows("select count(*) from card_payment", as: Int.self) == [2])
-            #expect(try await mother.get(payment.path).body.contains("Егор: 250\u{a0}₽"))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(100))
+            try await expectEqual(school.account(school.egor)?.balance, .roubles(250))
+            try await expectEqual(school.database.rows("select count(*) from card_payment", as: Int.self), [2])
+            try await expect(mother.get(payment.path).body.contains("Егор: 250\u{a0}₽"))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -339,12 +339,12 @@ import Testing
             try await school.database.transaction {
                 try WhenPupilAppears(pupil: gone, version: 2).react(in: $0, school.outbox, at: school.now)
             }
-            #expect(try await scene.pay(payment)?.state == .returning)
-            #expect(try await scene.settle.run(payment.id, at: school.now)?.state == .returned)
+            try await expectEqual(scene.pay(payment)?.state, .returning)
+            try await expectEqual(scene.settle.run(payment.id, at: school.now)?.state, .returned)
             let told = try await scene.emulator.client().payment(try #require(payment.acquirerID))
             #expect(told.refunded == .roubles(100))
-            #expect(try await school.account(school.egor)?.balance == .roubles(250))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(school.account(school.egor)?.balance, .roubles(250))
+            try await expect(school.firstDifference() == nil)
         }
     }
 

@@ -72,7 +72,7 @@ extension SchoolOfTests {
         let signed: SupplierAct = try await school.act(school.october)
         for message in messages.dropFirst(20) { try await school.book(message) }
         let open: SupplierAct = try await school.act(school.october.next)
-        #expect(try await school.act(school.october) == signed, "seed \(seed)")
+        try await expectEqual(school.act(school.october), signed, "seed \(seed)")
         #expect(signed.shares.cash + open.shares.cash == standing && signed.total + open.total == standing)
         #expect(open.due == .zero && open.parents == .zero && open.budget == .zero)
         let account: SupplierAccount = try await school.database.read { [school] in
@@ -81,7 +81,7 @@ extension SchoolOfTests {
         #expect(account.debt() == .zero && account.dues.open.isEmpty && account.dues.ahead.isEmpty)
         let cash: [Money] = account.acts.map(\.shares.cash)
         #expect(cash.total == standing, "seed \(seed)")
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a sum that is none, and a known sale with another sum, are parked") func parked() async throws {
@@ -91,7 +91,7 @@ extension SchoolOfTests {
         for wrong in [school.inCash(0, on: school.today), school.inCash(60, on: school.today, id: sale.saleID)] {
             await #expect(throws: Unacceptable.self) { try await school.book(wrong) }
         }
-        #expect(try await school.act(Month(of: school.today)).total == .roubles(50))
+        try await expectEqual(school.act(Month(of: school.today)).total, .roubles(50))
     }
 
     @Test("A day with nothing but cash is published too") func day() async throws {
@@ -100,7 +100,7 @@ extension SchoolOfTests {
             database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
         for (minutes, roubles) in [(1.0, 40), (2.0, 25)] as [(Double, Int64)] {
             try await school.book(school.inCash(roubles, on: school.today))
-            #expect(try await days.tell(at: school.now + minutes * 60) == 1)
+            try await expectEqual(days.tell(at: school.now + minutes * 60), 1)
         }
         let told: [DayBooked] = try await school.database.read {
             try PublishBookedDays.told(after: nil, limit: 9, in: $0)
@@ -148,7 +148,7 @@ extension SchoolOfTests {
             let zip = try #require(Archive(try await accountant.bytes("\(root)/export.zip")))
             let cash: String = String(decoding: try zip.content(of: "cash.csv") ?? Data(), as: UTF8.self)
             #expect(cash.contains(";2026-10-01;2026-11;продажа;Обед;\"30,00\""))
-            #expect(String(decoding: try zip.content(of: "accounts.csv") ?? Data(), as: UTF8.self).contains(";сотрудник;"))
+            expect(String(decoding: try zip.content(of: "accounts.csv") ?? Data(), as: UTF8.self).contains(";сотрудник;"))
         }
     }
 }

@@ -47,29 +47,29 @@ import Testing
             #expect(told.number == expected.first && told.state == (order == "i" ? .issued : .active), "\(order)")
             #expect(told.claims.map(\.number) == (order == "i" ? [] : expected), "\(order)")
         }
-        #expect(try await register.round() == 0)
+        try await expectEqual(register.round(), 0)
     }
 
     @Test("CE-3: a typed number waits and activates nothing; a declined request does not wait again when it is repeated")
     func requests() async throws {
         try await school.open()
         let masha = school.masha
-        #expect(try await register.decide(.decline, masha) == .noRequest)
+        try await expectEqual(register.decide(.decline, masha), .noRequest)
         try await register.type("0512345678", for: masha, after: 2)
         try await register.type("0599999999", for: masha, after: 1)
         var told = try #require(try await register.told(masha))
         #expect(
             told.state == .notIssued && told.number == nil && told.request == CertificateRequest(number: "0512345678", day: school.today))
-        #expect(try await register.decide(.decline, masha) == nil)
+        try await expect(register.decide(.decline, masha) == nil)
         try await register.type("0512345678", for: masha, after: 2)
         told = try #require(try await register.told(masha))
         #expect(told.request == nil && told.declined?.reason == "Нет документов")
         try await register.type("0512345678", for: masha, after: 3)
-        #expect(try await register.told(masha)?.declined == nil)
-        #expect(try await register.decide(.activate, masha, "0512345678") == nil)
+        try await expect(register.told(masha)?.declined == nil)
+        try await expect(register.decide(.activate, masha, "0512345678") == nil)
         told = try #require(try await register.told(masha))
         #expect(told.isActive(on: school.today) && told.activatedOn == school.today && told.request == nil && told.number == "0512345678")
-        #expect(try await school.database.rows("select distinct number from certificate_claim", as: String.self).count == 2)
+        try await expectEqual(school.database.rows("select distinct number from certificate_claim", as: String.self).count, 2)
     }
 
     @Test("CE-2, CE-3: a request without a number claims none, and the keeper's activation makes one")
@@ -78,7 +78,7 @@ import Testing
         try await register.type("", for: school.masha)
         let asked: CertificateAccountChanged = try #require(try await register.told(school.masha))
         #expect(asked.state == .notIssued && asked.request?.number == "" && asked.claims.isEmpty)
-        #expect(try await register.decide(.activate, school.masha) == nil)
+        try await expect(register.decide(.activate, school.masha) == nil)
         try await register.type("", for: school.masha, after: 5)
         let told: CertificateAccountChanged = try #require(try await register.told(school.masha))
         #expect(told.isActive(on: school.today) && told.number?.count == 10 && told.request == nil)
@@ -90,25 +90,25 @@ import Testing
         let masha = school.masha
         let egor = school.egor
         let id = UUID.v7()
-        #expect(try await register.decide(.issue, masha, register: .v7()) == .otherRegister)
-        #expect(try await register.decide(.issue, masha, "12345") == .badNumber)
-        #expect(try await register.decide(.issue, masha, lastDay: school.today - 1) == .tooOld)
-        #expect(try await register.told(masha)?.state == .notIssued)
-        #expect(try await register.decide(.issue, masha, id: id) == nil)
+        try await expectEqual(register.decide(.issue, masha, register: .v7()), .otherRegister)
+        try await expectEqual(register.decide(.issue, masha, "12345"), .badNumber)
+        try await expectEqual(register.decide(.issue, masha, lastDay: school.today - 1), .tooOld)
+        try await expectEqual(register.told(masha)?.state, .notIssued)
+        try await expect(register.decide(.issue, masha, id: id) == nil)
         let issued = try #require(try await register.told(masha))
         #expect(issued.state == .issued && issued.answer == CertificateAnswer(commandID: id))
         #expect(CertificateNumbers.isWellFormed(issued.number ?? ""))
         try await register.decide(.issue, masha, id: id)
-        #expect(try await register.told(masha) == issued)
-        #expect(try await register.decide(.activate, masha, "0512345678") == .hasOtherNumber)
+        try await expectEqual(register.told(masha), issued)
+        try await expectEqual(register.decide(.activate, masha, "0512345678"), .hasOtherNumber)
         for action in [CertificateAction.issue, .activate, .settle] {
-            #expect(try await register.decide(action, egor, issued.number) == .numberTaken)
+            try await expectEqual(register.decide(action, egor, issued.number), .numberTaken)
         }
         await #expect(throws: EnterCertificate.NumberIsTaken.self) { try await register.enter(issued.number ?? "", for: egor) }
         await #expect(throws: NotYet.self) { try await register.decide(.issue, .v7()) }
         // A birthday that is corrected may end a certificate at once.
-        #expect(try await register.decide(.issue, masha, lastDay: school.today - 1) == nil)
-        #expect(try await register.told(masha)?.hasExpired(on: school.today) == true)
+        try await expect(register.decide(.issue, masha, lastDay: school.today - 1) == nil)
+        try await expectEqual(register.told(masha)?.hasExpired(on: school.today), true)
     }
 
     @Test("CE-2: of keepers who give one number to several children at once, one succeeds")
@@ -130,8 +130,8 @@ import Testing
         let egor = school.egor
         for child in [masha, egor] { try await register.type("0512345678", for: child, wasActivated: true, lastDay: school.today + 900) }
         try await register.print("0700000001", for: egor)
-        for child in [masha, egor] { #expect(try await register.told(child)?.isNumberShared == true) }
-        #expect(try await register.decide(.settle, egor, "0700000001") == nil)
+        for child in [masha, egor] { try await expectEqual(register.told(child)?.isNumberShared, true) }
+        try await expect(register.decide(.settle, egor, "0700000001") == nil)
         for child in [masha, egor] {
             let told = try #require(try await register.told(child))
             #expect(!told.isNumberShared && told.claims.isEmpty && told.state == .active && told.activatedOn == nil)
@@ -141,9 +141,9 @@ import Testing
         try await register.type("0511111111", for: masha)
         let ended = try #require(try await register.told(masha))
         #expect(ended.ended && ended.lastDay == nil && ended.request == nil && ended.number == "0512345678")
-        #expect(try await register.decide(.issue, school.timur, "0512345678") == .numberTaken)
+        try await expectEqual(register.decide(.issue, school.timur, "0512345678"), .numberTaken)
         let again = try await school.database.read { try CertificateStates.told(after: nil, limit: 10, in: $0) }
-        for state in again { #expect(try await register.told(state.personID) == state) }
+        for state in again { try await expectEqual(register.told(state.personID), state) }
         #expect(again.count == 3)
     }
 
@@ -162,27 +162,27 @@ import Testing
         try await register.decide(.issue, timur)
         try await register.set(city, nominal: 12_000)
         try await register.place(school.school, inMunicipality: true, version: 1)
-        #expect(try await register.decide(.activate, timur) == .otherRegister)
+        try await expectEqual(register.decide(.activate, timur), .otherRegister)
         try await register.round()
-        #expect(try await register.told(egor)?.registerID == city)
+        try await expectEqual(register.told(egor)?.registerID, city)
         // An entered nominal stays, and a certificate that is only issued cannot pay.
-        #expect(try await [nominal(masha), nominal(egor), nominal(timur)] == [.roubles(6000), .roubles(12_000), nil])
+        try await expectEqual([nominal(masha), nominal(egor), nominal(timur)], [.roubles(6000), .roubles(12_000), nil])
         try await register.set(city, nominal: 9000)
         try await register.decide(.activate, timur, register: city)
         try await register.round()
-        #expect(try await [nominal(egor), nominal(timur)] == [.roubles(9000), .roubles(9000)])
+        try await expectEqual([nominal(egor), nominal(timur)], [.roubles(9000), .roubles(9000)])
 
         let other = UUID.v7()
         try await appear(PupilChanged(personID: timur, version: 2, schoolID: other, accountNumber: "0270000003", pupilCode: "I44F2EUE3"))
         try await register.round(daysLater: 3)
-        #expect(try await register.told(timur)?.registerID == other)
-        #expect(try await [nominal(egor), nominal(timur)] == [.roubles(9000), nil])
+        try await expectEqual(register.told(timur)?.registerID, other)
+        try await expectEqual([nominal(egor), nominal(timur)], [.roubles(9000), nil])
         try await register.round(daysLater: 4)
-        #expect(try await nominal(egor) == nil)
+        try await expect(nominal(egor) == nil)
         try await register.place(school.school, inMunicipality: false, version: 2)
         try await register.round(daysLater: 4)
-        #expect(try await register.told(masha)?.registerID == school.school)
-        #expect(try await register.round(daysLater: 4) == 0)
+        try await expectEqual(register.told(masha)?.registerID, school.school)
+        try await expectEqual(register.round(daysLater: 4), 0)
     }
 
     @Test("CE-3: a family's request waits at the new school from the moment of a move, though new terms come in between")
@@ -193,18 +193,18 @@ import Testing
             try await school.database.read { try RequestsPage.count(at: [school.school, other], in: $0) }
         }
         try await register.type("0512345678", for: timur)
-        #expect(try await waiting() == [school.school: 1])
+        try await expectEqual(waiting(), [school.school: 1])
         try await appear(
             PupilChanged(personID: timur, version: 2, schoolID: other, accountNumber: "0270000003", pupilCode: "I44F2EUE3"))
-        #expect(try await waiting() == [other: 1])
+        try await expectEqual(waiting(), [other: 1])
         _ = try await school.database.transaction {
             try CertificateNews.tellNominals(of: [timur], in: $0, school.outbox, at: school.now)
         }
-        #expect(try await waiting() == [other: 1])
+        try await expectEqual(waiting(), [other: 1])
         try await register.round()
-        #expect(try await waiting() == [other: 1])
-        #expect(try await register.told(timur)?.registerID == other)
-        #expect(try await register.round() == 0)
+        try await expectEqual(waiting(), [other: 1])
+        try await expectEqual(register.told(timur)?.registerID, other)
+        try await expectEqual(register.round(), 0)
     }
 
     @Test("CE-7, CE-13, SE-05: the first reserve freezes the nominal; a cap is reached by a refusal, and cannot fall below what is used")
@@ -219,7 +219,7 @@ import Testing
                 try CertificateAccount.tell(masha, in: tx, school.outbox, at: school.now)
             }
         }
-        #expect(try await register.told(masha)?.years == [CertificateYear(year: 2026, chosenOn: school.today, frozen: .roubles(2000))])
+        try await expectEqual(register.told(masha)?.years, [CertificateYear(year: 2026, chosenOn: school.today, frozen: .roubles(2000))])
         func isReached(used: Int64, refused: Money? = nil) async throws -> Bool? {
             try await school.database.transaction { tx in
                 try tx.execute(
@@ -231,13 +231,13 @@ import Testing
             }
             return try await register.last(CertificateTermsChanged.self, id)?.terms(of: 2026)?.isCapReached
         }
-        #expect(try await isReached(used: 900) == false)
-        #expect(try await isReached(used: 900, refused: .roubles(200)) == true)
-        #expect(try await isReached(used: 800) == false)
-        #expect(try await isReached(used: 1000) == true)
+        try await expectEqual(isReached(used: 900), false)
+        try await expectEqual(isReached(used: 900, refused: .roubles(200)), true)
+        try await expectEqual(isReached(used: 800), false)
+        try await expectEqual(isReached(used: 1000), true)
         await #expect(throws: SetTerms.CapIsTooLow.self) { try await register.set(id, nominal: 12_000, cap: 999) }
         try await register.set(id, nominal: 12_000, cap: 1001)
-        #expect(try await register.last(CertificateTermsChanged.self, id)?.terms(of: 2026)?.isCapReached == false)
+        try await expectEqual(register.last(CertificateTermsChanged.self, id)?.terms(of: 2026)?.isCapReached, false)
     }
 }
 
@@ -288,14 +288,14 @@ private let beforeRegister = LedgerService.migrations.map { series in
         #expect(first.number == "0512345678" && first.state == .active && first.activatedOn == nil && first.isNumberShared)
         #expect(Set(first.claims.map(\.number)) == ["0512345678", "АБ-17"])
         #expect(first.years == [2025, 2026].map { CertificateYear(year: $0, nominal: .roubles(12_000), programmes: 2) })
-        #expect(try await register.told(egor)?.years.first?.chosenOn == Day("2026-09-01"))
-        #expect(try await register.told(timur)?.number == "0700000001")
+        try await expectEqual(register.told(egor)?.years.first?.chosenOn, Day("2026-09-01"))
+        try await expectEqual(register.told(timur)?.number, "0700000001")
         let terms = try #require(try await register.last(CertificateTermsChanged.self, id))
         #expect(
             terms.years == [CertificateYearTerms(year: 2026, isCapReached: true)] && terms.regulation == "Положение"
                 && terms.contact == "Центр")
         // What Notifier has heard is not said again, and what has changed has a higher version than it had.
-        #expect(try await register.last(CertificateChanged.self, masha) == nil)
-        #expect(try await register.last(CertificateChanged.self, egor)?.version ?? 0 > Int64(now.timeIntervalSince1970 * 1000))
+        try await expect(register.last(CertificateChanged.self, masha) == nil)
+        try await expect(register.last(CertificateChanged.self, egor)?.version ?? 0 > Int64(now.timeIntervalSince1970 * 1000))
     }
 }

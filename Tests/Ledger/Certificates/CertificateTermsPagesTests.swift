@@ -26,16 +26,16 @@ import Testing
             try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
             let (body, accountant, mother) = try await (cabinet.reader(official), cabinet.accountant(), cabinet.mother())
             let path = "/ledger/schools/\(city.text)/certificate-terms"
-            #expect(try await body.get("/ledger/certificate-terms").status == .seeOther)
+            try await expectEqual(body.get("/ledger/certificate-terms").status, .seeOther)
             let form = ["year": "2026", "nominal": "12 000", "programmes": "2", "cap": "5000000", "rate-arts": "120"]
             for wrong in [["year": "2025"], ["year": "2028"], ["nominal": "-1"], ["rate-sport": "0"], ["cap": "много"]] {
-                #expect(try await body.post(path, form.merging(wrong) { $1 }).status == .unprocessableContent, "\(wrong)")
+                try await expectEqual(body.post(path, form.merging(wrong) { $1 }).status, .unprocessableContent, "\(wrong)")
             }
-            #expect(try await body.post(path, form).status == .seeOther)
-            #expect(try await body.post(path, ["year": "2026", "programmes": ""]).status == .seeOther)
-            #expect(try await body.post(path, ["year": "2027", "nominal": "13000"]).status == .seeOther)
-            #expect(
-                try await body.post(path + "/regulation", ["excerpt": "Номинал <не> деньги.", "contact": "Спутник"]).status == .seeOther)
+            try await expectEqual(body.post(path, form).status, .seeOther)
+            try await expectEqual(body.post(path, ["year": "2026", "programmes": ""]).status, .seeOther)
+            try await expectEqual(body.post(path, ["year": "2027", "nominal": "13000"]).status, .seeOther)
+            try await expectEqual(
+                body.post(path + "/regulation", ["excerpt": "Номинал <не> деньги.", "contact": "Спутник"]).status, .seeOther)
             let told = try #require(try await register.last(CertificateTermsChanged.self, city))
             let rates = [CertificateRate(direction: "arts", perHour: .roubles(120))]
             #expect(
@@ -52,17 +52,17 @@ import Testing
             for text in ["№ 0512345678", "2000\u{a0}₽", "ещё не активирован", "Спутник"] { #expect(family.contains(text), "\(text)") }
 
             let own = "/ledger/schools/\(school.school.text)"
-            #expect(try await accountant.post(path, form).status == .notFound)
-            #expect(try await body.post(own + "/certificate-terms", form).status == .notFound)
+            try await expectEqual(accountant.post(path, form).status, .notFound)
+            try await expectEqual(body.post(own + "/certificate-terms", form).status, .notFound)
             for end in ["terms", "regulation", "cap"] {
-                #expect(try await accountant.post("\(own)/certificate-\(end)", form).status == .conflict)
+                try await expectEqual(accountant.post("\(own)/certificate-\(end)", form).status, .conflict)
             }
             for address in ["/ledger/certificates"] + ["terms", "regulation", "requests"].map({ "\(own)/certificate-\($0)" }) {
-                #expect(try await accountant.get(address).body.contains("Город Озёрск"), "\(address)")
+                try await expect(accountant.get(address).body.contains("Город Озёрск"), "\(address)")
             }
-            #expect(try await !accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
+            try await expect(!accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
             let entry = ["account": "0270000001", "year": "2026", "number": "0512345678", "nominal": "1"]
-            #expect(try await accountant.post("/ledger/certificates", entry).status == .unprocessableContent)
+            try await expectEqual(accountant.post("/ledger/certificates", entry).status, .unprocessableContent)
         }
     }
 
@@ -78,29 +78,29 @@ import Testing
             try await register.print("0700000001", for: school.timur)
             let accountant = try await cabinet.accountant()
             let path = "/ledger/schools/\(school.school.text)/certificate-requests"
-            #expect(try await accountant.get("/ledger/certificates").body.contains("Запросы и расхождения в номерах: 3"))
-            #expect(try await accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
+            try await expect(accountant.get("/ledger/certificates").body.contains("Запросы и расхождения в номерах: 3"))
+            try await expect(accountant.get("/ledger/certificates").body.contains("action=\"/ledger/certificates\""))
             let page = try await accountant.get(path).body
             for text in ["I44F2EUE1", "попросила активировать № 0512345678", "напечатан № 0700000001", (school.today + 900).iso] {
                 #expect(page.contains(text), "\(text)")
             }
             #expect(!page.contains("Маша") && !page.contains("[["))
-            #expect(try await !accountant.get(path + "?q=I44F2EUE2").body.contains("I44F2EUE1"))
+            try await expect(!accountant.get(path + "?q=I44F2EUE2").body.contains("I44F2EUE1"))
             let form = ["account": "I44F2EUE1", "action": "activate", "number": "0512-345-678"]
-            #expect(try await cabinet.reader(cabinet.otherAccountant).post(path, form).status == .notFound)
-            #expect(try await accountant.post(path, form).status == .seeOther)
+            try await expectEqual(cabinet.reader(cabinet.otherAccountant).post(path, form).status, .notFound)
+            try await expectEqual(accountant.post(path, form).status, .seeOther)
             let brother = try await accountant.post(path, form.merging(["account": "I44F2EUE2"]) { $1 })
             #expect(brother.status == .unprocessableContent && brother.body.contains("Такой же номер есть у другого ребёнка"))
-            #expect(try await accountant.post(path, ["account": "I44F2EUE2", "action": "decline"]).status == .unprocessableContent)
-            #expect(
-                try await accountant.post(path, ["account": "I44F2EUE2", "action": "decline", "reason": "Это номер сестры"]).status
-                    == .seeOther)
-            #expect(
-                try await accountant.post(path, ["account": "I44F2EUE3", "action": "settle", "number": "0700000001"]).status == .seeOther)
-            #expect(try await accountant.get(path).body.contains("Ничего не ждёт решения."))
-            #expect(try await register.told(school.masha)?.state == .active)
-            #expect(try await register.told(school.egor)?.declined?.reason == "Это номер сестры")
-            #expect(try await register.told(school.timur)?.number == "0700000001")
+            try await expectEqual(accountant.post(path, ["account": "I44F2EUE2", "action": "decline"]).status, .unprocessableContent)
+            try await expectEqual(
+                accountant.post(path, ["account": "I44F2EUE2", "action": "decline", "reason": "Это номер сестры"]).status,
+                .seeOther)
+            try await expectEqual(
+                accountant.post(path, ["account": "I44F2EUE3", "action": "settle", "number": "0700000001"]).status, .seeOther)
+            try await expect(accountant.get(path).body.contains("Ничего не ждёт решения."))
+            try await expectEqual(register.told(school.masha)?.state, .active)
+            try await expectEqual(register.told(school.egor)?.declined?.reason, "Это номер сестры")
+            try await expectEqual(register.told(school.timur)?.number, "0700000001")
         }
     }
 }

@@ -95,14 +95,14 @@ import Testing
         try await enter(child, 2026)
         try await enrol(child, from: day, .enrolled, isCertified: false)
         try await enrol(child, from: day, .rejected)
-        #expect(try await chosen(child) == [nil])
+        try await expectEqual(chosen(child), [nil])
         try await enrol(child, from: day, .enrolled)
         try await enrol(child, from: newYear, .prolonged)
         try await enter(child, 2027)
-        #expect(try await chosen(child) == ["2026-11-20", "2027-01-01"])
+        try await expectEqual(chosen(child), ["2026-11-20", "2027-01-01"])
         try await enrol(other, from: day, .enrolled)
         try await enter(other, 2026)
-        #expect(try await chosen(other) == ["2026-11-20"])
+        try await expectEqual(chosen(other), ["2026-11-20"])
     }
 
     @Test("BY-20: every change of what a certificate can pay is told in its order: this year's, and from New Year the next one's")
@@ -151,18 +151,18 @@ import Testing
                 let (outbox, now) = (school.outbox, school.now)
                 try await school.database.transaction { try note.run(in: $0, outbox, at: now) }
             }
-            #expect(try await mother.get(path).body.contains("На этот год сертификат не внесён."))
+            try await expect(mother.get(path).body.contains("На этот год сертификат не внесён."))
             let wrong = try await accountant.post("/ledger/certificates", ["account": "1", "year": "мало", "nominal": "-1", "chosen_on": "2025-01-01"])
             #expect(wrong.status == .unprocessableContent)
             for text in ["Сверьте цифры с договором.", "Укажите год.", "Укажите сумму от 0 до", "Заполните это поле.", "Укажите день того же года"] {
                 #expect(wrong.body.contains(text), "\(text)")
             }
             let form = ["account": "0270000001", "year": "2026", "number": "0512345678", "nominal": "12000", "programmes": "2"]
-            #expect(try await accountant.post("/ledger/certificates", form).status == .seeOther)
+            try await expectEqual(accountant.post("/ledger/certificates", form).status, .seeOther)
             let list = try await accountant.get("/ledger/certificates")
             #expect(list.status == .ok && list.body.contains("0512345678") && list.body.contains("2000,00") && !list.body.contains("Маша"))
             for (code, isFound) in [("i44f2eue1", true), ("0270+000+001", true), ("0270000002", false)] {
-                #expect(try await accountant.get("/ledger/certificates?code=\(code)").body.contains("0512345678") == isFound, "\(code)")
+                try await expectEqual(accountant.get("/ledger/certificates?code=\(code)").body.contains("0512345678"), isFound, "\(code)")
             }
             let page = try await mother.get(path)
             #expect(page.status == .ok && !page.body.contains("[[") && !page.body.contains("{{"))
@@ -172,13 +172,13 @@ import Testing
             try await note(isReached: true)
             let capped = try await mother.get(path)
             #expect(capped.body.contains("Муниципалитет уже распределил все деньги этого года") && !capped.body.contains("2000\u{a0}₽") && !capped.body.contains("12\u{a0}000"))
-            #expect(try await mother.get(path + ".json").body.contains("capMessage"))
+            try await expect(mother.get(path + ".json").body.contains("capMessage"))
             try await note(isReached: false)
-            #expect(try await accountant.post("/ledger/certificates", form.merging(["chosen_on": "2026-06-15"]) { $1 }).status == .seeOther)
+            try await expectEqual(accountant.post("/ledger/certificates", form.merging(["chosen_on": "2026-06-15"]) { $1 }).status, .seeOther)
             let chosen = try await mother.get(path)
             #expect(chosen.body.contains("7000\u{a0}₽") && chosen.body.contains("больше не уменьшается"))
-            #expect(try await mother.get("/ledger/certificates").status == .notFound)
-            #expect(try await mother.post("/ledger/schools/\(school.school.text)/certificate-cap", ["reached": "true"]).status == .notFound)
+            try await expectEqual(mother.get("/ledger/certificates").status, .notFound)
+            try await expectEqual(mother.post("/ledger/schools/\(school.school.text)/certificate-cap", ["reached": "true"]).status, .notFound)
         }
     }
 
@@ -192,25 +192,25 @@ import Testing
             let accountant = try await cabinet.accountant()
             let mother = try await cabinet.mother()
             let certificate = ["account": "0270000001", "year": "2026", "number": "0512345678", "nominal": "12000", "programmes": "2"]
-            #expect(try await accountant.post("/ledger/certificates", certificate).status == .seeOther)
+            try await expectEqual(accountant.post("/ledger/certificates", certificate).status, .seeOther)
             let path = "/ledger/children/\(school.masha.text)/certificate"
             let before = try await mother.get(path)
             #expect(before.body.contains("организацию, которая ведёт их реестр") && !before.body.contains("Что сказано в Положении"))
 
             let regulation = "/ledger/schools/\(school.school.text)/certificate-regulation"
-            #expect(try await accountant.get("/ledger/certificates").body.contains(regulation))
-            #expect(try await accountant.get(regulation).status == .ok)
+            try await expect(accountant.get("/ledger/certificates").body.contains(regulation))
+            try await expectEqual(accountant.get(regulation).status, .ok)
             let long = try await accountant.post(regulation, ["excerpt": String(repeating: "п", count: 10_001), "contact": "Центр «Спутник»"])
             #expect(long.status == .unprocessableContent && long.body.contains("Центр «Спутник»"))
             let form = ["excerpt": "1.4. Сертификат выдаётся на год.\r\n1.5. Номинал <не> деньги.", "contact": "Центр «Спутник», +7 (000) 777-03-03"]
-            #expect(try await accountant.post(regulation, form).status == .seeOther)
+            try await expectEqual(accountant.post(regulation, form).status, .seeOther)
             let page = try await mother.get(path)
             #expect(page.status == .ok && !page.body.contains("[[") && !page.body.contains("{{"))
             for text in ["Что сказано в Положении", "1.4. Сертификат выдаётся на год.</p>", "&lt;не&gt;", "Центр «Спутник», +7 (000) 777-03-03"] {
                 #expect(page.body.contains(text), "\(text)")
             }
-            #expect(try await mother.get(regulation).status == .notFound)
-            #expect(try await mother.post(regulation, form).status == .notFound)
+            try await expectEqual(mother.get(regulation).status, .notFound)
+            try await expectEqual(mother.post(regulation, form).status, .notFound)
         }
     }
 }

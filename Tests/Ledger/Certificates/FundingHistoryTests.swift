@@ -112,7 +112,7 @@ import Testing
             }
             for child in children {
                 let begun = (model.months(of: child, in: 2026) + model.months(of: child, in: 2027)).filter { $0.firstDay <= today }
-                #expect(try await town.balance(of: child) == Self.paidIn - begun.map(\.parents).reduce(0, +), "\(today)")
+                try await expectEqual(town.balance(of: child), Self.paidIn - begun.map(\.parents).reduce(0, +), "\(today)")
             }
         }
     }
@@ -123,7 +123,7 @@ import Testing
         for seed in UInt64(1)...6 {
             var history = History(dice: SeededGenerator(seed: seed))
             try await history.run()
-            #expect(try await history.town.firstDifference() == nil, "seed \(seed)")
+            try await expect(history.town.firstDifference() == nil, "seed \(seed)")
             seen.formUnion(history.seen)
         }
         #expect(seen == ["reserved", "needsConsent", "cap", "notActive", "ended", "ahead", "repeat", "disorder"])

@@ -49,13 +49,13 @@ import Testing
             let director = try await Self.staff(.director, at: town.robots, cabinet)
             let ofTown = "/ledger/schools/\(town.municipality.text)"
             let ofRobots = "/ledger/schools/\(town.robots.text)"
-            #expect(try await body.get("/ledger/certificate-money").location == "\(ofTown)/certificate-money")
+            try await expectEqual(body.get("/ledger/certificate-money").location, "\(ofTown)/certificate-money")
             let totals = try await Self.whole("\(ofTown)/certificate-money", by: body)
             #expect(totals.contains("Дом техники") && totals.contains("Студия танца") && totals.contains("66\u{a0}%"))
             let sums = try await body.get("\(ofTown)/certificate-money", accept: "application/json").body
             for sum in ["\"paid\":499090", "\"reserved\":167576", "\"free\":333334"] { #expect(sums.contains(sum), "\(sum)") }
-            #expect(try await Self.whole("\(ofTown)/certificate-money?year=2025", by: body).contains("ничего не зарезервировано"))
-            #expect(try await Self.whole("\(ofTown)/certificate-money?month=2026-10&page=9", by: body).contains("По организациям: октябрь"))
+            try await expect(Self.whole("\(ofTown)/certificate-money?year=2025", by: body).contains("ничего не зарезервировано"))
+            try await expect(Self.whole("\(ofTown)/certificate-money?month=2026-10&page=9", by: body).contains("По организациям: октябрь"))
 
             let register = "\(ofTown)/certificate-registers/\(town.robots.text)"
             let paid = try await Self.whole("\(register)?month=2026-10", by: body)
@@ -63,17 +63,17 @@ import Testing
             for words in ["837,88", "670,30", "167,58", "2\u{a0}октября", "10\u{a0}ноября"] { #expect(paid.contains(words), "\(words)") }
             let own = try await Self.whole("\(ofRobots)/certificate-register", by: director)
             #expect(own.contains("Роботы") && own.contains("Дроны") && !own.contains("Вальс") && !own.contains("Танго"))
-            #expect(
-                try await Self.whole("\(ofRobots)/certificate-register?month=2199-12", by: director).contains("нет оплаченных договоров"))
-            #expect(try await body.get("\(register)/register.xlsx").body.hasPrefix("PK"))
-            #expect(try await director.get("\(ofRobots)/certificate-register.xlsx?month=2026-10").body.hasPrefix("PK"))
+            try await expect(
+                Self.whole("\(ofRobots)/certificate-register?month=2199-12", by: director).contains("нет оплаченных договоров"))
+            try await expect(body.get("\(register)/register.xlsx").body.hasPrefix("PK"))
+            try await expect(director.get("\(ofRobots)/certificate-register.xlsx?month=2026-10").body.hasPrefix("PK"))
 
             let closed = [
                 (body, "\(ofTown)/certificate-registers/\(other.dance.text)"), (body, "\(ofRobots)/certificate-register"),
                 (body, "/ledger/schools/\(other.municipality.text)/certificate-money"), (director, register),
                 (director, "/ledger/schools/\(town.dance.text)/certificate-register.xlsx"),
             ]
-            for (reader, path) in closed { #expect(try await reader.get(path).status == .notFound, "\(path)") }
+            for (reader, path) in closed { try await expectEqual(reader.get(path).status, .notFound, "\(path)") }
 
             // Families are told of the cap while a rest is free, and the payer reads why.
             #expect(!totals.contains("Лимит достигнут"))
@@ -136,13 +136,13 @@ import Testing
             let page = try await Self.whole("\(ofMasha)/services/\(service)", by: mother)
             #expect(page.contains("₽ за ноябрь") && !page.contains("в месяц"))
             #expect(page.contains("Дом техники") && page.contains("расторгните договор") && !page.contains("\(service)/subscription"))
-            #expect(try await mother.get("\(ofEgor)/services/\(service)").status == .notFound)
-            #expect(try await mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status == .notFound)
+            try await expectEqual(mother.get("\(ofEgor)/services/\(service)").status, .notFound)
+            try await expectEqual(mother.post("\(ofEgor)/services/\(service)/subscription", ["id": UUID.v7().text]).status, .notFound)
             let accountant = try await cabinet.accountant()
-            #expect(try await !Self.whole("/ledger/catalogue", by: accountant).contains(service))
-            #expect(try await accountant.get("/ledger/schools/\(school.school.text)/services/\(service)").status == .notFound)
-            #expect(
-                try await Self.whole("/ledger/schools/\(school.school.text)/certificate-money", by: accountant).contains("«Город Энск»"))
+            try await expect(!Self.whole("/ledger/catalogue", by: accountant).contains(service))
+            try await expectEqual(accountant.get("/ledger/schools/\(school.school.text)/services/\(service)").status, .notFound)
+            try await expect(
+                Self.whole("/ledger/schools/\(school.school.text)/certificate-money", by: accountant).contains("«Город Энск»"))
 
             // Neither family nor school refunds it: the organisation would lose it with no debt shown.
             let charge: UUID = try await school.database.rows(
@@ -177,10 +177,10 @@ import Testing
                 #expect(sums.contains("\"paid\":\(paid),") || sums.contains("\"paid\":\(paid)}"), "\(month)")
                 #expect(sums.contains("\"owed\":\(owed),") || sums.contains("\"owed\":\(owed)}"), "\(month)")
             }
-            #expect(try await Self.whole(register, by: director).contains("Долг родителей 375,29"))
+            try await expect(Self.whole(register, by: director).contains("Долг родителей 375,29"))
             let body = try await Self.staff(.authorisedBody, at: town.municipality, cabinet)
             let ofPayer = "/ledger/schools/\(town.municipality.text)/certificate-registers/\(town.robots.text)"
-            #expect(try await !Self.whole(ofPayer, by: body).contains("Долг родителей"), "a family's debt is not the payer's business")
+            try await expect(!Self.whole(ofPayer, by: body).contains("Долг родителей"), "a family's debt is not the payer's business")
 
             // The first takes what has gone back to the balance, so the parents pay the second alone.
             try await town.hear(ContractOfTests(child: school.masha, organisation: town.robots, agreed: 482_637), on: "2026-11-10")

@@ -26,7 +26,7 @@ import Testing
     func twoYears() async throws {
         try await town.open()
         let child = try await town.child(with: 300_000)
-        #expect(try await town.certificate(of: child, 2026, on: "2026-09-01") == [0, 0, 333_333])
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-09-01"), [0, 0, 333_333])
         let autumn = ContractOfTests(child: child, organisation: town.robots, agreed: 149_304)
         var answer = try await town.hear(autumn, on: "2026-09-01")
         #expect(answer.state == .reserved)
@@ -34,13 +34,13 @@ import Testing
         #expect([answer.certificatePart, answer.parentsPart].map(\.kopecks) == [333_333, 149_304])
         #expect(answer.months.map(\.certificate.kopecks) == [81_969, 83_788, 83_788, 83_788])
         #expect(answer.months.map(\.parents.kopecks) == [36_717, 37_529, 37_529, 37_529])
-        #expect(try await town.certificate(of: child, 2026, on: "2026-09-01") == [251_364, 81_969, 0])
-        #expect(try await town.round(on: "2026-09-30") == 0)
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-09-01"), [251_364, 81_969, 0])
+        try await expectEqual(town.round(on: "2026-09-30"), 0)
         for month in ["10", "11", "12"] {
-            #expect(try await town.round(on: "2026-\(month)-01") == 1)
-            #expect(try await town.round(on: "2026-\(month)-02") == 0)
+            try await expectEqual(town.round(on: "2026-\(month)-01"), 1)
+            try await expectEqual(town.round(on: "2026-\(month)-02"), 0)
         }
-        #expect(try await town.register(of: town.robots, "2026-10").map { [$0.advance.kopecks, $0.due.kopecks] } == [[67_030, 16_758]])
+        try await expectEqual(town.register(of: town.robots, "2026-10").map { [$0.advance.kopecks, $0.due.kopecks] }, [[67_030, 16_758]])
 
         let spring = ContractOfTests(
             child: child, organisation: town.robots, from: day("2027-01-01"), confirmedOn: day("2026-12-10"), agreed: 119_472)
@@ -48,19 +48,19 @@ import Testing
         #expect([answer.price, answer.normativeCost].map(\.kopecks) == [597_362, 477_890])
         #expect(answer.months.map(\.certificate.kopecks) == [98_110, 94_945, 94_945, 94_945, 94_945])
         #expect(answer.months.map(\.parents.kopecks) == [24_528, 23_736, 23_736, 23_736, 23_736])
-        #expect(try await town.certificate(of: child, 2026, on: "2026-12-31") == [0, 333_333, 0])
-        #expect(try await town.certificate(of: child, 2027, on: "2026-12-31") == [477_890, 0, 622_110])
-        #expect(try await town.balance(of: child) == 150_696)
-        for month in ["01", "02", "03"] { #expect(try await town.round(on: "2027-\(month)-01") == 1) }
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-12-31"), [0, 333_333, 0])
+        try await expectEqual(town.certificate(of: child, 2027, on: "2026-12-31"), [477_890, 0, 622_110])
+        try await expectEqual(town.balance(of: child), 150_696)
+        for month in ["01", "02", "03"] { try await expectEqual(town.round(on: "2027-\(month)-01"), 1) }
 
         answer = try await town.hear(spring.changed { $0.endsOn = day("2027-03-31") }, on: "2027-03-10")
         #expect(answer.state == .ended && answer.returned.kopecks == 189_890)
         #expect(answer.months.map(\.parents).total.kopecks == 72_000)
-        #expect(try await town.round(on: "2027-04-01") == 0)
-        #expect(try await town.balance(of: child) == 78_696)
-        #expect(try await town.certificate(of: child, 2027, on: "2027-12-31") == [0, 288_000, 812_000])
-        #expect(try await town.certificate(of: child, 2027, on: "2028-01-01") == [0, 288_000, 0])
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(town.round(on: "2027-04-01"), 0)
+        try await expectEqual(town.balance(of: child), 78_696)
+        try await expectEqual(town.certificate(of: child, 2027, on: "2027-12-31"), [0, 288_000, 812_000])
+        try await expectEqual(town.certificate(of: child, 2027, on: "2028-01-01"), [0, 288_000, 0])
+        try await expect(town.firstDifference() == nil)
 
         // The settlement knows the parents' money alone.
         let settlement = try await town.database.read { [town] in
@@ -76,30 +76,30 @@ import Testing
         let child = try await town.child(with: 100_000)
         let issued = try await town.child(action: .issue)
         for other in [issued, .v7()] {
-            #expect(try await town.hear(ContractOfTests(child: other, organisation: town.robots), on: "2026-09-01").refusal == .notActive)
+            try await expectEqual(town.hear(ContractOfTests(child: other, organisation: town.robots), on: "2026-09-01").refusal, .notActive)
         }
         let lapsed = ContractOfTests(child: child, organisation: town.robots, confirmedOn: day("2027-01-01"), agreed: 999_999)
-        #expect(try await town.hear(lapsed, on: "2027-01-01").refusal == .noNominal)
+        try await expectEqual(town.hear(lapsed, on: "2027-01-01").refusal, .noNominal)
         let over = ContractOfTests(child: child, organisation: town.robots, from: day("2027-06-01"))
-        #expect(try await town.hear(over, on: "2026-09-01").refusal == .noDays)
+        try await expectEqual(town.hear(over, on: "2026-09-01").refusal, .noDays)
 
         try await town.cap(333_332, in: 2026)
         var contract = ContractOfTests(child: child, organisation: town.robots, agreed: 149_303)
-        #expect(try await town.hear(contract, on: "2026-09-01").refusal == .cap)
+        try await expectEqual(town.hear(contract, on: "2026-09-01").refusal, .cap)
         try await town.cap(333_333, in: 2026)
         contract = contract.changed { _ in }
         let asked = try await town.hear(contract, on: "2026-09-01")
         #expect(asked.state == .needsConsent && asked.parentsPart.kopecks == 149_304 && asked.months.count == 4)
         // Not frozen either.
-        #expect(try await town.certificate(of: child, 2026, on: "2026-10-01") == [0, 0, 250_000])
-        #expect(try await town.balance(of: child) == 100_000)
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-10-01"), [0, 0, 250_000])
+        try await expectEqual(town.balance(of: child), 100_000)
         let agreed = try await town.hear(contract.changed { $0.agreed = 149_304 }, on: "2026-09-02")
         #expect(agreed.state == .reserved && agreed.version == 3 && agreed.requestVersion == 3)
         // A running contract goes on under a cap that is lowered.
         try await town.cap(0, in: 2026)
         try await town.round(on: "2026-10-01")
-        #expect(try await town.certificate(of: child, 2026, on: "2026-10-01") == [167_576, 165_757, 0])
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-10-01"), [167_576, 165_757, 0])
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-10, CE-11: a late termination and a share that was not delivered bring back what was paid, to certificate and parents")
@@ -108,23 +108,23 @@ import Testing
         let child = try await town.child(with: 200_000)
         var contract = ContractOfTests(child: child, organisation: town.robots, agreed: 149_304)
         try await town.hear(contract, on: "2026-09-01")
-        #expect(try await town.round(on: "2026-11-01") == 1)
+        try await expectEqual(town.round(on: "2026-11-01"), 1)
         contract = contract.changed { $0.endsOn = day("2026-10-31") }
-        #expect(try await town.hear(contract, on: "2026-11-10").returned.kopecks == 167_576)
+        try await expectEqual(town.hear(contract, on: "2026-11-10").returned.kopecks, 167_576)
         contract = contract.changed { $0.undelivered = [UndeliveredShare(month: day("2026-10-15"), percent: 25)] }
         let answer = try await town.hear(contract, on: "2026-11-11")
         #expect(answer.months.map { [$0.certificate.kopecks, $0.parents.kopecks] } == [[81_969, 36_717], [62_841, 28_146]])
-        #expect(try await town.certificate(of: child, 2026, on: "2026-11-11") == [0, 144_810, 188_523])
-        #expect(try await town.balance(of: child) == 135_137)
+        try await expectEqual(town.certificate(of: child, 2026, on: "2026-11-11"), [0, 144_810, 188_523])
+        try await expectEqual(town.balance(of: child), 135_137)
         for (month, line) in [("2026-10", [75, 62_841, 67_030, -4_189] as [Int64]), ("2026-11", [0, 0, 67_030, -67_030])] {
             let lines = try await town.register(of: town.robots, month)
             #expect(lines.map { [Int64($0.delivered), $0.sum.kopecks, $0.advance.kopecks, $0.due.kopecks] } == [line])
         }
-        #expect(try await town.register(of: town.robots, "2026-12").isEmpty)
+        try await expect(town.register(of: town.robots, "2026-12").isEmpty)
         // What has gone back is not taken again.
         let again = try await town.hear(contract.changed { ($0.endsOn, $0.undelivered) = (nil, []) }, on: "2026-12-01")
         #expect(again.state == .ended && again.months == answer.months)
-        #expect(try await town.firstDifference() == nil)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-12: a withdrawal frees what was reserved ahead, and also holds when it comes before its request") func withdrawals()
@@ -140,10 +140,10 @@ import Testing
             let answer = try await town.answer(to: contract)
             #expect(answer.state == .ended && answer.months.isEmpty && answer.version == (isReversed ? 1 : 2))
         }
-        #expect(try await town.round(on: "2027-01-01") == 0)
-        #expect(try await town.certificate(of: child, 2027, on: "2027-01-01") == [0, 0, 1_100_000])
-        #expect(try await dues(child).isEmpty)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(town.round(on: "2027-01-01"), 0)
+        try await expectEqual(town.certificate(of: child, 2027, on: "2027-01-01"), [0, 0, 1_100_000])
+        try await expect(dues(child).isEmpty)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-9, ID-35: the parents' part stays owed past its month and at another school, and the family cannot cancel it")
@@ -164,20 +164,20 @@ import Testing
         let other = UUID.v7()
         try await town.enrol(child, at: other, version: 2)
         try await town.round(on: "2026-11-01")
-        #expect(try await ChargeSubscriptions.bringUpToDate(town.database, town.outbox, at: town.noon("2026-11-01")) == 0)
-        #expect(try await dues(child) == ["2026-09 due 36717", "2026-10 lapsed 37529", "2026-10 due 18764", "2026-11 due 37529"])
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(ChargeSubscriptions.bringUpToDate(town.database, town.outbox, at: town.noon("2026-11-01")), 0)
+        try await expectEqual(dues(child), ["2026-09 due 36717", "2026-10 lapsed 37529", "2026-10 due 18764", "2026-11 due 37529"])
+        try await expect(town.firstDifference() == nil)
         try await town.topUp(child, 100_000, at: town.noon("2026-11-05"))
-        #expect(try await ChargeSubscriptions.bringUpToDate(town.database, town.outbox, at: town.noon("2026-11-05")) == 3)
-        #expect(try await town.balance(of: child) == 6_990)
+        try await expectEqual(ChargeSubscriptions.bringUpToDate(town.database, town.outbox, at: town.noon("2026-11-05")), 3)
+        try await expectEqual(town.balance(of: child), 6_990)
         let settlement = try await town.database.read { [town] in
             try $0.settlement(of: other, from: town.noon("2026-11-02"), until: town.noon("2026-12-01"))
         }
         #expect(settlement.dueToProviders.map(\.amount.kopecks) == [93_010] && settlement.moved == .zero)
         // The reserve stays with the register that made it.
-        #expect(try await town.register(of: town.robots, "2026-11").map(\.sum.kopecks) == [83_788])
-        #expect(try await town.database.read { try $0.subscriptions(.page(after: nil, limit: 10)) }.isEmpty)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(town.register(of: town.robots, "2026-11").map(\.sum.kopecks), [83_788])
+        try await expect(town.database.read { try $0.subscriptions(.page(after: nil, limit: 10)) }.isEmpty)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-13: a contract that runs already gets what balance and cap allow, and its family pays no more than it agreed to")
@@ -202,8 +202,8 @@ import Testing
         #expect(answer.state == .reserved && answer.certificatePart == .zero && answer.parentsPart == .zero)
         await #expect(throws: NotYet.self) { try await town.hear(inherited(.v7()), on: "2026-11-20") }
         try await town.round(on: "2026-12-01")
-        #expect(try await dues(first) + dues(third) == [])
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(dues(first) + dues(third), [])
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-10: a contract that a restored Journal no longer names ends with the month") func unnamed() async throws {
@@ -222,7 +222,7 @@ import Testing
         try await town.round(on: "2026-10-12")
         let told = try await town.database.read { try Funding.page(after: nil, limit: 10, in: $0) }.map(\.changed)
         #expect(contracts.map { contract in told.first { $0.contractID == contract.id }?.months.count } == [4, 2, 4])
-        #expect(try await town.firstDifference() == nil)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-10: the contracts of an erased child end with the month, though Journal says nothing") func erased() async throws {
@@ -235,9 +235,9 @@ import Testing
             try WhenChildIsForgotten.react(to: child, in: $0, town.outbox, at: town.noon("2026-10-12"))
         }
         try await town.round(on: "2026-12-01")
-        #expect(try await town.answer(to: contracts[0]).months.map(\.certificate.kopecks) == [81_969, 83_788])
-        #expect(try await town.answer(to: contracts[1]).months.count(where: \.isPaid) == 4)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(town.answer(to: contracts[0]).months.map(\.certificate.kopecks), [81_969, 83_788])
+        try await expectEqual(town.answer(to: contracts[1]).months.count(where: \.isPaid), 4)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-9: a month begins by the register's clock, and several copies pay it once") func midnight() async throws {
@@ -248,12 +248,12 @@ import Testing
             try await town.hear(contract, on: "2026-09-01")
         }
         let midnight = town.zone.start(of: day("2026-10-01"))
-        #expect(try await PayContracts.bringUpToDate(town.database, town.outbox, at: midnight - 1) == 0)
+        try await expectEqual(PayContracts.bringUpToDate(town.database, town.outbox, at: midnight - 1), 0)
         async let one = PayContracts.bringUpToDate(town.database, town.outbox, at: midnight)
         async let other = PayContracts.bringUpToDate(town.database, town.outbox, at: midnight)
-        #expect(try await one + other == 5)
-        #expect(try await town.register(of: town.robots, "2026-10").map(\.sum).total.kopecks == 418_940)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(one + other, 5)
+        try await expectEqual(town.register(of: town.robots, "2026-10").map(\.sum).total.kopecks, 418_940)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-6, CE-13: of two organisations that confirm at once against the last of a balance or of the cap, exactly one succeeds")
@@ -272,7 +272,7 @@ import Testing
             let answers = try await [one, other].map { $0.refusal?.rawValue ?? $0.state.rawValue }
             #expect(answers.sorted() == [isCap ? "cap" : "needsConsent", "reserved"])
         }
-        #expect(try await town.firstDifference() == nil)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("BY-02: movements cannot be changed, and verify finds every balance that is not theirs") func damaged() async throws {

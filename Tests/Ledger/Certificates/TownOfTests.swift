@@ -59,7 +59,7 @@ struct TownOfTests: Sendable {
         let now = noon("2026-08-01")
         try await enrol(child, at: school)
         let command = RegisterCertificate(commandID: .v7(), personID: child, registerID: municipality, action: action, by: .v7())
-        #expect(try await database.transaction { try WhenKeeperDecides(command: command, now: now).react(in: $0, outbox) } == nil)
+        try await expect(database.transaction { try WhenKeeperDecides(command: command, now: now).react(in: $0, outbox) } == nil)
         if kopecks > 0 { try await topUp(child, kopecks, at: now) }
         return child
     }

@@ -51,27 +51,27 @@ extension SchoolOfTests {
         try await school.open()
         try await school.topUp(school.masha, 1000)
         let both = [primary, health]
-        #expect(try await paid(school.meals(school.masha, [("breakfast", 7_000, both)])) == 7_000)
-        #expect(try await paid(school.meals(school.masha, [("breakfast", 7_000, both)])) == 0)
-        #expect(try await paid(school.meals(school.masha, [("lunch", 11_000, both)], goods: 3_000)) == 11_000)
-        #expect(try await paid(school.meals(school.masha, [("snack", 9_000, both)])) == 5_804)
-        #expect(try await paid(school.meals(school.masha, [("lunch", 11_000, [poor])], on: school.today - 1)) == 8_200)
+        try await expectEqual(paid(school.meals(school.masha, [("breakfast", 7_000, both)])), 7_000)
+        try await expectEqual(paid(school.meals(school.masha, [("breakfast", 7_000, both)])), 0)
+        try await expectEqual(paid(school.meals(school.masha, [("lunch", 11_000, both)], goods: 3_000)), 11_000)
+        try await expectEqual(paid(school.meals(school.masha, [("snack", 9_000, both)])), 5_804)
+        try await expectEqual(paid(school.meals(school.masha, [("lunch", 11_000, [poor])], on: school.today - 1)), 8_200)
         let byCategory = try await school.database.rows(
             "select sum(amount)::bigint from budget_part group by category_id order by 1", as: Int64.self)
         #expect(byCategory == [7_000, 8_200, 16_804])
-        #expect(try await school.account(school.masha)?.balance == Money(kopecks: 100_000 - 7_000 - 3_000 - 3_196 - 2_800))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, Money(kopecks: 100_000 - 7_000 - 3_000 - 3_196 - 2_800))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("SM-1, AC-07: neither a debt nor a limit of nothing keeps a child from his free meal") func withoutMoney() async throws {
         try await school.open()
         try await school.limit(school.masha, 0)
         try await school.decide([school.charge(school.masha, 50, offline: school.today)])
-        #expect(try await paid(school.meals(school.masha, [("lunch", 7_109, [primary])], goods: 1)) == nil)
-        #expect(try await paid(school.meals(school.masha, [("lunch", 7_109, [primary])])) == 7_109)
+        try await expect(paid(school.meals(school.masha, [("lunch", 7_109, [primary])], goods: 1)) == nil)
+        try await expectEqual(paid(school.meals(school.masha, [("lunch", 7_109, [primary])])), 7_109)
         let account = try await school.account(school.masha)
         #expect(account?.balance == .roubles(-50) && account?.spentToday == .roubles(50))
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("SM-12: a late meal stands in its own month while that is open, and then in the first open one") func months() async throws {
@@ -80,12 +80,12 @@ extension SchoolOfTests {
         let october = try #require(Day("2026-10-01"))
         let november = try #require(Day("2026-11-01"))
         let early = school.meals(school.masha, [("lunch", 11_000, [poor])], .collective, on: october + 29)
-        #expect(try await school.decide([early]).first??.booking.month == october)
+        try await expectEqual(school.decide([early]).first??.booking.month, october)
         try await school.database.execute(
             "insert into closed_month (school_id, month, closed_at) values (\(school.school), \(october), now())")
         for covers in [[poor], []] {
             let late = school.meals(school.masha, [("lunch", 11_000, covers)], on: october + 28, offline: true)
-            #expect(try await school.decide([late]).first??.booking.month == november)
+            try await expectEqual(school.decide([late]).first??.booking.month, november)
         }
         for _ in 1...2 {
             let back = try await school.withdraw([early]).first??.booking
@@ -96,7 +96,7 @@ extension SchoolOfTests {
             "select sum(budget)::bigint, sum(own)::bigint from meal_line where supplier_id = \(supplier) group by month order by month",
             as: Int64.self, Int64.self)
         #expect(lines.map(\.0) == [8_200, 0] && lines.map(\.1) == [2_800, 11_000])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test(
@@ -141,7 +141,7 @@ extension SchoolOfTests {
         }
         let claimed = try await school.database.rows("select sum(amount)::bigint from budget_part", as: Money.self).first
         #expect(claimed == naive.known.values.filter { $0.state == .posted }.map(\.parts.amount).total && claimed != .zero, "seed \(seed)")
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     private func random(using dice: inout SeededGenerator) -> Charge {
@@ -194,7 +194,7 @@ extension SchoolOfTests {
             for words in ["цена 110 ₽, из них из бюджета 82 ₽ (Малоимущие", "семья не платит; цена 80 ₽"] {
                 #expect(statement.contains(words), "\(words)")
             }
-            #expect(try await !mother.get(path + ".json").body.contains(/"balance" ?: ?-/))
+            try await expect(!mother.get(path + ".json").body.contains(/"balance" ?: ?-/))
             try await Self.othersRead(category, in: cabinet)
         }
     }
@@ -239,6 +239,6 @@ extension SchoolOfTests {
                 validFrom: school.today, ended: version == 2)
             try await school.database.transaction { try KnownCategories.remember(Received(state), in: $0) }
         }
-        #expect(try await school.database.rows("select person_id is null from meal_entitlement", as: Bool.self) == [true])
+        try await expectEqual(school.database.rows("select person_id is null from meal_entitlement", as: Bool.self), [true])
     }
 }

@@ -144,7 +144,7 @@ import Testing
             for (child, balance, place) in kept {
                 #expect(balance == model.balances[child, default: 0] && place == model.places[child, default: 0], "seed \(seed), step \(step)")
             }
-            #expect(try await school.database.rows("select count(*) from charge where state <> 'transfer'", as: Int.self) == [model.rows])
+            try await expectEqual(school.database.rows("select count(*) from charge where state <> 'transfer'", as: Int.self), [model.rows])
         }
         #expect(refused > 5 && model.posted.count > 10, "seed \(seed)")
         let difference = try await school.firstDifference()
@@ -207,7 +207,7 @@ import Testing
             ends[kinds.first ?? "none", default: 0] += 1
         }
         #expect(ends["topUp", default: 0] >= 10 && ends.count > 1, "\(ends)")
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: whoever comes with an id that another is just writing waits for him, and then finds it", arguments: [true, false])
@@ -245,14 +245,14 @@ import Testing
         if chargeIsFirst {
             await #expect(throws: (any Error).self) { try await school.database.transaction { tx in try write(asCharge: false, in: tx) } }
         } else {
-            #expect(try await school.decide([charge]).first??.verdict == .differs)
-            #expect(try await school.withdraw([charge]).first??.verdict == .differs)
+            try await expectEqual(school.decide([charge]).first??.verdict, .differs)
+            try await expectEqual(school.withdraw([charge]).first??.verdict, .differs)
         }
         isOver.withLock { $0 = true }
         try await first
         let kinds = try await school.database.rows("select kind from movement where id = \(id)", as: String.self)
         #expect(kinds == [chargeIsFirst ? "charge" : "topUp"])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test(
@@ -267,7 +267,7 @@ import Testing
         try await school.topUp(school.masha, 100)
         let (next, account) = (UUID.v7(), Account.id(of: school.masha))
         let known = try await school.database.rows("select id, decided_at from charge where state = 'transfer'", as: UUID.self, Date.self)
-        #expect(try await school.database.rows("select id from transfer", as: UUID.self) == known.map(\.0))
+        try await expectEqual(school.database.rows("select id from transfer", as: UUID.self), known.map(\.0))
         let id = try #require(known.first?.0)
         let refusal = await #expect(throws: PostgresError.self) {
             // Beside a top-up that is right, in its statement.
@@ -285,7 +285,7 @@ import Testing
                 """)
         }
         #expect(refusal?.constraint == constraint)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01, BY-02: what is written by hand as a charge's movement takes the id of no attempt, and the check of all books finds it")
@@ -314,9 +314,9 @@ import Testing
                     """)
             } catch let error as PostgresError { refusal = error.constraint }
             #expect(refusal == constraint)
-            if refusal != nil { #expect(try await school.firstDifference() == nil) }
+            if refusal != nil { try await expect(school.firstDifference() == nil) }
         }
-        #expect(try await school.decide([free]).first??.verdict == .differs)
+        try await expectEqual(school.decide([free]).first??.verdict, .differs)
         let difference = try await school.firstDifference()
         #expect(difference?.hasSuffix("charge \(free.chargeID.text) is transfer") == true, "\(difference ?? "none")")
     }

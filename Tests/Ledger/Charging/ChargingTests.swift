@@ -25,7 +25,7 @@ import Testing
             try $0.first("select sum(amount)::bigint from leg where account_id = \(supplier)", as: Money.self)
         }
         #expect(received == .roubles(128))
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-11: no money, no meal")
@@ -35,7 +35,7 @@ import Testing
         let outcome = try #require(try await school.decide([school.charge(school.masha, 128)]).first ?? nil)
         #expect(outcome.answer == .ended(.declined, .notEnoughMoney))
         #expect(outcome.available == .roubles(100))
-        #expect(try await school.account(school.masha)?.balance == .roubles(100))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(100))
     }
 
     @Test("D-02: of a class, those who can pay are charged, the others are named, nobody waits for anybody")
@@ -98,8 +98,8 @@ import Testing
         let withdrawn = try await school.withdraw([charge])
         #expect(withdrawn.first??.answer == .ended(.reversed, nil))
         #expect(withdrawn.first??.account?.spentToday == .zero)
-        #expect(try await school.decide([school.charge(school.masha, 100)]).first??.answer == .ended(.posted, nil))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.decide([school.charge(school.masha, 100)]).first??.answer, .ended(.posted, nil))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a repeated command is charged once and answered as the first time")
@@ -110,7 +110,7 @@ import Testing
         let answers = try await school.decide([charge, charge]) + school.decide([charge])
         #expect(answers.map { $0?.verdict } == [.new, .repeat, .repeat])
         #expect(answers.allSatisfy { $0?.answer == .ended(.posted, nil) })
-        #expect(try await school.account(school.masha)?.balance == .roubles(372))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(372))
     }
 
     @Test("BY-01: a repeat with another sum is refused", arguments: [1, 2])
@@ -123,8 +123,8 @@ import Testing
             ? school.charge(school.masha, 129, id: charge.chargeID, sale: charge.saleID)
             : school.charge(school.egor, 128, id: charge.chargeID, sale: charge.saleID)
         try await school.decide([charge])
-        #expect(try await school.decide([other]).first??.answer == .differs)
-        #expect(try await school.account(school.masha)?.balance == .roubles(372))
+        try await expectEqual(school.decide([other]).first??.answer, .differs)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(372))
     }
 
     @Test("BY-01: an attempt that was given up before it was seen can never be posted any more")
@@ -132,9 +132,9 @@ import Testing
         try await school.open()
         try await school.topUp(school.masha, 500)
         let charge = school.charge(school.masha, 128)
-        #expect(try await school.withdraw([charge, charge]).map { $0?.answer } == [.ended(.withdrawn, nil), .ended(.withdrawn, nil)])
-        #expect(try await school.decide([charge]).first??.answer == .ended(.withdrawn, nil))
-        #expect(try await school.account(school.masha)?.balance == .roubles(500))
+        try await expectEqual(school.withdraw([charge, charge]).map { $0?.answer }, [.ended(.withdrawn, nil), .ended(.withdrawn, nil)])
+        try await expectEqual(school.decide([charge]).first??.answer, .ended(.withdrawn, nil))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
     }
 
     @Test("A command past its time to live is answered «too late», and its attempt is closed")
@@ -142,9 +142,9 @@ import Testing
         try await school.open()
         try await school.topUp(school.masha, 500)
         let late = school.charge(school.masha, 128, expires: school.now.addingTimeInterval(-0.001))
-        #expect(try await school.decide([late]).first??.answer == .ended(.declined, .tooLate))
-        #expect(try await school.withdraw([late]).first??.answer == .ended(.declined, .tooLate))
-        #expect(try await school.decide([late]).first??.answer == .ended(.declined, .tooLate))
+        try await expectEqual(school.decide([late]).first??.answer, .ended(.declined, .tooLate))
+        try await expectEqual(school.withdraw([late]).first??.answer, .ended(.declined, .tooLate))
+        try await expectEqual(school.decide([late]).first??.answer, .ended(.declined, .tooLate))
     }
 
     @Test("BY-01: a sale's next attempt waits until the paid one is given back")
@@ -153,10 +153,10 @@ import Testing
         try await school.topUp(school.masha, 500)
         let first = school.charge(school.masha, 128)
         let second = school.charge(school.masha, 128, sale: first.saleID, attempt: 2)
-        #expect(try await school.decide([first, second]).map { $0?.answer } == [.ended(.posted, nil), .early])
+        try await expectEqual(school.decide([first, second]).map { $0?.answer }, [.ended(.posted, nil), .early])
         try await school.withdraw([first])
-        #expect(try await school.decide([second]).first??.answer == .ended(.posted, nil))
-        #expect(try await school.account(school.masha)?.balance == .roubles(372))
+        try await expectEqual(school.decide([second]).first??.answer, .ended(.posted, nil))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(372))
     }
 
     @Test("BY-01: what was eaten without a connection is settled as a visible debt, on the till's day but never ahead")
@@ -168,9 +168,9 @@ import Testing
         let answers = try await school.decide([yesterday, tomorrow])
         #expect(answers.map { $0?.answer } == [.ended(.posted, nil), .ended(.posted, nil)])
         #expect(answers.map { $0?.day } == [school.today - 1, school.today])
-        #expect(try await school.account(school.masha)?.balance == .roubles(-178))
-        #expect(try await school.decide([school.charge(school.masha, 1, .collective)]).first??.answer == .ended(.declined, .notEnoughMoney))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(-178))
+        try await expectEqual(school.decide([school.charge(school.masha, 1, .collective)]).first??.answer, .ended(.declined, .notEnoughMoney))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-01: a child without an account is declined by name of the reason, and so is a closed account")
@@ -183,6 +183,6 @@ import Testing
         }
         let answers = try await school.decide([school.charge(.v7(), 10), school.charge(school.timur, 10)])
         #expect(answers.map { $0?.answer } == [.ended(.declined, .noAccount), .ended(.declined, .accountClosed)])
-        #expect(try await school.account(school.timur)?.balance == .roubles(500))
+        try await expectEqual(school.account(school.timur)?.balance, .roubles(500))
     }
 }

@@ -29,8 +29,8 @@ import Testing
         let posted = outcomes.filter { $0.state == .posted }
         #expect(posted.allSatisfy { ($0.account?.version ?? .max) < changedAt })
         #expect(outcomes.filter { $0.state == .declined }.allSatisfy { $0.reason == .dailyLimit })
-        #expect(try await school.account(school.masha)?.balance == .roubles(1000 - Int64(posted.count)))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(1000 - Int64(posted.count)))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: the same command at several copies at once is charged once, and each copy says the same")
@@ -48,7 +48,7 @@ import Testing
         }
         #expect(answers.count == 60)
         #expect(answers.allSatisfy { $0 == .ended(.posted, nil) })
-        #expect(try await school.account(school.masha)?.balance == .roubles(900))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(900))
     }
 
     @Test("BY-01: a charge and its withdrawal at once end the attempt once and leave no money moved")
@@ -68,8 +68,8 @@ import Testing
         }
         #expect(states.count == 30)
         #expect(states.allSatisfy { $0 == "withdrawn" || $0 == "reversed" })
-        #expect(try await school.account(school.masha)?.balance == .roubles(1000))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(1000))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test(
@@ -112,7 +112,7 @@ import Testing
             }
             try await group.waitForAll()
         }
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
         let lowest = try await school.database.read {
             try $0.first("select min(balance), max(spent) from meals_account", as: Money.self, Money.self)
         }

@@ -47,13 +47,13 @@ import Testing
         try await ask(lunch, second, lunch)
         try await giveUp(lunch, second)
         try await ask(lunch)
-        #expect(
-            try await answers(lunch) == [
+        try await expectEqual(
+            answers(lunch), [
                 "ledger.charge.accepted.v1 7200", "ledger.charge.accepted.v1 7200", "ledger.charge.withdrawn.v1 20000 true",
                 "ledger.charge.withdrawn.v1 20000 true",
             ])
-        #expect(
-            try await answers(second) == [
+        try await expectEqual(
+            answers(second), [
                 "ledger.charge.declined.v1 notEnoughMoney", "ledger.charge.declined.v1 notEnoughMoney",
             ])
     }
@@ -65,7 +65,7 @@ import Testing
         let charge = school.charge(school.masha, 128)
         try await giveUp(charge)
         try await ask(charge)
-        #expect(try await answers(charge) == ["ledger.charge.withdrawn.v1 false", "ledger.charge.withdrawn.v1 false"])
+        try await expectEqual(answers(charge), ["ledger.charge.withdrawn.v1 false", "ledger.charge.withdrawn.v1 false"])
     }
 
     @Test("BY-01: a repeat with other contents is parked, and so is a sum that is none; nothing is said or moved")
@@ -81,8 +81,8 @@ import Testing
         await #expect(throws: Unacceptable.self) { try await ask(school.charge(school.masha, 0)) }
         await #expect(throws: Unacceptable.self) { try await ask(school.charge(school.masha, -10)) }
         await #expect(throws: NotYet.self) { try await ask(school.charge(school.masha, 10, sale: charge.saleID, attempt: 2)) }
-        #expect(try await school.said().count == before)
-        #expect(try await school.account(school.masha)?.balance == .roubles(190))
+        try await expectEqual(school.said().count, before)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(190))
     }
 
     @Test("An allowance that a charge used up is said to be used")
@@ -92,7 +92,7 @@ import Testing
         let grant = GrantAllowances(schoolID: school.school, day: school.today, amount: .roubles(128))
         _ = try await school.database.transaction { [school] in try grant.run(in: $0, school.outbox) }
         try await ask(school.charge(school.masha, 128, .collective))
-        #expect(try await school.said().suffix(3) == [
+        try await expectEqual(school.said().suffix(3), [
             "ledger.allowance.changed.v1", "ledger.charge.accepted.v1", "ledger.allowance.changed.v1",
         ])
     }
@@ -104,7 +104,7 @@ import Testing
         let details = BankDetails(
             payee: "ООО «Питание»", account: "40702810500000000001", bank: "ПАО Сбербанк", bic: "044525225", correspondent: "0", inn: nil, kpp: nil)
         for _ in 1...2 { try await school.database.transaction { [school] in try $0.set(details, of: school.school, school.outbox, at: school.now) } }
-        #expect(try await school.said().suffix(2) == ["ledger.bank-details.changed.v1", "ledger.bank-details.changed.v1"])
+        try await expectEqual(school.said().suffix(2), ["ledger.bank-details.changed.v1", "ledger.bank-details.changed.v1"])
         let told = try await Republication.run(
             LedgerService.republications, to: "canteen.ledger", outbox: school.outbox, database: school.database)
         #expect(told.map(\.count) == [3, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0])

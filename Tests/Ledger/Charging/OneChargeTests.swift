@@ -61,7 +61,7 @@ import Testing
             ends[one.0.map { "\($0.verdict) \($0.state.map { "\($0)" } ?? "")" } ?? "none", default: 0] += 1
         }
         #expect(ends["new posted", default: 0] > 5 && ends.count > 3, "the history has little in it: \(ends)")
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-10, BY-01: the shorter way posts what is plain, and does nothing at all with what is not") func onlyPlain() async throws {
@@ -96,10 +96,10 @@ import Testing
             }
             #expect(refusal?.constraint == constraint && refusal?.isDuplicate == true)
         }
-        #expect(try await school.database.rows("select id from charge where state <> 'transfer'", as: UUID.self) == [posted.chargeID])
+        try await expectEqual(school.database.rows("select id from charge where state <> 'transfer'", as: UUID.self), [posted.chargeID])
         // Held by hand, for no allowance.
         try await school.database.execute("update meals_account set held = 0 where person_id = \(school.timur)")
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a sale's next attempt by itself waits until the paid one is given back, and nothing is done until then")
@@ -109,14 +109,14 @@ import Testing
         let first = school.charge(school.masha, 10)
         let second = school.charge(school.masha, 10, sale: first.saleID, attempt: 2)
         try await school.decide([first])
-        for _ in 1...2 { #expect(try await school.decide([second]).first??.verdict == .early) }
+        for _ in 1...2 { try await expectEqual(school.decide([second]).first??.verdict, .early) }
         // The same attempt again hears its end, though its sale is paid.
-        #expect(try await school.decide([first]).first??.verdict == .repeat)
-        #expect(try await school.database.rows("select id from charge where state <> 'transfer'", as: UUID.self) == [first.chargeID])
+        try await expectEqual(school.decide([first]).first??.verdict, .repeat)
+        try await expectEqual(school.database.rows("select id from charge where state <> 'transfer'", as: UUID.self), [first.chargeID])
         try await school.withdraw([first])
-        #expect(try await school.decide([second]).first??.verdict == .new)
-        #expect(try await school.account(school.masha)?.balance == .roubles(90))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.decide([second]).first??.verdict, .new)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(90))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a command that comes by itself at several copies at once is charged once, and each copy says the same", arguments: Seeds.of(UInt64(1)...4))
@@ -148,9 +148,9 @@ import Testing
         }
         for child in school.children {
             let paid = asked.count { $0.personID == child } / 2
-            #expect(try await school.account(child)?.balance == .roubles(1000 - 10 * Int64(paid)))
+            try await expectEqual(school.account(child)?.balance, .roubles(1000 - 10 * Int64(paid)))
         }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a copy of before asks the function that it knows, and hears the same") func copyOfBefore() async throws {

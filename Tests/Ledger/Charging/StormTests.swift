@@ -200,7 +200,7 @@ private final class Promised: Sendable {
         for copy in 0...1 { try await eventually(within: StormSite.patience, "copy \(copy) serves") { await site.isServing(copy) } }
         let ends = try await site.stop()
         #expect(ends == [.exited(0), .exited(0)], "both leave in peace: \((0...1).map { site.log($0).suffix(4_000) })")
-        #expect(try await site.verify().hasPrefix("The books are right"))
+        try await expect(site.verify().hasPrefix("The books are right"))
         try await compare(site, seller, promised)
         try await compareAllowances(site, seller)
     }
@@ -304,7 +304,7 @@ private final class Promised: Sendable {
                 }
             case 2:
                 let limit = Bool.random(using: &dice) ? Int64.random(in: 50...400, using: &dice) : nil
-                #expect(try await site.post("\(path)/limit", ["limit": limit.map { "\($0)" } ?? ""], by: family.guardian) == 303)
+                try await expectEqual(site.post("\(path)/limit", ["limit": limit.map { "\($0)" } ?? ""], by: family.guardian), 303)
                 promised.note { $0.limits[child] = limit.map { Money.roubles($0) } }
             case 3:
                 let status = try await site.post(

@@ -37,7 +37,7 @@ import Testing
                         .map { MealCover(categoryID: $0.id, rate: $0.rate, isByGrade: $0.isByGrade) }
                     return (portion.meal, portion.price.kopecks, covers)
                 }, on: school.today - place)
-            #expect(try await school.decide([charge]).first??.booking.budget?.amount == expected, "\(row)")
+            try await expectEqual(school.decide([charge]).first??.booking.budget?.amount, expected, "\(row)")
             let sale: BudgetDay.Sale = BudgetDay.Sale(
                 id: .v7(), soldAt: school.now, portions: portions, left: charge.amount, refunded: [])
             #expect(BudgetDay(sales: [sale], categories: categories).totals.values.total == expected, "\(row)")

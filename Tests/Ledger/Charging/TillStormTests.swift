@@ -73,7 +73,7 @@ extension StormTests {
         for copy in 0...3 { try await eventually(within: StormSite.patience, "copy \(copy) serves") { await site.isServing(copy) } }
         let ends = try await site.stop()
         #expect(ends.allSatisfy { $0 == .exited(0) }, "all leave in peace: \((0...3).map { site.log($0).suffix(2_000) })")
-        #expect(try await site.verify().hasPrefix("The books are right"))
+        try await expect(site.verify().hasPrefix("The books are right"))
         await canteen.database.close()
     }
 

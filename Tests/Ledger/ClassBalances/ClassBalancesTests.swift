@@ -49,7 +49,7 @@ import Web
             try await school.decide([school.charge(school.masha, 50, .collective), school.charge(school.egor, 110, .collective)])
 
             let tutor = try await cabinet.reader(ofClass, sections: ["refunds"])
-            #expect(try await tutor.get("/ledger/refunds").body.contains("/ledger/class-balances"))
+            try await expect(tutor.get("/ledger/refunds").body.contains("/ledger/class-balances"))
             let page = try await tutor.get("/ledger/class-balances")
             #expect(page.status == .ok && !page.body.contains("[[") && !page.body.contains("{{"))
             #expect(page.body.contains("7\u{a0}«Б»") && page.body.contains("Денег мало у 1 ребёнка.") && page.body.contains("№ 1"))
@@ -57,7 +57,7 @@ import Web
             let (short, enough) = (try #require(page.body.range(of: "0270\u{a0}000\u{a0}002")), try #require(page.body.range(of: "0270\u{a0}000\u{a0}001")))
             #expect(short.lowerBound < enough.lowerBound)
             for words in ["Маша", "Егор", "0270\u{a0}000\u{a0}003", "8\u{a0}«А»", eightA.text] { #expect(!page.body.contains(words), "\(words)") }
-            #expect(try await tutor.get("/ledger/class-balances?class=\(eightA.text)").status == .notFound)
+            try await expectEqual(tutor.get("/ledger/class-balances?class=\(eightA.text)").status, .notFound)
 
             let other = try await cabinet.reader(ofSchool, sections: ["refunds"])
             let second = try await other.get("/ledger/class-balances?class=\(eightA.text)")
@@ -66,9 +66,9 @@ import Web
             #expect(json.body.contains(#""balance":15000"#) && json.body.contains(#""isShort":true"#))
 
             for reader in [try await cabinet.mother(), try await cabinet.accountant(), try await cabinet.reader(cabinet.classTeacher)] {
-                #expect(try await reader.get("/ledger/class-balances").status == .notFound)
+                try await expectEqual(reader.get("/ledger/class-balances").status, .notFound)
             }
-            #expect(try await !cabinet.accountant().get("/ledger/refunds").body.contains("/ledger/class-balances"))
+            try await expect(!cabinet.accountant().get("/ledger/refunds").body.contains("/ledger/class-balances"))
         }
     }
 }

@@ -23,7 +23,7 @@ import Web
     func closed() async throws {
         try await school.open()
         try await school.topUp(school.masha, 100, receipt: "1")
-        for _ in 1...2 { #expect(try await close()) }
+        for _ in 1...2 { try await expect(close()) }
         await #expect(throws: TopUpRefused.dayClosed) { try await school.topUp(school.masha, 100, receipt: "2") }
         let refusal = await #expect(throws: PostgresError.self) {
             try await school.database.execute(
@@ -42,8 +42,8 @@ import Web
             try tx.keep(take.partner, at: school.now)
             _ = try take.run(in: tx, school.outbox, at: school.now)
         }
-        #expect(try await school.account(school.masha)?.balance == .roubles(180))
-        #expect(try await close(school.today + 1) == false)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(180))
+        try await expectEqual(close(school.today + 1), false)
     }
 
     @Test("AC-04: what was taken today is the sum of all receipts, not of those that are shown")
@@ -67,13 +67,13 @@ import Web
                 return Set(body.matches(of: /receipts\\?\/([0-9a-f-]{36})/).map { String($0.1) })
             }
             #expect(page.body.contains("href=\"\(day)\""))
-            #expect(try await accountant.get(day).body.contains(/510\sчеков, 5100\s₽/))
+            try await expect(accountant.get(day).body.contains(/510\sчеков, 5100\s₽/))
             let (first, second) = (try await listed(day), try await listed(day + "&page=2"))
             #expect(first.count == 10 && second.count == 10 && first.isDisjoint(with: second))
             let last = try await accountant.get(day + "&page=51").body
             #expect(last.contains("page=50") && !last.contains("page=52"))
-            #expect(try await listed("/ledger/desk/receipts", accept: "application/json").count == 100)
-            #expect(try await accountant.get("/ledger/desk/receipts?day=\(school.today - 1)").body.contains("В этот день чеков нет"))
+            try await expectEqual(listed("/ledger/desk/receipts", accept: "application/json").count, 100)
+            try await expect(accountant.get("/ledger/desk/receipts?day=\(school.today - 1)").body.contains("В этот день чеков нет"))
         }
     }
 
@@ -95,7 +95,7 @@ import Web
         let sheet = try await school.database.read { [school] in try $0.deskDay(school.today, of: school.school) }
         #expect(sheet.sums.map(\.count).reduce(0, +) == taken && sheet.sums.map(\.amount).total == .roubles(Int64(taken * 10)))
         #expect(sheet.closedAt != nil && taken < 24)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-04: the sheet says totals by way and by who took it, asks before it closes, and is not for strangers")
@@ -107,10 +107,10 @@ import Web
             try await school.database.transaction { try Directory.apply([Told(told)], in: $0) }
             let accountant = try await cabinet.accountant()
             let path = "/ledger/children/\(school.masha.text)/top-ups"
-            #expect(try await accountant.post(path, ["id": UUID.v7().text, "amount": "150", "receipt": "A-1"]).status == .seeOther)
+            try await expectEqual(accountant.post(path, ["id": UUID.v7().text, "amount": "150", "receipt": "A-1"]).status, .seeOther)
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
             _ = try await terminal.pay("5", "0270000002", "70.00")
-            #expect(try await accountant.get("/ledger/desk").body.contains("/ledger/desk/day"))
+            try await expect(accountant.get("/ledger/desk").body.contains("/ledger/desk/day"))
             let page = try await accountant.get("/ledger/desk/day")
             #expect(!page.body.contains("[[") && !page.body.contains("{{"))
             for text in ["150,00", "70,00", "220,00", "Ольга Сергеевна, № 1", "в терминале", "Закрыть день?", "150\u{a0}₽"] {
@@ -118,14 +118,14 @@ import Web
             }
             let close = "/ledger/desk/day/\(school.school.text)/2026-11-20"
             for stranger in [try await cabinet.mother(), try await cabinet.reader(cabinet.otherAccountant)] {
-                #expect(try await stranger.post(close, [:]).status == .notFound)
+                try await expectEqual(stranger.post(close, [:]).status, .notFound)
             }
-            #expect(try await accountant.post(close, [:]).status == .seeOther)
+            try await expectEqual(accountant.post(close, [:]).status, .seeOther)
             let closed = try await accountant.get("/ledger/desk/day")
             #expect(closed.body.contains("Закрыт сегодня") && !closed.body.contains("Закрыть день?"))
             let again = try await accountant.post(path, ["id": UUID.v7().text, "amount": "150", "receipt": "A-2"])
             #expect(again.status == .unprocessableContent && again.body.contains("Кассовый день уже закрыт"))
-            #expect(try await accountant.get("/ledger/desk/day.json").body.contains(#""total":22000"#))
+            try await expect(accountant.get("/ledger/desk/day.json").body.contains(#""total":22000"#))
         }
     }
 }
@@ -148,7 +148,7 @@ import Web
             try await take(other, "1")
             let accountant = try await cabinet.accountant()
             let path = "/ledger/children/\(school.masha.text)/top-ups"
-            #expect(try await accountant.post(path, ["id": UUID.v7().text, "amount": "150", "receipt": "A-1"]).status == .seeOther)
+            try await expectEqual(accountant.post(path, ["id": UUID.v7().text, "amount": "150", "receipt": "A-1"]).status, .seeOther)
             try await take(other, "22")
             let page = try await accountant.get("/ledger/desk/day")
             #expect(page.body.contains("бухгалтер № 1") && page.body.contains("Ольга Сергеевна, № 2"))
@@ -162,7 +162,7 @@ import Web
                     .run(in: tx, school.outbox, at: school.now)
                 try EndCashOut(id: request, end: .paid(paper: "РКО 1"), by: payer, school: school.school).run(in: tx, school.outbox, at: school.now)
             }
-            #expect(try await accountant.get("/ledger/desk/day").body.contains("бухгалтер № 3"))
+            try await expect(accountant.get("/ledger/desk/day").body.contains("бухгалтер № 3"))
         }
     }
 
@@ -234,10 +234,10 @@ import Web
             let header = "txn_id;date;account;sum;payer\r\n"
             // «Иванов» in windows-1251: no bytes of UTF-8.
             let old = Data((header + "1;20.11.2026 10:00;0270000001;10,50;").utf8) + Data([0xC8, 0xE2, 0xE0, 0xED, 0xEE, 0xE2, 13, 10, 0x1A])
-            #expect(try await bring(old).location == path + "?lines=1")
-            #expect(try await bring(Data(("\u{feff}" + header + "1;20.11.2026;0270000001;11;Иванов\r\n2;20.11.2026;0270000001;1;\r\n").utf8)).location == path + "?lines=2")
-            #expect(try await accountant.get(path).body.contains("Реестр 20.11.csv"))
-            #expect(try await bring(Data(), text: "", day: "2026-11-19", name: "").location == path + "?lines=0")
+            try await expectEqual(bring(old).location, path + "?lines=1")
+            try await expectEqual(bring(Data(("\u{feff}" + header + "1;20.11.2026;0270000001;11;Иванов\r\n2;20.11.2026;0270000001;1;\r\n").utf8)).location, path + "?lines=2")
+            try await expect(accountant.get(path).body.contains("Реестр 20.11.csv"))
+            try await expectEqual(bring(Data(), text: "", day: "2026-11-19", name: "").location, path + "?lines=0")
             for (answer, words) in [
                 (try await bring(Data([0x50, 0x4B, 3, 4])), "Файл повреждён"), (try await bring(Data((header + "1;вчера;1;1;\n").utf8)), "Ничего не загружено"),
                 (try await bring(old, text: header), "вставлен текст"), (try await bring(Data(header.utf8)), "В нём нет платежей"),
@@ -265,7 +265,7 @@ import Web
             try await school.database.transaction { try Directory.apply([Told(told)], in: $0) }
             let accountant = try await cabinet.accountant()
             let path = "/ledger/schools/\(school.school.text)/register-lists"
-            #expect(try await accountant.get("/ledger/desk/registers").body.contains(path))
+            try await expect(accountant.get("/ledger/desk/registers").body.contains(path))
             func bring(_ total: String) async throws -> String {
                 let text = """
                     Реестр принятых платежей;;;;
@@ -283,18 +283,18 @@ import Web
                 try await school.database.read { try $0.rows("select amount from register_line order by 1", as: Money.self) }
             }
             let wrong = try await bring("1 260,60")
-            #expect(try await accountant.get(wrong).body.contains("по строкам получается"))
+            try await expect(accountant.get(wrong).body.contains("по строкам получается"))
             _ = try await accountant.post(wrong)
-            #expect(try await lines() == [])
+            try await expectEqual(lines(), [])
             let address = try await bring("1 260,50")
             let seen = try await accountant.get(address)
             #expect(seen.body.contains("Загрузить</button>") && seen.body.contains("расходится") && !seen.body.contains("Иванов"))
             let kept = try await school.database.read { try $0.rows("select content from brought_list", as: Data.self) }
             #expect(kept.count == 2 && kept.allSatisfy { !String(decoding: $0, as: UTF8.self).contains("Иванов") })
-            #expect(try await lines() == [])
+            try await expectEqual(lines(), [])
             _ = try await accountant.post(address)
-            #expect(try await lines() == [Money(kopecks: 1050), Money(kopecks: 125_000)])
-            #expect(try await cabinet.mother().get(path).status == .notFound)
+            try await expectEqual(lines(), [Money(kopecks: 1050), Money(kopecks: 125_000)])
+            try await expectEqual(cabinet.mother().get(path).status, .notFound)
         }
     }
 
@@ -316,20 +316,20 @@ import Web
                     "\($0.number) \($0.ours?.description ?? "-") \($0.theirs?.description ?? "-")"
                 }
             }
-            #expect(try await found() == [])
+            try await expectEqual(found(), [])
             try await bring("1,2026-11-20,0270000001,10.00\n3,2026-11-20,0270000002,11.00\n4,2026-11-20,0270000001,10.00\n9,2026-11-20,0279999999,5.00\n")
-            #expect(try await found() == ["2 10.00 -", "3 10.00 11.00", "4 10.00 10.00", "9 - 5.00"])
+            try await expectEqual(found(), ["2 10.00 -", "3 10.00 11.00", "4 10.00 10.00", "9 - 5.00"])
             let accountant = try await cabinet.accountant()
-            #expect(try await accountant.get("/ledger/desk").body.contains("/ledger/desk/registers"))
+            try await expect(accountant.get("/ledger/desk").body.contains("/ledger/desk/registers"))
             let page = try await accountant.get("/ledger/desk/registers")
             #expect(!page.body.contains("[[") && !page.body.contains("{{"))
             for text in ["только у нас", "другая сумма", "другой счёт", "счёта 0279\u{a0}999\u{a0}999 в школе нет", "≠"] { #expect(page.body.contains(text), "\(text)") }
-            #expect(try await cabinet.mother().get("/ledger/desk/registers").status == .notFound)
+            try await expectEqual(cabinet.mother().get("/ledger/desk/registers").status, .notFound)
             // Another school's accountant sees nothing of this school's accounts, nor its unclear line.
             let other = try await cabinet.reader(cabinet.otherAccountant).get("/ledger/desk/registers")
             #expect(!other.body.contains("0270\u{a0}000\u{a0}001") && !other.body.contains("0279\u{a0}999\u{a0}999"))
             try await bring("", days: [school.today])
-            #expect(try await found() == ["1 10.00 -", "2 10.00 -", "3 10.00 -", "4 10.00 -"])
+            try await expectEqual(found(), ["1 10.00 -", "2 10.00 -", "3 10.00 -", "4 10.00 -"])
         }
     }
 
@@ -353,8 +353,8 @@ import Web
             let first = "1;16.12.2026;0270000001;100,00\n2;16.12.2026;0270000001;100,00\n"
             let second = "1;17.12.2026;0270000001;100,00\n"
             for lines in [first, second, second, first, second + first] { try await bring(lines) }
-            #expect(try await school.account(school.masha)?.balance == .roubles(300))
-            #expect(try await school.database.read { try $0.registerDifferences(schools: [school.school]) }.isEmpty)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(300))
+            try await expect(school.database.read { try $0.registerDifferences(schools: [school.school]) }.isEmpty)
         }
     }
 }

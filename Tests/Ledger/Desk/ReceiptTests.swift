@@ -36,20 +36,20 @@ import Testing
             ] {
                 #expect(receipt.contains(text), "\(text)")
             }
-            #expect(try await accountant.get("/ledger/desk").body.contains(path))
-            #expect(try await accountant.get("/ledger/desk/receipts?number=%D0%BF%D0%BA%D0%BE-7").body.contains(path))
-            #expect(try await accountant.get("/ledger/desk/receipts?number=7").body.contains("В кассе нет такого чека."))
-            #expect(try await cabinet.reader(cabinet.otherAccountant).post("\(path)/reversal", [:]).status == .notFound)
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/reversal", [:]).location == path) }
-            #expect(try await school.account(school.masha)?.balance == .zero)
-            #expect(try await school.said().count { $0 == MoneyMoved.name } == 1)
-            #expect(try await school.firstDifference() == nil)
+            try await expect(accountant.get("/ledger/desk").body.contains(path))
+            try await expect(accountant.get("/ledger/desk/receipts?number=%D0%BF%D0%BA%D0%BE-7").body.contains(path))
+            try await expect(accountant.get("/ledger/desk/receipts?number=7").body.contains("В кассе нет такого чека."))
+            try await expectEqual(cabinet.reader(cabinet.otherAccountant).post("\(path)/reversal", [:]).status, .notFound)
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/reversal", [:]).location, path) }
+            try await expectEqual(school.account(school.masha)?.balance, .zero)
+            try await expectEqual(school.said().count { $0 == MoneyMoved.name }, 1)
+            try await expect(school.firstDifference() == nil)
             let reversed = try await accountant.get(path).body
             #expect(reversed.contains("Чек сторнирован") && !reversed.contains("/reversal"))
-            #expect(try await accountant.get("/ledger/desk.json").body.contains(#""total":0"#))
-            #expect(try await accountant.get("/ledger/desk/day").body.contains("сторнировано в кассе"))
-            #expect(try await accountant.get("/ledger/desk/day.json").body.contains(#""cash":0"#))
-            #expect(try await accountant.get("/ledger/settlement").body.contains("Пополнения, сторнированные в кассе"))
+            try await expect(accountant.get("/ledger/desk.json").body.contains(#""total":0"#))
+            try await expect(accountant.get("/ledger/desk/day").body.contains("сторнировано в кассе"))
+            try await expect(accountant.get("/ledger/desk/day.json").body.contains(#""cash":0"#))
+            try await expect(accountant.get("/ledger/settlement").body.contains("Пополнения, сторнированные в кассе"))
             let statement = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
             #expect(statement.contains("Ошибочное пополнение отменено в кассе"))
         }
@@ -66,8 +66,8 @@ import Testing
             #expect(spent.status == .unprocessableContent && spent.body.contains("осталось только 420\u{a0}₽"))
             try await school.topUp(school.masha, 80)
             _ = try await accountant.post("/ledger/desk/day/\(school.school.text)/\(school.today)", [:])
-            #expect(try await accountant.post("\(path)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
-            #expect(try await school.account(school.masha)?.balance == .roubles(500))
+            try await expect(accountant.post("\(path)/reversal", [:]).body.contains("Сторнируйте чек завтра."))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
         }
     }
 
@@ -97,8 +97,8 @@ import Testing
             let child = "/ledger/children/\(school.masha.text)"
             let page = try await mother.get(child + "/statement").body
             #expect(page.matches(of: /<td class="t" role="cell">([0-9:]*)/).map { String($0.1) } == ["", "12:47", "11:47"])
-            #expect(try await mother.get(child + "/statement.json").body.matches(of: /"time":"12:47"/).count == 2)
-            #expect(try await mother.get(child + "/charges/\(confirmed.chargeID.text)/refund").body.contains("</b>, 20\u{a0}ноября, <b>"))
+            try await expectEqual(mother.get(child + "/statement.json").body.matches(of: /"time":"12:47"/).count, 2)
+            try await expect(mother.get(child + "/charges/\(confirmed.chargeID.text)/refund").body.contains("</b>, 20\u{a0}ноября, <b>"))
         }
     }
 }

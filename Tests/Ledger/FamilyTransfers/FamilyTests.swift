@@ -16,10 +16,10 @@ import Testing
         try await school.open()
         try await school.topUp(school.masha, 500)
         try await school.move(school.masha, school.egor, 200)
-        #expect(try await school.account(school.masha)?.balance == .roubles(300))
-        #expect(try await school.account(school.egor)?.balance == .roubles(200))
-        #expect(try await school.said().suffix(2) == ["ledger.account.changed.v1", "ledger.account.changed.v1"])
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(300))
+        try await expectEqual(school.account(school.egor)?.balance, .roubles(200))
+        try await expectEqual(school.said().suffix(2), ["ledger.account.changed.v1", "ledger.account.changed.v1"])
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-09: what cannot be moved stays: more than there is, what is held, to a closed account, to oneself, nothing")
@@ -34,8 +34,8 @@ import Testing
         await #expect(throws: TransferRefused.noAccount) { try await school.move(school.masha, .v7(), 1) }
         try await school.leave(school.egor)
         await #expect(throws: TransferRefused.receiverClosed) { try await school.move(school.masha, school.egor, 1) }
-        #expect(try await school.account(school.masha)?.balance == .roubles(200))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(200))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: what a child who has left still has goes to a brother without an office")
@@ -44,7 +44,7 @@ import Testing
         try await school.topUp(school.masha, 200)
         try await school.leave(school.masha)
         try await school.move(school.masha, school.egor, 200)
-        #expect(try await school.account(school.egor)?.balance == .roubles(200))
+        try await expectEqual(school.account(school.egor)?.balance, .roubles(200))
     }
 
     @Test("AC-09: a form sent twice moves once; sent with other contents it moves nothing")
@@ -55,8 +55,8 @@ import Testing
         for _ in 1...3 { try await school.move(school.masha, school.egor, 200, id: id) }
         await #expect(throws: TransferRefused.repeatedWithOtherContents) { try await school.move(school.masha, school.egor, 201, id: id) }
         await #expect(throws: TransferRefused.repeatedWithOtherContents) { try await school.move(school.egor, school.masha, 200, id: id) }
-        #expect(try await school.account(school.egor)?.balance == .roubles(200))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.egor)?.balance, .roubles(200))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test(
@@ -127,8 +127,8 @@ import Testing
         }
         let kept = try await school.database.read { try $0.first("select sum(balance)::bigint, min(balance) from meals_account", as: Money.self, Money.self) }
         #expect(kept?.0 == .roubles(900) - sold, "seed \(seed)")
-        #expect(try #require(kept).1 >= .zero, "seed \(seed)")
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try expect(#require(kept).1 >= .zero, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 }
 

@@ -25,24 +25,24 @@ import Testing
             try await school.decide([school.charge(school.masha, 80, offline: school.today)])
             let accountant: Browser = try await cabinet.accountant()
             let path: String = "/ledger/schools/\(school.school.text)/leavers/0270000001/write-off"
-            #expect(try await accountant.get(path).status == .notFound)
+            try await expectEqual(accountant.get(path).status, .notFound)
             let gone: PupilChanged = school.pupil(school.masha, number: 1, version: 2, ended: true)
             try await school.database.transaction {
                 try WhenPupilAppears(pupil: gone, version: 2).react(in: $0, school.outbox, at: school.now)
             }
-            #expect(try await accountant.get("/ledger/leavers?code=0270000001").body.contains(path))
+            try await expect(accountant.get("/ledger/leavers?code=0270000001").body.contains(path))
             func seen() async throws -> String {
                 String(
                     try #require(try await accountant.get(path).body.firstMatch(of: /name="seen" value="([^"]+)"/)).1)
             }
             let stale: String = try await seen()
             try await school.topUp(school.masha, 30)
-            #expect(try await accountant.post(path, ["seen": stale, "reason": "Приказ 5"]).body.contains("изменился"))
+            try await expect(accountant.post(path, ["seen": stale, "reason": "Приказ 5"]).body.contains("изменился"))
             let form: [String: String] = ["seen": try await seen(), "reason": "Приказ 5"]
-            #expect(try await accountant.post(path, ["seen": try await seen()]).status == .unprocessableContent)
-            #expect(try await cabinet.reader(cabinet.otherAccountant).post(path, form).status == .notFound)
-            for _ in 1...2 { #expect(try await accountant.post(path, form).status == .seeOther) }
-            #expect(try await school.account(school.masha)?.balance == .zero)
+            try await expectEqual(accountant.post(path, ["seen": try await seen()]).status, .unprocessableContent)
+            try await expectEqual(cabinet.reader(cabinet.otherAccountant).post(path, form).status, .notFound)
+            for _ in 1...2 { try await expectEqual(accountant.post(path, form).status, .seeOther) }
+            try await expectEqual(school.account(school.masha)?.balance, .zero)
             let settlement: Settlement = try await school.database.read {
                 try $0.settlement(of: school.school, from: school.now - 60, until: school.now + 60)
             }
@@ -51,7 +51,7 @@ import Testing
             let statement: Browser.Seen = try await cabinet.mother().get(
                 "/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Долг списан") && statement.body.contains("Приказ 5"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -98,11 +98,11 @@ import Testing
         }
         await #expect(throws: PartnerRefusal.accountClosed) { try await pay(36_718) }
         try await pay(30_000)
-        #expect(try await dues() == ["2026-09 due"])
+        try await expectEqual(dues(), ["2026-09 due"])
         try await pay(6_717)
-        #expect(try await dues() == ["2026-09 paid"])
-        #expect(try await town.balance(of: child) == 0)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(dues(), ["2026-09 paid"])
+        try await expectEqual(town.balance(of: child), 0)
+        try await expect(town.firstDifference() == nil)
     }
 
     @Test("CE-9: a month of the school's own programme is written off, and is not owed anew")
@@ -115,8 +115,8 @@ import Testing
             try WriteOff(of: account, in: tx).post(reason: "Приказ 6", by: .v7(), in: tx, town.outbox, at: now)
         }
         try await town.round(on: "2026-10-01")
-        #expect(try await dues() == ["2026-09 lapsed", "2026-10 due"])
-        #expect(try await town.balance(of: child) == 0)
-        #expect(try await town.firstDifference() == nil)
+        try await expectEqual(dues(), ["2026-09 lapsed", "2026-10 due"])
+        try await expectEqual(town.balance(of: child), 0)
+        try await expect(town.firstDifference() == nil)
     }
 }

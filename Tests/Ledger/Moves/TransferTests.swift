@@ -109,11 +109,11 @@ import Testing
             }
         }
         for child in school.children {
-            #expect(try await school.account(child)?.balance == .roubles(balances[child] ?? 0), "seed \(seed)")
-            #expect(try await school.account(child)?.schoolID == places[child])
+            try await expectEqual(school.account(child)?.balance, .roubles(balances[child] ?? 0), "seed \(seed)")
+            try await expectEqual(school.account(child)?.schoolID, places[child])
         }
-        for target in [school.school, other] { #expect(try await paid(target) == (earned[target] ?? 0) * 100, "seed \(seed)") }
-        #expect(try await school.firstDifference() == nil)
+        for target in [school.school, other] { try await expectEqual(paid(target), (earned[target] ?? 0) * 100, "seed \(seed)") }
+        try await expect(school.firstDifference() == nil)
         let sum = try await school.database.read { try $0.first("select coalesce(sum(amount), 0)::bigint from leg", as: Int64.self) }
         #expect(sum == 0)
     }

@@ -45,7 +45,7 @@ import Testing
             try await check(seed, at: now)
             day += Int.random(in: 1...12, using: &dice)
         }
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     private func act(_ seed: UInt64, _ services: [UUID], at now: Date) async throws {
@@ -107,6 +107,6 @@ import Testing
                 """, as: String.self)
         }
         #expect(wrong.isEmpty, "seed \(seed), \(today.iso): \(wrong)")
-        #expect(try await school.firstDifference() == nil, "seed \(seed), \(today.iso)")
+        try await expect(school.firstDifference() == nil, "seed \(seed), \(today.iso)")
     }
 }

@@ -66,7 +66,7 @@ import Web
         let token = fields["id"] ?? UUID.v7().text
         let seen = try await staff.post("/ledger/schools/\(school.text)/services", form.merging(["id": token]) { $1 })
         // A program finds it by the token that it has sent, too.
-        #expect(try await staff.get("/ledger/schools/\(school.text)/services/\(token)").status == .ok)
+        try await expectEqual(staff.get("/ledger/schools/\(school.text)/services/\(token)").status, .ok)
         #expect(seen.status == .seeOther, "\(seen.body)")
         let path = try #require(seen.location)
         return (path, String(path.split(separator: "/").last ?? ""))
@@ -89,20 +89,20 @@ import Web
             let entered = try await staff.get(page)
             Self.isWhole(entered)
             #expect(entered.body.contains("ИП Кузнецов") && entered.body.contains("5–8") && entered.body.contains("занято мест: 0 из 15"))
-            #expect(try await staff.post("\(page)/price", ["price": "3300"]).status == .seeOther)
-            #expect(try await staff.get("/ledger/catalogue").body.contains("С 1\u{a0}декабря"))
-            #expect(try await staff.post("\(page)/terms", ["about": "Собираем роботов", "audience": "7Б", "places": "10"]).status == .seeOther)
-            #expect(try await staff.get(page).body.contains("7\u{a0}«Б»"))
+            try await expectEqual(staff.post("\(page)/price", ["price": "3300"]).status, .seeOther)
+            try await expect(staff.get("/ledger/catalogue").body.contains("С 1\u{a0}декабря"))
+            try await expectEqual(staff.post("\(page)/terms", ["about": "Собираем роботов", "audience": "7Б", "places": "10"]).status, .seeOther)
+            try await expect(staff.get(page).body.contains("7\u{a0}«Б»"))
             let mother = try await cabinet.mother()
             let offered = try await mother.get("/ledger/children/\(school.masha.text)/services/\(id)")
             Self.isWhole(offered)
             #expect(offered.body.contains("3300") && offered.body.contains("осталось 10 мест") && offered.body.contains("Собираем роботов"))
-            #expect(try await staff.post("\(page)/end", [:]).status == .seeOther)
-            #expect(try await mother.get("/ledger/services").body.contains("Робототехника") == false)
+            try await expectEqual(staff.post("\(page)/end", [:]).status, .seeOther)
+            try await expectEqual(mother.get("/ledger/services").body.contains("Робототехника"), false)
             let json = try await staff.get("/ledger/catalogue", accept: "application/json")
             #expect(json.body.contains("\"price\":300000") && json.body.contains("\"isClosed\":true"))
             // The accountant keeps it too; a teacher does not.
-            #expect(try await cabinet.accountant().get("/ledger/catalogue").status == .ok)
+            try await expectEqual(cabinet.accountant().get("/ledger/catalogue").status, .ok)
         }
     }
 
@@ -114,10 +114,10 @@ import Web
             try await school.topUp(school.masha, 2_000)
             try await school.decide([school.charge(school.masha, 128, .collective)])
             try await school.move(school.masha, school.egor, 100)
-            #expect(try await mother.post("\(child)/services/\(id)/subscription", ["agreed": "1100"]).status == .seeOther)
+            try await expectEqual(mother.post("\(child)/services/\(id)/subscription", ["agreed": "1100"]).status, .seeOther)
             for path in ["/ledger/money", "/ledger/services", "\(child)/statement", "\(child)/services", "\(child)/kept"] {
                 let log = StatementLog()
-                #expect(try await log.noting { try await mother.get(path) }.status == .ok)
+                try await expectEqual(log.noting { try await mother.get(path) }.status, .ok)
                 #expect((2...15).contains(log.statements.count), "\(path): \(log.statements.count)")
             }
             let readings = try await school.database.read { try $0.servicesReadings(of: [school.egor, .v7(), school.masha], at: school.now) }
@@ -155,10 +155,10 @@ import Web
             let page = try await mother.get(path)
             Self.isWhole(page)
             #expect(page.body.contains("Сейчас спишется 1100") && page.body.contains("по 30\u{a0}ноября") && page.body.contains("и так каждый месяц"))
-            #expect(try await mother.post("\(path)/subscription", ["agreed": "1"]).body.contains("Сумма изменилась"))
+            try await expect(mother.post("\(path)/subscription", ["agreed": "1"]).body.contains("Сумма изменилась"))
             let subscription = UUID.v7()
             for _ in 1...2 {
-                #expect(try await mother.post("\(path)/subscription", ["id": subscription.text, "agreed": "1100"]).status == .seeOther)
+                try await expectEqual(mother.post("\(path)/subscription", ["id": subscription.text, "agreed": "1100"]).status, .seeOther)
             }
             let after = try await mother.get(path)
             Self.isWhole(after)
@@ -173,15 +173,15 @@ import Web
             #expect(child.body.contains("Робототехника, ноябрь 2026") && child.body.contains("/refund"))
             // Not enough for the brother: nothing happens to him.
             let poor = "/ledger/children/\(school.egor.text)/services/\(id)"
-            #expect(try await mother.get(poor).body.contains("Сначала пополните счёт"))
+            try await expect(mother.get(poor).body.contains("Сначала пополните счёт"))
             let refused = try await mother.post("\(poor)/subscription", [:])
             #expect(refused.status == .unprocessableContent && refused.body.contains("Ничего не списано"))
-            #expect(try await mother.post("\(path)/subscriptions/\(subscription.text)/end", [:]).status == .seeOther)
-            #expect(try await mother.get(path).body.contains("больше ничего не спишется"))
+            try await expectEqual(mother.post("\(path)/subscriptions/\(subscription.text)/end", [:]).status, .seeOther)
+            try await expect(mother.get(path).body.contains("больше ничего не спишется"))
             let json = try await mother.get("/ledger/children/\(school.masha.text)/services", accept: "application/json")
             #expect(json.body.contains("\"amount\":110000"))
-            #expect(try await school.account(school.masha)?.balance == .roubles(900))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(900))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -194,25 +194,25 @@ import Web
             let path = "/ledger/children/\(school.masha.text)/services/\(id)"
             let pupil = try await cabinet.reader(school.masha, isPupil: true)
             for one in ["/ledger/services", path, "/ledger/children/\(school.masha.text)/services"] {
-                #expect(try await pupil.get(one).status == .notFound, "\(one)")
+                try await expectEqual(pupil.get(one).status, .notFound, "\(one)")
             }
             let second = try await cabinet.reader(friend, kids: [.init(id: school.masha, name: "Маша", accent: "sea")])
             let seen = try await second.get(path)
             Self.isWhole(seen)
             #expect(seen.body.contains("только тот родитель") && !seen.body.contains("Подключить услугу"))
-            #expect(try await second.post("\(path)/subscription", [:]).status == .notFound)
-            #expect(try await second.get("/ledger/children/\(school.masha.text)/limit").status == .notFound)
+            try await expectEqual(second.post("\(path)/subscription", [:]).status, .notFound)
+            try await expectEqual(second.get("/ledger/children/\(school.masha.text)/limit").status, .notFound)
             let stranger = try await cabinet.reader(cabinet.otherMother, kids: [.init(id: school.timur, name: "Тимур", accent: "moss")])
-            #expect(try await stranger.get(path).status == .notFound)
-            #expect(try await stranger.post("\(path)/subscription", [:]).status == .notFound)
-            #expect(try await stranger.get(page).status == .notFound)
+            try await expectEqual(stranger.get(path).status, .notFound)
+            try await expectEqual(stranger.post("\(path)/subscription", [:]).status, .notFound)
+            try await expectEqual(stranger.get(page).status, .notFound)
             let elsewhere = try await cabinet.reader(cabinet.otherAccountant)
-            #expect(try await elsewhere.get(page).status == .notFound)
-            #expect(try await elsewhere.post("\(page)/price", ["price": "1"]).status == .notFound)
+            try await expectEqual(elsewhere.get(page).status, .notFound)
+            try await expectEqual(elsewhere.post("\(page)/price", ["price": "1"]).status, .notFound)
             // What is offered to others is not there for him.
             let (_, first) = try await Self.enter(try await cabinet.reader(deputy), school.school, ["audience": "1"])
-            #expect(try await cabinet.mother().get("/ledger/children/\(school.masha.text)/services/\(first)").status == .notFound)
-            #expect(try await school.account(school.masha)?.balance == .roubles(2_000))
+            try await expectEqual(cabinet.mother().get("/ledger/children/\(school.masha.text)/services/\(first)").status, .notFound)
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(2_000))
         }
     }
 
@@ -226,8 +226,8 @@ import Web
             let mother = try await cabinet.mother()
             for child in [school.masha, school.egor] {
                 let path = "/ledger/children/\(child.text)/services/\(id)"
-                #expect(try await mother.get(path).body.contains("Сейчас ничего не спишется"))
-                #expect(try await mother.post("\(path)/subscription", [:]).status == .seeOther)
+                try await expect(mother.get(path).body.contains("Сейчас ничего не спишется"))
+                try await expectEqual(mother.post("\(path)/subscription", [:]).status, .seeOther)
             }
             let staff = try await cabinet.reader(teacher, sections: ["class-services"])
             let lessons = try await staff.get("/ledger/class-services")
@@ -237,28 +237,28 @@ import Web
             let list = try await staff.get(path)
             Self.isWhole(list)
             #expect(list.body.contains("I44F2EUE1") && !list.body.contains("Маша"))
-            #expect(try await staff.post(path, ["day": "2026-11-20"]).body.contains("Отметьте детей, которые были."))
-            #expect(try await staff.post(path, ["day": "2026-11-21", "child": school.masha.text]).body.contains("Занятие отмечают в его день"))
+            try await expect(staff.post(path, ["day": "2026-11-20"]).body.contains("Отметьте детей, которые были."))
+            try await expect(staff.post(path, ["day": "2026-11-21", "child": school.masha.text]).body.contains("Занятие отмечают в его день"))
             // A child of another class, whatever the form says.
-            #expect(try await staff.post(path, ["day": "2026-11-20", "child": school.timur.text]).status == .unprocessableContent)
+            try await expectEqual(staff.post(path, ["day": "2026-11-20", "child": school.timur.text]).status, .unprocessableContent)
             for child in [school.masha, school.egor, school.masha] {
-                #expect(try await staff.post(path, ["day": "2026-11-20", "child": child.text]).status == .seeOther)
+                try await expectEqual(staff.post(path, ["day": "2026-11-20", "child": child.text]).status, .seeOther)
             }
             let done = try await staff.get("\(path)?day=2026-11-20")
             Self.isWhole(done)
             #expect(done.body.contains("списано: 1, нет средств: 1, не отмечено: 0"))
-            #expect(try await school.account(school.masha)?.balance == .roubles(700))
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(700))
             let noted = try await mother.get("/ledger/children/\(school.masha.text)/statement").body
             #expect(noted.contains("Посещение записано: ") && !noted.contains("Подключил"))
             let poor = try await mother.get("/ledger/children/\(school.egor.text)/statement?kind=refused")
             #expect(poor.body.contains("Английский, 20\u{a0}ноября") && poor.body.contains("не хватило денег"))
-            #expect(try await mother.get("/ledger/children/\(school.egor.text)/services").body.contains("отказ: не хватает денег"))
+            try await expect(mother.get("/ledger/children/\(school.egor.text)/services").body.contains("отказ: не хватает денег"))
             Self.isWhole(try await cabinet.accountant().get("/ledger/settlement"))
-            #expect(try await cabinet.accountant().get("/ledger/settlement").body.contains("Платные услуги: Школа № 7"))
-            #expect(try await cabinet.reader(deputy).get(page).body.contains("нет средств"))
+            try await expect(cabinet.accountant().get("/ledger/settlement").body.contains("Платные услуги: Школа № 7"))
+            try await expect(cabinet.reader(deputy).get(page).body.contains("нет средств"))
             let classTeacher = try await cabinet.reader(cabinet.classTeacher)
-            #expect(try await classTeacher.get(path).status == .notFound)
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(classTeacher.get(path).status, .notFound)
+            try await expect(school.firstDifference() == nil)
         }
     }
 }

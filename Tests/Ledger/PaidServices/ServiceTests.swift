@@ -59,17 +59,17 @@ import Testing
         try await school.topUp(school.masha, 10_000)
         let club = try await offer(.month, 3_000)
         let subscription = try await subscribe(school.masha, club, agreed: .roubles(1_100))
-        #expect(try await balance(school.masha) == .roubles(8_900))
+        try await expectEqual(balance(school.masha), .roubles(8_900))
         // The form sent twice.
         try await subscribe(school.masha, club, id: subscription, agreed: .roubles(1_100))
-        #expect(try await look("2026-11-30") == 0)
-        #expect(try await look("2026-12-01") == 1)
-        #expect(try await look("2026-12-01") == 0)
-        #expect(try await balance(school.masha) == .roubles(5_900))
+        try await expectEqual(look("2026-11-30"), 0)
+        try await expectEqual(look("2026-12-01"), 1)
+        try await expectEqual(look("2026-12-01"), 0)
+        try await expectEqual(balance(school.masha), .roubles(5_900))
         try await leave(school.masha, subscription, at: noon("2026-12-10"))
-        #expect(try await look("2027-01-01") == 0)
-        #expect(try await dues(school.masha) == ["2026-11 paid 1100", "2026-12 paid 3000"])
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(look("2027-01-01"), 0)
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1100", "2026-12 paid 3000"])
+        try await expect(school.firstDifference() == nil)
         let said = try await school.said()
         #expect(said.filter { $0 == ServiceCharged.name }.count == 2 && said.filter { $0 == SubscriptionChanged.name }.count == 2)
     }
@@ -79,9 +79,9 @@ import Testing
         try await school.open()
         try await school.topUp(school.masha, 10_000)
         try await subscribe(school.masha, try await offer(.month, 3_000), agreed: .roubles(1_100))
-        #expect(try await balance(school.masha) == .roubles(8_900))
+        try await expectEqual(balance(school.masha), .roubles(8_900))
         let query = ChargesQueried(queryID: .v7(), from: school.now - 86_400, until: school.now + 86_400, chargeIDs: [])
-        #expect(try await school.database.read { try ReportCharges(query: query).run(in: $0) }.charges.isEmpty)
+        try await expect(school.database.read { try ReportCharges(query: query).run(in: $0) }.charges.isEmpty)
     }
 
     @Test("ID-35: who leaves and comes back within what he has paid pays nothing for it again")
@@ -92,10 +92,10 @@ import Testing
         let first = try await subscribe(school.masha, club)
         try await leave(school.masha, first)
         try await subscribe(school.masha, club, at: noon("2026-11-25"))
-        #expect(try await dues(school.masha) == ["2026-11 paid 1100"])
-        #expect(try await look("2026-12-01") == 1)
-        #expect(try await balance(school.masha) == .roubles(900))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1100"])
+        try await expectEqual(look("2026-12-01"), 1)
+        try await expectEqual(balance(school.masha), .roubles(900))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-11: without the money there is no subscription and no debt; a sum other than the one said is not taken")
@@ -109,8 +109,8 @@ import Testing
         }
         await #expect(throws: SubscriptionRefused.noService) { try await subscribe(school.masha, .v7()) }
         await #expect(throws: SubscriptionRefused.noAccount) { try await subscribe(.v7(), club) }
-        #expect(try await dues(school.masha).isEmpty)
-        #expect(try await balance(school.masha) == .roubles(1_000))
+        try await expect(dues(school.masha).isEmpty)
+        try await expectEqual(balance(school.masha), .roubles(1_000))
     }
 
     @Test("AC-11, BY-05: a month that cannot be paid is refused once and visibly, paid when the money comes, and lapses at its end")
@@ -126,16 +126,16 @@ import Testing
             try $0.first("select count(*) from charge where state = 'declined' and purchase = 'service'", as: Int.self)
         }
         #expect(refusals == 2)
-        #expect(try await school.said().filter { $0 == ServiceDeclined.name }.count == 2)
+        try await expectEqual(school.said().filter { $0 == ServiceDeclined.name }.count, 2)
         try await school.topUp(school.masha, 3_000, at: noon("2026-12-05"))
-        #expect(try await look("2026-12-05") == 1)
-        #expect(try await dues(school.masha) == ["2026-11 paid 1100", "2026-12 paid 3000"])
+        try await expectEqual(look("2026-12-05"), 1)
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1100", "2026-12 paid 3000"])
         // December of the other was not paid: nothing is owed for it, also when money comes in January.
         try await school.topUp(school.egor, 3_500, at: noon("2027-01-01"))
         _ = try await look("2027-01-01")
-        #expect(try await dues(school.egor) == ["2026-11 paid 1100", "2026-12 lapsed 3000", "2027-01 paid 3000"])
-        #expect(try await balance(school.egor) == .roubles(500))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(dues(school.egor), ["2026-11 paid 1100", "2026-12 lapsed 3000", "2027-01 paid 3000"])
+        try await expectEqual(balance(school.egor), .roubles(500))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("ID-35: a new price counts from the next month on, for those who are subscribed too")
@@ -146,10 +146,10 @@ import Testing
         try await subscribe(school.masha, club)
         let change = ChangePrice(service: club, school: school.school, price: .roubles(3_300), by: school.accountant)
         let from = try await school.database.transaction { [now = school.now] in try change.run(in: $0, at: now) }
-        #expect(try from == day("2026-12-01"))
-        #expect(try await look("2026-11-28") == 0)
-        #expect(try await look("2026-12-01") == 1)
-        #expect(try await dues(school.masha) == ["2026-11 paid 1100", "2026-12 paid 3300"])
+        try expectEqual(from, day("2026-12-01"))
+        try await expectEqual(look("2026-11-28"), 0)
+        try await expectEqual(look("2026-12-01"), 1)
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1100", "2026-12 paid 3300"])
         let elsewhere = ChangePrice(service: club, school: .v7(), price: .roubles(1), by: school.accountant)
         await #expect(throws: ServiceRefused.noService) {
             try await school.database.transaction { [now = school.now] in _ = try elsewhere.run(in: $0, at: now) }
@@ -168,7 +168,7 @@ import Testing
         #expect(taken == 1)
         let paid = try await school.database.read { try $0.first("select count(*) from service_due where state = 'paid'", as: Int.self) }
         #expect(paid == 1)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("ID-35: what is paid once cannot be left or bought again; the daily limit and subsidies have no part in it (AC-07, AC-08)")
@@ -182,13 +182,13 @@ import Testing
         try await school.database.transaction { [now = school.now] in try grant.run(in: $0, at: now) }
         let trip = try await offer(.once, 500, until: "2026-12-10")
         let subscription = try await subscribe(school.masha, trip)
-        #expect(try await school.account(school.masha)?.spentToday == .zero)
-        #expect(try await balance(school.masha) == .roubles(500))
+        try await expectEqual(school.account(school.masha)?.spentToday, .zero)
+        try await expectEqual(balance(school.masha), .roubles(500))
         await #expect(throws: SubscriptionRefused.paidForGood) { try await leave(school.masha, subscription) }
         await #expect(throws: SubscriptionRefused.subscribedAlready) { try await subscribe(school.masha, trip) }
-        #expect(try await look("2026-12-11") >= 1)
-        #expect(try await dues(school.masha) == ["once paid 500"])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(look("2026-12-11") >= 1)
+        try await expectEqual(dues(school.masha), ["once paid 500"])
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-13, D-02: a teacher charges a class, each child by himself; sent twice it counts once, and who has money later is charged later")
@@ -204,16 +204,16 @@ import Testing
         #expect(outcomes == [school.masha: .paid, school.egor: .noMoney, school.timur: .notSubscribed])
         try await school.topUp(school.egor, 500)
         // The schedule leaves visits to the teacher.
-        #expect(try await look("2026-11-20") == 0)
+        try await expectEqual(look("2026-11-20"), 0)
         outcomes = try await charge.run(school.database, school.outbox, at: school.now)
         #expect(outcomes == [school.masha: .paidBefore, school.egor: .paid, school.timur: .notSubscribed])
-        #expect(try await balance(school.masha) == .roubles(700))
-        #expect(try await balance(school.egor) == .roubles(300))
-        #expect(try await balance(school.timur) == .zero)
+        try await expectEqual(balance(school.masha), .roubles(700))
+        try await expectEqual(balance(school.egor), .roubles(300))
+        try await expectEqual(balance(school.timur), .zero)
         let tomorrow = ChargeClass(service: english, day: school.today + 1, children: [school.masha], by: teacher)
         await #expect(throws: ServiceRefused.dayOutOfReach) { _ = try await tomorrow.run(school.database, school.outbox, at: school.now) }
-        #expect(try await school.said().filter { $0 == ServiceDeclined.name }.count == 1)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.said().filter { $0 == ServiceDeclined.name }.count, 1)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-12: a charge for a service goes back by the way of a refund, from whoever provided it, and the settlement says so (SC-08, AC-14)")
@@ -231,15 +231,15 @@ import Testing
             try ask.run(in: tx, at: school.now)
             try decide.run(in: tx, school.outbox, at: school.now)
         }
-        #expect(try await balance(school.masha) == .roubles(700))
-        #expect(try await school.said().contains(ServiceRefunded.name))
+        try await expectEqual(balance(school.masha), .roubles(700))
+        try await expect(school.said().contains(ServiceRefunded.name))
         let settlement = try await school.database.read { [school] in
             try $0.settlement(of: school.school, from: school.now - 86_400, until: school.now + 86_400)
         }
         #expect(settlement.dueToSupplier == .zero)
         #expect(settlement.dueToProviders.map(\.name) == ["ООО «Экскурсии»"] && settlement.dueToProviders.map(\.amount) == [.roubles(300)])
         #expect(settlement.came == .roubles(1_000) && settlement.went == .zero && settlement.closing == .roubles(700) && settlement.moved == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("ID-35: a closed service ends with what is paid; a pupil who has left is charged no more")
@@ -256,8 +256,8 @@ import Testing
             try WhenPupilAppears(pupil: gone, version: 2).react(in: $0, school.outbox, at: school.now)
         }
         _ = try await look("2026-12-01")
-        #expect(try await dues(school.masha) == ["2026-11 paid 1100"])
-        #expect(try await dues(school.egor) == ["2026-11 paid 110"])
+        try await expectEqual(dues(school.masha), ["2026-11 paid 1100"])
+        try await expectEqual(dues(school.egor), ["2026-11 paid 110"])
         let open = try await school.database.read { try $0.first("select count(*) from subscription where ends_on is null", as: Int.self) }
         #expect(open == 0)
     }

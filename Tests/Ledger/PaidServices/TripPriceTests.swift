@@ -89,9 +89,9 @@ import Testing
         try await round(afterDays: 60)
         let owed: [Money] = histories.map { $0[5].owed }
         let left: Money = .roubles(paidIn + 2_100) - owed.total
-        #expect(try await school.account(school.masha)?.balance == left, "seed \(seed)")
-        for (id, sum) in zip(ids, owed) { #expect(try await payment(id) == [sum, .zero], "seed \(seed)") }
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expectEqual(school.account(school.masha)?.balance, left, "seed \(seed)")
+        for (id, sum) in zip(ids, owed) { try await expectEqual(payment(id), [sum, .zero], "seed \(seed)") }
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     @Test("It comes back when a restored Notifier has lost the consent, however late Ledger heard of that consent")
@@ -106,7 +106,7 @@ import Testing
                 try WhenTripPlaceChanges.endUnnamed(in: .v7(at: begun), tx, at: school.now + 900)
             }
             try await round(afterDays: 1)
-            #expect(try await school.account(school.masha)?.balance == left)
+            try await expectEqual(school.account(school.masha)?.balance, left)
         }
     }
 
@@ -118,12 +118,12 @@ import Testing
             let child: String = "/ledger/children/\(school.masha.text)"
             let mother: Browser = try await cabinet.mother()
             try await hear(place(id, of: school.masha, version: 1, owed: 450))
-            #expect(try await payment(id) == [.zero, .roubles(450)])
-            #expect(try await school.said().contains(ServiceDeclined.name))
-            #expect(try await mother.get("\(child)/services").body.contains("как только на счёте хватит денег"))
+            try await expectEqual(payment(id), [.zero, .roubles(450)])
+            try await expect(school.said().contains(ServiceDeclined.name))
+            try await expect(mother.get("\(child)/services").body.contains("как только на счёте хватит денег"))
             try await school.topUp(school.masha, 500)
             try await round()
-            #expect(try await payment(id) == [.roubles(450), .zero])
+            try await expectEqual(payment(id), [.roubles(450), .zero])
             let statement: String = try await mother.get("\(child)/statement").body
             #expect(statement.contains("Планетарий, 25"))
             let catalogue: [PaidService] = try await school.database.read { [school] in
@@ -138,9 +138,9 @@ import Testing
 
             try await moveOrClose(school.masha, to: school.school, version: 2, ended: true)
             try await hear(place(id, of: school.masha, version: 2, owed: 0))
-            #expect(try await school.account(school.masha)?.balance == .roubles(500))
-            #expect(try await mother.get("\(child)/statement").body.contains("Возврат: Планетарий"))
-            #expect(try await payment(id) == [.zero, .zero])
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
+            try await expect(mother.get("\(child)/statement").body.contains("Возврат: Планетарий"))
+            try await expectEqual(payment(id), [.zero, .zero])
 
             // A leaver's unpaid trip is a debt, and once written off it is not owed anew.
             try await hear(place(id, of: school.masha, version: 3, owed: 900))
@@ -153,8 +153,8 @@ import Testing
             }
             try await round()
             #expect(debt == .roubles(400))
-            #expect(try await payment(id) == [.zero, .zero])
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(payment(id), [.zero, .zero])
+            try await expect(school.firstDifference() == nil)
         }
     }
 }

@@ -24,24 +24,24 @@ import Web
             func cancel(_ number: String, of payment: String, _ sum: String = "100.00") async throws -> TerminalOfTests.Heard {
                 try await terminal.ask("command=cancel&txn_id=\(number)&cancel_txn_id=\(payment)&sum=\(sum)&txn_date=20261120125500")
             }
-            #expect(try await cancel("8", of: "6")["result"] == "79")
-            #expect(try await cancel("8", of: "7", "99.00")["result"] == "300")
-            #expect(try await cancel("8", of: "7", "x")["result"] == "300")
-            #expect(try await terminal.ask("command=cancel&txn_id=8")["result"] == "300")
+            try await expectEqual(cancel("8", of: "6")["result"], "79")
+            try await expectEqual(cancel("8", of: "7", "99.00")["result"], "300")
+            try await expectEqual(cancel("8", of: "7", "x")["result"], "300")
+            try await expectEqual(terminal.ask("command=cancel&txn_id=8")["result"], "300")
             let heard = try await cancel("8", of: "7")
             #expect(heard["result"] == "0" && heard["prv_txn"] == paid["prv_txn"] && heard["sum"] == "100.00" && heard["cancel_txn_id"] == "7")
-            #expect(try await cancel("8", of: "7").text == heard.text)
-            #expect(try await cancel("9", of: "7")["result"] == "300")
-            #expect(try await terminal.pay("7", "0270000001", "100.00")["result"] == "300")
-            #expect(try await school.account(school.masha)?.balance == .zero)
+            try await expectEqual(cancel("8", of: "7").text, heard.text)
+            try await expectEqual(cancel("9", of: "7")["result"], "300")
+            try await expectEqual(terminal.pay("7", "0270000001", "100.00")["result"], "300")
+            try await expectEqual(school.account(school.masha)?.balance, .zero)
             // One number cancels one payment.
             _ = try await terminal.pay("10", "0270000001", "50.00")
-            #expect(try await cancel("8", of: "10", "50.00")["result"] == "300")
+            try await expectEqual(cancel("8", of: "10", "50.00")["result"], "300")
             // What is spent stays.
             try await school.decide([school.charge(school.masha, 1)])
-            #expect(try await cancel("11", of: "10", "50.00")["result"] == "7")
-            #expect(try await school.account(school.masha)?.balance == .roubles(49))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(cancel("11", of: "10", "50.00")["result"], "7")
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(49))
+            try await expect(school.firstDifference() == nil)
             let statement = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement")
             #expect(statement.body.contains("Пополнение отменено платёжной системой"))
         }
@@ -52,8 +52,8 @@ import Web
         try await Cabinet.story(school) { cabinet in
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
             _ = try await terminal.pay("7", "0270000001", "100.00")
-            #expect(try await terminal.ask("command=cancel&txn_id=8&cancel_txn_id=7&sum=100.00")["result"] == "7")
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .roubles(100))
+            try await expectEqual(terminal.ask("command=cancel&txn_id=8&cancel_txn_id=7&sum=100.00")["result"], "7")
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .roubles(100))
         }
     }
 
@@ -86,9 +86,9 @@ import Web
                 if code == "0" { expected[number % 3, default: .zero] += .roubles(Int64(number)) }
             }
             for (place, child) in school.children.enumerated() {
-                #expect(try await school.account(child)?.balance == expected[place] ?? .zero, "seed \(seed)")
+                try await expectEqual(school.account(child)?.balance, expected[place] ?? .zero, "seed \(seed)")
             }
-            #expect(try await school.firstDifference() == nil, "seed \(seed)")
+            try await expect(school.firstDifference() == nil, "seed \(seed)")
         }
     }
 
@@ -96,11 +96,11 @@ import Web
     func cyberplat() async throws {
         try await Cabinet.story(school) { cabinet in
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.cyberplat, tellsBalance: true, cancels: true))
-            #expect(try await terminal.ask("action=check&number=0270000001")["balance"] == "0.00")
+            try await expectEqual(terminal.ask("action=check&number=0270000001")["balance"], "0.00")
             let paid = try await terminal.pay("3567264", "0270000001", "25.34")
             #expect(paid["code"] == "0" && paid["date"] == "2026-11-20T12:47:00")
-            #expect(try await terminal.pay("3567264", "0270000001", "25.34").text == paid.text)
-            #expect(try await terminal.ask("action=status&receipt=3567264")["authcode"] == paid["authcode"])
+            try await expectEqual(terminal.pay("3567264", "0270000001", "25.34").text, paid.text)
+            try await expectEqual(terminal.ask("action=status&receipt=3567264")["authcode"], paid["authcode"])
             for (query, code) in [
                 ("action=check&number=0279999999", "2"), ("action=status&receipt=1", "6"), ("action=refund", "1"), ("action=check", "1"),
                 ("action=payment&number=0270000001&amount=x&receipt=2&date=2026-11-20T12:47:00", "3"),
@@ -112,7 +112,7 @@ import Web
                 let heard = try await terminal.ask(query)
                 #expect(heard["code"] == code, "\(query): \(heard.text)")
             }
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .zero)
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .zero)
         }
     }
 
@@ -135,13 +135,13 @@ import Web
             var other = fields
             other["sum"] = "1000.00"
             for wrong in [query(other, hash: hash), query(fields, hash: ""), query(fields, hash: Partner.signature(of: fields, secret: "guess"))] {
-                #expect(try await bank.ask(wrong).status == .unauthorized)
+                try await expectEqual(bank.ask(wrong).status, .unauthorized)
             }
-            #expect(try await bank.ask(query(fields, hash: hash), from: "10.8.0.1", password: nil).status == .forbidden)
-            #expect(try await bank.ask(query(fields, hash: hash.uppercased()), password: nil)["result"] == "0")
+            try await expectEqual(bank.ask(query(fields, hash: hash), from: "10.8.0.1", password: nil).status, .forbidden)
+            try await expectEqual(bank.ask(query(fields, hash: hash.uppercased()), password: nil)["result"], "0")
             let check = ["command": "check", "account": "0270000001"]
-            #expect(try await bank.ask(query(check, hash: Partner.signature(of: check, secret: TerminalOfTests.password)), password: nil)["result"] == "0")
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .roubles(10))
+            try await expectEqual(bank.ask(query(check, hash: Partner.signature(of: check, secret: TerminalOfTests.password)), password: nil)["result"], "0")
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .roubles(10))
         }
     }
 
@@ -168,21 +168,21 @@ import Web
             // Whose accounts these are not may not replace what is known of them.
             let other = try await cabinet.reader(cabinet.otherAccountant).post(path, ["partner": "osmp", "text": text])
             #expect(other.status == .unprocessableContent && other.body.contains("счета других школ"))
-            #expect(try await accountant.post(path, ["partner": "osmp", "text": text]).location == path + "?lines=2")
+            try await expectEqual(accountant.post(path, ["partner": "osmp", "text": text]).location, path + "?lines=2")
             let credit = "/ledger/schools/\(school.school.text)/registers"
             let page = try await accountant.get(path + "?lines=2")
             for text in ["Загружен реестр из 2 платежей", "\(credit)/1/credit", "25,00 · 2", "0,00 · 0", "расходится"] { #expect(page.body.contains(text), "\(text)") }
             #expect(!page.body.contains("\(credit)/2/credit") && !page.body.contains("[[") && !page.body.contains("{{"))
-            #expect(try await accountant.post("\(credit)/2/credit", ["partner": "osmp"]).status == .notFound)
+            try await expectEqual(accountant.post("\(credit)/2/credit", ["partner": "osmp"]).status, .notFound)
             for stranger in [try await cabinet.mother(), try await cabinet.reader(cabinet.otherAccountant)] {
-                #expect(try await stranger.post("\(credit)/1/credit", ["partner": "osmp"]).status == .notFound)
+                try await expectEqual(stranger.post("\(credit)/1/credit", ["partner": "osmp"]).status, .notFound)
             }
-            for _ in 1...2 { #expect(try await accountant.post("\(credit)/1/credit", ["partner": "osmp"]).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(accountant.post("\(credit)/1/credit", ["partner": "osmp"]).status, .seeOther) }
             // The machine was only late.
-            #expect(try await terminal.pay("1", "0270000001", "20.00")["result"] == "0")
-            #expect(try await school.account(school.masha)?.balance == .roubles(20))
-            #expect(try await school.database.read { try $0.registerDifferences(schools: [school.school]) }.map(\.number) == ["2"])
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(terminal.pay("1", "0270000001", "20.00")["result"], "0")
+            try await expectEqual(school.account(school.masha)?.balance, .roubles(20))
+            try await expectEqual(school.database.read { try $0.registerDifferences(schools: [school.school]) }.map(\.number), ["2"])
+            try await expect(school.firstDifference() == nil)
         }
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import Kernel
+import Support
 import Testing
 
 @testable import Ledger
@@ -14,7 +15,7 @@ import Testing
             ("10.0.0.0/8", "10.1.1.1, 5.5.5.5", false), ("10.0.0.0/8", "::ffff:10.1.1.1", true),
         ])
     func addresses(_ network: String, _ address: String, _ isWithin: Bool) throws {
-        #expect(try #require(AddressRange(network)).contains(address) == isWithin)
+        try expectEqual(#require(AddressRange(network)).contains(address), isWithin)
     }
 
     @Test("AC-03: what is no network is refused", arguments: ["", "10.0.0.0/33", "10.0.0/8", "host", "10.0.0.0/-1", "::/129", "1.1.1.1/", "1.1.1.1/8/8"])

@@ -98,15 +98,15 @@ extension Cabinet {
             #expect(check.text == "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<response><osmp_txn_id>1234567</osmp_txn_id><result>0</result><comment>OK</comment></response>\n")
             let probe = try await terminal.ask("command=pay&txn_id=7&txn_date=20261120124700&account=0270000001&sum=5.00", method: .head)
             #expect(probe.status == .methodNotAllowed)
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .zero)
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .zero)
             // A number that fits no 64 bits.
             let first = try await terminal.pay("98765432109876543210", "0270000001", "200.45")
             #expect(first["result"] == "0" && first["sum"] == "200.45" && first["osmp_txn_id"] == "98765432109876543210")
             let second = try await terminal.pay("98765432109876543210", "0270000001", "200.45", asForm: true)
             #expect(second.text == first.text)
-            #expect(Int(try #require(first["prv_txn"])) != nil)
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == Money(kopecks: 20_045))
-            #expect(try await cabinet.school.firstDifference() == nil)
+            expect(Int(try #require(first["prv_txn"])) != nil)
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, Money(kopecks: 20_045))
+            try await expect(cabinet.school.firstDifference() == nil)
             let page = try await cabinet.mother().get("/ledger/children/\(cabinet.school.masha.text)/statement")
             #expect(page.body.contains("Пополнение в терминале") && page.body.contains("Платёжка"))
         }
@@ -144,15 +144,15 @@ extension Cabinet {
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
             let first = try await terminal.pay("7", "0270000001", "100.00")
             for (account, sum) in [("0270000002", "100.00"), ("0270000001", "100.01"), ("1", "100.00"), ("0270000001", "x"), ("0270000001", "x")] {
-                #expect(try await terminal.pay("7", account, sum)["result"] == "300")
+                try await expectEqual(terminal.pay("7", account, sum)["result"], "300")
             }
-            #expect(try await terminal.pay("7", "0270000001", "100").text == first.text)
+            try await expectEqual(terminal.pay("7", "0270000001", "100").text, first.text)
             let noted = try await cabinet.school.database.read {
                 try $0.rows("select account_number, amount, times::bigint from partner_conflict order by id", as: String.self, Money?.self, Int.self)
             }
             #expect(noted.map(\.0) == ["0270000002", "0270000001", "1", "0270000001"] && noted.map(\.2) == [1, 1, 1, 2])
-            #expect(try await cabinet.school.account(cabinet.school.egor)?.balance == .zero)
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == .roubles(100))
+            try await expectEqual(cabinet.school.account(cabinet.school.egor)?.balance, .zero)
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, .roubles(100))
         }
     }
 
@@ -170,10 +170,10 @@ extension Cabinet {
                 // The partner leaves and comes back under its name: its old numbers are still its old payments.
                 _ = try tx.revokePartner(named: partner.name, at: school.now)
             }
-            #expect(try await terminal.pay("7", "0270000001", "100.00").status == .forbidden)
+            try await expectEqual(terminal.pay("7", "0270000001", "100.00").status, .forbidden)
             _ = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
-            #expect(try await terminal.pay("7", "0270000001", "100.00").text == first.text)
-            #expect(try await terminal.pay("8", "0270000001", "100.00")["result"] == "79")
+            try await expectEqual(terminal.pay("7", "0270000001", "100.00").text, first.text)
+            try await expectEqual(terminal.pay("8", "0270000001", "100.00")["result"], "79")
         }
     }
 
@@ -196,8 +196,8 @@ extension Cabinet {
                 let heard = try await bank.pay(number, account, sum)
                 #expect(heard["CODE"] == code, "\(heard.text)")
             }
-            #expect(try await bank.ask("ACTION=refund")["CODE"] == "2")
-            #expect(try await cabinet.school.account(cabinet.school.masha)?.balance == Money(kopecks: 10_050))
+            try await expectEqual(bank.ask("ACTION=refund")["CODE"], "2")
+            try await expectEqual(cabinet.school.account(cabinet.school.masha)?.balance, Money(kopecks: 10_050))
         }
     }
 
@@ -212,11 +212,11 @@ extension Cabinet {
             #expect(wanted.usualCodes && wanted.codes.isEmpty)
             let changed = try #require(try await database.transaction { try $0.changePartner(named: "sber", addresses: nil, codes: [:]) })
             #expect(changed.codesText == nil && changed.addresses == listed.addresses && changed.passwordHash == listed.passwordHash)
-            #expect(try await bank.pay("1", "0270000001", "15000.01")["CODE"] == "11")
+            try await expectEqual(bank.pay("1", "0270000001", "15000.01")["CODE"], "11")
             let moved = try await database.transaction { try $0.changePartner(named: "sber", addresses: ["10.8.0.0/16"], codes: nil) }
             #expect(moved?.addresses == ["10.8.0.0/16"])
-            #expect(try await bank.pay("1", "0270000001", "1.00").status == .forbidden)
-            #expect(try await database.transaction { try $0.changePartner(named: "nobody", addresses: nil, codes: [:]) } == nil)
+            try await expectEqual(bank.pay("1", "0270000001", "1.00").status, .forbidden)
+            try await expect(database.transaction { try $0.changePartner(named: "nobody", addresses: nil, codes: [:]) } == nil)
         }
         for wrong in [[], ["--code", "x=1"], ["--from", "host"], ["--code", "tooLarge=9", "--usual-codes"]] {
             #expect(throws: (any Error).self) { try ChangePartnerCommand.parse(["sber"] + wrong) }
@@ -227,10 +227,10 @@ extension Cabinet {
     func protocol2() async throws {
         try await Cabinet.story(school) { cabinet in
             let bank = try await cabinet.terminal(TerminalOfTests.partner(.protocol2, tellsBalance: true))
-            #expect(try await bank.ask("command=check&txn_id=1&account=0270000001&sum=1")["balance"] == "0.00")
+            try await expectEqual(bank.ask("command=check&txn_id=1&account=0270000001&sum=1")["balance"], "0.00")
             let first = try await bank.pay("1", "0270000001", "10.00")
             #expect(first["result"] == "0" && first["reg_date"] == "20261120124700" && first["sum"] == "10.00")
-            #expect(try await bank.pay("1", "0270000001", "10.00").text == first.text)
+            try await expectEqual(bank.pay("1", "0270000001", "10.00").text, first.text)
         }
     }
 
@@ -239,12 +239,12 @@ extension Cabinet {
         try await Cabinet.story(school) { cabinet in
             let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
             let check = "command=check&txn_id=1&account=0270000001"
-            #expect(try await terminal.ask(check, from: "10.8.0.1").status == .forbidden)
-            #expect(try await terminal.ask(check, from: nil).status == .forbidden)
-            #expect(try await terminal.ask(check, password: "other").status == .unauthorized)
-            #expect(try await terminal.ask(check, password: nil).status == .unauthorized)
+            try await expectEqual(terminal.ask(check, from: "10.8.0.1").status, .forbidden)
+            try await expectEqual(terminal.ask(check, from: nil).status, .forbidden)
+            try await expectEqual(terminal.ask(check, password: "other").status, .unauthorized)
+            try await expectEqual(terminal.ask(check, password: nil).status, .unauthorized)
             let other = TerminalOfTests(client: cabinet.client, partner: TerminalOfTests.partner(.osmp, name: "nobody"))
-            #expect(try await other.ask(check).status == .forbidden)
+            try await expectEqual(other.ask(check).status, .forbidden)
         }
     }
 
@@ -313,10 +313,10 @@ extension Cabinet {
             }
             for (place, child) in school.children.enumerated() {
                 let sum = kept.filter { $0.account == "027000000\(place + 1)" }.map(\.amount).total
-                #expect(try await school.account(child)?.balance == sum, "seed \(seed)")
+                try await expectEqual(school.account(child)?.balance, sum, "seed \(seed)")
             }
-            #expect(try await school.said().filter { $0 == "ledger.top-up.posted.v1" }.count == kept.count)
-            #expect(try await school.firstDifference() == nil, "seed \(seed)")
+            try await expectEqual(school.said().filter { $0 == "ledger.top-up.posted.v1" }.count, kept.count)
+            try await expect(school.firstDifference() == nil, "seed \(seed)")
         }
     }
 

@@ -37,15 +37,15 @@ import Testing
             let accountant: Browser = try await cabinet.bookkeeper()
             let root: String = "/ledger/schools/\(school.school.text)"
             let path: String = try await Self.list(235_256, for: school.october.previous, at: school)
-            #expect(try await accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
-            #expect(try await cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
-            #expect(try await accountant.get("\(path)/order.txt").status == .conflict)
+            try await expect(accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            try await expect(cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
+            try await expectEqual(accountant.get("\(path)/order.txt").status, .conflict)
             for (name, typed) in [("account", "40817810000000000000"), ("inn", "7707083893"), ("name", "")] {
                 let refused = try await accountant.post("\(path)/order", Self.order.merging([name: typed]) { $1 })
                 #expect(
                     refused.status == .unprocessableContent && refused.body.contains("id=\"\(name)-wrong\""), "\(name)")
             }
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/order", Self.order).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/order", Self.order).status, .seeOther) }
             let payer = SupplierPaymentTests.payer.merging(["kbk-compensation": "90507020210153040321"]) { $1 }
             _ = try await accountant.post("\(root)/supplier/details", payer)
             let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
@@ -59,36 +59,36 @@ import Testing
                 #expect(shown.contains("Домова Ирина Петровна") && !shown.contains("[["))
                 #expect(!shown.contains(school.masha.text) && !shown.contains("0270"), "\(page)")
             }
-            #expect(try await accountant.post("\(next)/order", Self.order).body.contains("id=\"number-wrong\""))
-            #expect(
-                try await accountant.post("\(path)/payment", ["paper": "12", "kopecks": "1"]).status
-                    == .unprocessableContent)
+            try await expect(accountant.post("\(next)/order", Self.order).body.contains("id=\"number-wrong\""))
+            try await expectEqual(
+                accountant.post("\(path)/payment", ["paper": "12", "kopecks": "1"]).status,
+                .unprocessableContent)
             for _ in 1...2 {
-                #expect(
-                    try await accountant.post("\(path)/payment", ["paper": "12", "kopecks": "235256"]).status
-                        == .seeOther)
+                try await expectEqual(
+                    accountant.post("\(path)/payment", ["paper": "12", "kopecks": "235256"]).status,
+                    .seeOther)
             }
-            #expect(try await accountant.post("\(path)/payment", ["paper": "13"]).body.contains("Это уже выплачено."))
-            #expect(try await accountant.get("\(path)/order.txt").status == .conflict)
+            try await expect(accountant.post("\(path)/payment", ["paper": "13"]).body.contains("Это уже выплачено."))
+            try await expectEqual(accountant.get("\(path)/order.txt").status, .conflict)
             // A restored Canteen tells the same month again, even under another id.
             _ = try await Self.list(235_256, for: school.october.previous, version: 2, at: school)
-            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":100000"#))
-            #expect(try await accountant.post("\(next)/payment", ["paper": "ведомость 4"]).status == .seeOther)
-            #expect(try await !accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
-            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .seeOther)
-            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
+            try await expect(accountant.get("\(root)/payouts.json").body.contains(#""total":100000"#))
+            try await expectEqual(accountant.post("\(next)/payment", ["paper": "ведомость 4"]).status, .seeOther)
+            try await expect(!accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            try await expectEqual(accountant.post("\(path)/unmarking", [:]).status, .seeOther)
+            try await expect(accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
             // A sum that corrections took back is closed without payment, and can be opened again.
             for page in [path, "\(root)/payouts"] {
-                #expect(try await accountant.get(page).body.contains("не снята ли эта сумма"))
+                try await expect(accountant.get(page).body.contains("не снята ли эта сумма"))
             }
-            #expect(try await accountant.get(path).body.contains("семья потеряет сумму дважды"))
-            #expect(try await accountant.post("\(path)/payment", ["paper": ""]).body.contains("Укажите номер платёжного"))
-            #expect(try await accountant.post("\(next)/payment", ["waived": "1"]).body.contains("Это уже выплачено."))
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/payment", ["waived": "1"]).status == .seeOther) }
-            #expect(try await accountant.get(path).body.contains("закрыта без выплаты"))
-            #expect(try await !accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
-            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .seeOther)
-            #expect(try await accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
+            try await expect(accountant.get(path).body.contains("семья потеряет сумму дважды"))
+            try await expect(accountant.post("\(path)/payment", ["paper": ""]).body.contains("Укажите номер платёжного"))
+            try await expect(accountant.post("\(next)/payment", ["waived": "1"]).body.contains("Это уже выплачено."))
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/payment", ["waived": "1"]).status, .seeOther) }
+            try await expect(accountant.get(path).body.contains("закрыта без выплаты"))
+            try await expect(!accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
+            try await expectEqual(accountant.post("\(path)/unmarking", [:]).status, .seeOther)
+            try await expect(accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
         }
     }
 
@@ -106,32 +106,32 @@ import Testing
                 by: school.mother)
             try await school.database.transaction { try ask.run(in: $0, school.outbox, at: school.now) }
             let path: String = "\(root)/payouts/\(ask.id.text)"
-            #expect(try await accountant.get("/ledger/cash-outs").body.contains(path))
+            try await expect(accountant.get("/ledger/cash-outs").body.contains(path))
             let form: String = try await accountant.get(path).body
             for value in [SupplierPaymentTests.account, "044525225"] { #expect(form.contains("value=\"\(value)\"")) }
             _ = try await accountant.post("\(root)/supplier/details", SupplierPaymentTests.payer)
             let townless: [String: String] = Self.order.merging(["city": ""]) { $1 }
-            #expect(try await accountant.post("\(path)/order", townless).status == .seeOther)
+            try await expectEqual(accountant.post("\(path)/order", townless).status, .seeOther)
             let hers: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/cash-outs").body
             #expect(hers.contains("Платёжное поручение составлено") && !hers.contains("Отозвать заявление"))
             let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
             #expect(file.contains("Сумма=300.00") && file.contains("лицевой счёт 0270000001"))
             let withdrawal: String = "/ledger/children/\(school.masha.text)/cash-outs/\(ask.id.text)/withdrawal"
-            #expect(try await cabinet.mother().post(withdrawal, [:]).body.contains("уже составила платёжное поручение"))
+            try await expect(cabinet.mother().post(withdrawal, [:]).body.contains("уже составила платёжное поручение"))
             for _ in 1...2 {
-                #expect(try await accountant.post("\(path)/payment", ["paper": "12"]).status == .seeOther)
+                try await expectEqual(accountant.post("\(path)/payment", ["paper": "12"]).status, .seeOther)
             }
-            #expect(try await accountant.post("\(path)/unmarking", [:]).status == .notFound)
+            try await expectEqual(accountant.post("\(path)/unmarking", [:]).status, .notFound)
             let account: Account? = try await school.database.read { try $0.account(of: school.masha, at: school.now) }
             #expect(account?.balance == .roubles(200) && account?.held == .zero)
-            #expect(try await accountant.get("\(root)/supplier").body.contains(#"value="13""#))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(accountant.get("\(root)/supplier").body.contains(#"value="13""#))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
     @Test("BY-04: holidays do not shorten the time for an answer") func deadline() throws {
         for (asked, due) in [("2026-11-20", "2026-11-30"), ("2026-12-29", "2027-01-14")] {
-            #expect(CashOutDeadline.due(askedOn: try #require(Day(asked))).iso == due)
+            expectEqual(CashOutDeadline.due(askedOn: try #require(Day(asked))).iso, due)
         }
     }
 
@@ -145,7 +145,7 @@ import Testing
             let form: [String: String] = Self.order.merging(["amount": "300", "way": "bank"]) { $1 }
             let refused = try await mother.post(path, form.merging(["account": "40817810000000000000"]) { $1 })
             #expect(refused.body.contains(#"id="account-wrong""#))
-            #expect(try await mother.post(path, form).status == .seeOther)
+            try await expectEqual(mother.post(path, form).status, .seeOther)
             let id: UUID = try #require(try await school.database.rows("select id from cash_out", as: UUID.self).first)
             let page: String = "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
             let shown: String = try await cabinet.bookkeeper().get(page).body
@@ -179,40 +179,40 @@ import Testing
                     "id": UUID.v7().text, "amount": amount, "number": number, "inn": "7707083893", "kpp": "770701001",
                 ]) { $1 }
             }
-            #expect(try await cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
+            try await expect(cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
             let first: [String: String] = form("200", "12")
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/orders", first).status == .seeOther) }
-            #expect(try await accountant.post("\(path)/orders", form("200", "13")).status == .unprocessableContent)
-            #expect(try await accountant.get("\(path).json").body.contains(#""left":10000"#))
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/orders", first).status, .seeOther) }
+            try await expectEqual(accountant.post("\(path)/orders", form("200", "13")).status, .unprocessableContent)
+            try await expect(accountant.get("\(path).json").body.contains(#""left":10000"#))
             let ids: [UUID] = try await school.database.rows("select id from provider_order", as: UUID.self)
             let order: String = "\(path)/orders/\(try #require(ids.first).text)"
-            #expect(try await accountant.post("\(order)/payment", [:]).status == .seeOther)
-            #expect(try await accountant.get(path).body.contains("оплачено"))
-            #expect(try await accountant.post("\(order)/cancellation", [:]).status == .seeOther)
-            #expect(try await accountant.post("\(order)/payment", [:]).status == .conflict)
-            #expect(try await accountant.get("\(path).json").body.contains(#""left":30000"#))
+            try await expectEqual(accountant.post("\(order)/payment", [:]).status, .seeOther)
+            try await expect(accountant.get(path).body.contains("оплачено"))
+            try await expectEqual(accountant.post("\(order)/cancellation", [:]).status, .seeOther)
+            try await expectEqual(accountant.post("\(order)/payment", [:]).status, .conflict)
+            try await expect(accountant.get("\(path).json").body.contains(#""left":30000"#))
             // All is paid; then the order exceeds the debt, as after a late refund.
             let list: String = "/ledger/schools/\(school.school.text)/providers"
-            #expect(try await accountant.get("/ledger/desk").body.contains(list))
-            #expect(try await accountant.get("/ledger/schools/\(school.school.text)/payouts").body.contains(list))
-            #expect(try await accountant.post("\(path)/orders", form("300", "14")).status == .seeOther)
+            try await expect(accountant.get("/ledger/desk").body.contains(list))
+            try await expect(accountant.get("/ledger/schools/\(school.school.text)/payouts").body.contains(list))
+            try await expectEqual(accountant.post("\(path)/orders", form("300", "14")).status, .seeOther)
             let whole: [UUID] = try await school.database.rows(
                 "select id from provider_order where number = 14", as: UUID.self)
             _ = try await accountant.post("\(path)/orders/\(try #require(whole.first).text)/payment", [:])
-            #expect(try await !accountant.get("/ledger/desk").body.contains(list))
+            try await expect(!accountant.get("/ledger/desk").body.contains(list))
             try await school.database.transaction { tx in
                 _ = try tx.execute("update provider_order set amount = 35709 where number = 14")
             }
-            #expect(try await accountant.get(list).body.contains("переплата: к возврату"))
-            #expect(try await accountant.get(path).body.contains("Организация вернула переплату"))
+            try await expect(accountant.get(list).body.contains("переплата: к возврату"))
+            try await expect(accountant.get(path).body.contains("Организация вернула переплату"))
             let back: [String: String] = [
                 "id": UUID.v7().text, "returned": "1", "amount": "57,09", "number": "14", "day": "20.11.2026",
             ]
             let tooMuch: [String: String] = back.merging(["amount": "57,10"]) { $1 }
-            #expect(try await accountant.post("\(path)/orders", tooMuch).status == .unprocessableContent)
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/orders", back).status == .seeOther) }
-            #expect(try await accountant.get(path).body.contains("возвращено организацией"))
-            #expect(try await accountant.get("\(path).json").body.contains(#""left":0"#))
+            try await expectEqual(accountant.post("\(path)/orders", tooMuch).status, .unprocessableContent)
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/orders", back).status, .seeOther) }
+            try await expect(accountant.get(path).body.contains("возвращено организацией"))
+            try await expect(accountant.get("\(path).json").body.contains(#""left":0"#))
         }
     }
 }

@@ -87,7 +87,7 @@ struct RecountSchool: Sendable {
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: child,
             amount: portions.map(\.price).total + .roubles(juice ? 30 : 0), kind: .personal, what: "Обед", soldAt: at,
             mealDay: day, portions: portions, benefit: MealBenefit(schoolID: books.school, grade: 4, portions: covered))
-        #expect(try await books.decide([charge], at: at).first??.state == .posted)
+        try await expectEqual(books.decide([charge], at: at).first??.state, .posted)
         return charge
     }
 

@@ -45,7 +45,7 @@ import Testing
             for back in 1...4 { try await school.eat(masha, on: today - back) }
             let accountant: Browser = try await cabinet.accountant()
             let path: String = RecountPage.address(books.school, Month(of: today))
-            #expect(try await shown(path, to: accountant).preview == nil)
+            try await expect(shown(path, to: accountant).preview == nil)
             try await school.document(of: masha, from: today - 3)
             let stale: Shown.Preview = try #require(try await shown(path, to: accountant).preview)
             try await school.document(of: masha, from: today - 4, version: 2)
@@ -53,19 +53,19 @@ import Testing
             let page: Shown = try await shown(path, to: accountant)
             let preview: Shown.Preview = try #require(page.preview)
             _ = try await accountant.post(preview.action, ["seen": preview.seen, "reason": " "])
-            #expect(try await school.paid(by: masha) == 44_000 && page.toFamilies == .roubles(352))
-            #expect(try await accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
-            #expect(try await accountant.get(path).body.contains("«Малоимущие»: бюджет доплатит 352"))
+            try await expect(school.paid(by: masha) == 44_000 && page.toFamilies == .roubles(352))
+            try await expect(accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            try await expect(accountant.get(path).body.contains("«Малоимущие»: бюджет доплатит 352"))
             let form: [String: String] = ["seen": preview.seen, "reason": "Справка <соцзащиты>"]
             for stranger in [try await cabinet.reader(cabinet.otherAccountant), try await cabinet.mother()] {
-                #expect(try await stranger.get(path).status != .ok)
-                #expect(try await stranger.post(preview.action, form).status != .seeOther)
+                try await expect(stranger.get(path).status != .ok)
+                try await expect(stranger.post(preview.action, form).status != .seeOther)
             }
-            for _ in 1...2 { #expect(try await accountant.post(preview.action, form).location == path) }
-            #expect(try await school.paid(by: masha) == 8_800)
-            #expect(try await books.said().count { $0 == MealsRecounted.name } == 1)
-            #expect(try await accountant.get(path).body.contains("Справка &lt;соцзащиты&gt;"))
-            #expect(try await !accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
+            for _ in 1...2 { try await expectEqual(accountant.post(preview.action, form).location, path) }
+            try await expectEqual(school.paid(by: masha), 8_800)
+            try await expectEqual(books.said().count { $0 == MealsRecounted.name }, 1)
+            try await expect(accountant.get(path).body.contains("Справка &lt;соцзащиты&gt;"))
+            try await expect(!accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
 
             let month: Month = Month(of: today)
             let (report, act, settlement) = try await books.database.read { tx in
@@ -79,7 +79,7 @@ import Testing
             #expect(act.rows.first?.shares.budget == .roubles(352) && act.rows.first?.shares.parents == .roubles(88))
             #expect(settlement.dueToSupplier == .roubles(440) && settlement.moved == .zero && settlement.ofOtherMonths == .zero)
             try await familyReads(in: cabinet)
-            #expect(try await books.firstDifference() == nil)
+            try await expect(books.firstDifference() == nil)
         }
     }
 
@@ -106,16 +106,16 @@ import Testing
             try await school.rate(rate, of: school.poor, version: version)
             let seen: Recount = try await school.preview()
             #expect(seen.differences.allSatisfy { $0.cause == (rate > 8_800 ? .raised : .lowered) })
-            #expect(try await school.recount(seen) == 1)
-            #expect(try await school.recount(seen) == 0)
-            #expect(try await school.paid(by: masha) == family * 10)
-            #expect(try await books.account(masha)?.spentToday.kopecks == family)
+            try await expectEqual(school.recount(seen), 1)
+            try await expectEqual(school.recount(seen), 0)
+            try await expectEqual(school.paid(by: masha), family * 10)
+            try await expectEqual(books.account(masha)?.spentToday.kopecks, family)
         }
         try await school.document(of: masha, from: today - 30, ended: true, version: 2)
         try await school.recount()
-        #expect(try await books.account(masha)?.balance == .roubles(-100))
-        #expect(try await school.paid(by: school.poor, for: masha) == 0)
-        #expect(try await books.firstDifference() == nil)
+        try await expectEqual(books.account(masha)?.balance, .roubles(-100))
+        try await expectEqual(school.paid(by: school.poor, for: masha), 0)
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("SM-12: a closed month stays, and its correction stands in the first open one, for a pupil who has moved too")
@@ -128,8 +128,8 @@ import Testing
         let signed: [SupplierAct.Row] = try await books.database.read { try $0.supplierAct(of: books.school, month: october).rows }
         try await school.place(masha, at: .v7(), since: october.first + 21, version: 3)
         try await school.document(of: masha, from: october.first)
-        #expect(try await school.recount() == 1)
-        #expect(try await school.paid(by: masha) == 33_000 - 17_600)
+        try await expectEqual(school.recount(), 1)
+        try await expectEqual(school.paid(by: masha), 33_000 - 17_600)
         let (closed, open, report) = try await books.database.read { tx in
             try (
                 tx.supplierAct(of: books.school, month: october).rows, tx.supplierAct(of: books.school, month: october.next).rows,
@@ -140,7 +140,7 @@ import Testing
         #expect(open.map(\.key.corrected) == [october.first] && open.first?.count == 0)
         #expect(open.first?.shares.amount == .zero && open.first?.shares.budget == .roubles(176))
         #expect(report.corrections.map(\.childDays) == [1, 1] && report.own.isEmpty)
-        #expect(try await books.firstDifference() == nil)
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("SM-3: the budget keeps paying for a meal of the day of a move, and gets back those of later days")
@@ -163,13 +163,13 @@ import Testing
         try await school.document(of: masha, from: today - 1)
         try await school.recount()
         try await school.refund(refunded, .roubles(30))
-        #expect(try await school.paid(by: masha) == 2_200)
+        try await expectEqual(school.paid(by: masha), 2_200)
         try await school.refund(refunded, .roubles(80))
         try await books.withdraw([reversed])
-        #expect(try await school.paid(by: masha) == 0)
-        #expect(try await school.paid(by: school.poor, for: masha) == 0)
-        #expect(try await school.preview().differences.isEmpty)
-        #expect(try await books.firstDifference() == nil)
+        try await expectEqual(school.paid(by: masha), 0)
+        try await expectEqual(school.paid(by: school.poor, for: masha), 0)
+        try await expect(school.preview().differences.isEmpty)
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("AC-12, BY-02: the books refuse a refund that overlooks a correction") func overlooked() async throws {
@@ -183,7 +183,7 @@ import Testing
             refund: .init(chargeID: charge.chargeID, saleID: charge.saleID, purchase: .personal, device: nil),
             legs: [.meals(account, charge.amount), .organisation(OrganisationAccount.supplier.id(of: books.school), -charge.amount)])
         await #expect(throws: PostgresError.self) { try await books.database.transaction { try $0.post(asCharged, at: books.now) } }
-        #expect(try await school.paid(by: masha) == 2_200)
+        try await expectEqual(school.paid(by: masha), 2_200)
     }
 
     @Test("AC-08: the family gets money back before its subsidy, and pays after it") func subsidies() async throws {
@@ -196,10 +196,10 @@ import Testing
         for (version, isWithdrawn, family, left) in [(1, false, 0, 2_800), (2, true, 6_000, 0)] as [(Int64, Bool, Int64, Int64)] {
             try await school.document(of: masha, from: today, ended: isWithdrawn, version: version)
             try await school.recount()
-            #expect(try await school.paid(by: masha) == family)
-            #expect(try await books.database.rows("select balance from subsidy", as: Int64.self) == [left])
+            try await expectEqual(school.paid(by: masha), family)
+            try await expectEqual(books.database.rows("select balance from subsidy", as: Int64.self), [left])
         }
-        #expect(try await books.firstDifference() == nil)
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("SM-3: a meal passes to a category by grade, and an erased child is left as he is") func otherCategory() async throws {
@@ -210,12 +210,12 @@ import Testing
         }
         try await books.database.transaction { try WhenChildIsForgotten.react(to: books.egor, in: $0, books.outbox, at: books.now) }
         try await school.rate(8_800, of: school.primary)
-        #expect(try await school.preview().differences.map(\.cause) == [.reassigned])
+        try await expectEqual(school.preview().differences.map(\.cause), [.reassigned])
         try await school.recount()
-        #expect(try await school.paid(by: school.primary, for: masha) == 8_800)
-        #expect(try await school.paid(by: school.poor, for: masha) == 0)
-        #expect(try await school.paid(by: books.egor) == 2_200)
-        #expect(try await books.firstDifference() == nil)
+        try await expectEqual(school.paid(by: school.primary, for: masha), 8_800)
+        try await expectEqual(school.paid(by: school.poor, for: masha), 0)
+        try await expectEqual(school.paid(by: books.egor), 2_200)
+        try await expect(books.firstDifference() == nil)
     }
 
     @Test("AC-12, SM-4: of «lunch and juice» the refund that names the lunch leaves the juice to the family")
@@ -233,21 +233,21 @@ import Testing
             }
             let mother: Browser = try await cabinet.mother()
             let path: String = "/ledger/children/\(masha.text)/charges/\(charge.chargeID.text)/refund"
-            #expect(try await mother.get(path).body.contains("Товары буфета"))
+            try await expect(mother.get(path).body.contains("Товары буфета"))
             let form: [String: String] = ["id": UUID.v7().text, "line": "0", "amount": "", "reason": "Не обедала"]
-            for _ in 1...2 { #expect(try await mother.post(path, form).location == path) }
+            for _ in 1...2 { try await expectEqual(mother.post(path, form).location, path) }
             let waiting: String = try await mother.get(path).body.replacing("\u{A0}", with: " ")
             #expect(waiting.contains("88 ₽") && waiting.contains("за: обед"))
             let requests: [UUID] = try await books.database.rows("select id from refund_request", as: UUID.self)
             let decision: DecideRefund = DecideRefund(id: try #require(requests.first), child: masha, refusal: nil, by: books.accountant)
             try await books.database.transaction { try decision.run(in: $0, books.outbox, at: books.now) }
-            #expect(try await school.paid(by: masha) == 3_000 && requests.count == 1)
-            #expect(try await school.paid(by: school.poor, for: masha) == 0)
-            #expect(try await books.account(masha)?.spentToday == .roubles(30))
-            #expect(try await school.preview().differences.isEmpty)
+            try await expect(school.paid(by: masha) == 3_000 && requests.count == 1)
+            try await expectEqual(school.paid(by: school.poor, for: masha), 0)
+            try await expectEqual(books.account(masha)?.spentToday, .roubles(30))
+            try await expect(school.preview().differences.isEmpty)
             let act: SupplierAct = try await books.database.read { try $0.supplierAct(of: books.school, month: Month(of: today)) }
             #expect(act.rows.map(\.key.subject) == [.buffet] && act.total == .roubles(30))
-            #expect(try await books.firstDifference() == nil)
+            try await expect(books.firstDifference() == nil)
         }
     }
 }

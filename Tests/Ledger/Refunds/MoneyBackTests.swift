@@ -37,13 +37,13 @@ import Testing
     func confirmed() async throws {
         let charge = try await sold(100)
         let id = try await ask(charge, 60)
-        #expect(try await school.account(school.masha)?.balance == .roubles(400))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(400))
         for _ in 1...3 { try await decide(id, school.masha) }
         let account = try #require(try await school.account(school.masha))
         #expect(account.balance == .roubles(460))
         #expect(account.spentToday == .roubles(40))
-        #expect(try await school.said().filter { $0 == RefundPosted.name }.count == 1)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.said().filter { $0 == RefundPosted.name }.count, 1)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("D-01: a refund on a later day gives money back, not the limit of that day")
@@ -55,7 +55,7 @@ import Testing
         let account = try #require(try await school.account(school.masha, at: tomorrow))
         #expect(account.spentToday == .roubles(50))
         #expect(account.balance == .roubles(450))
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-12: refunds of a charge never exceed it, nobody confirms his own, one request of a charge waits at a time")
@@ -72,8 +72,8 @@ import Testing
         try await decide(first, school.masha)
         await #expect(throws: RefundRefused.tooMuch(.roubles(30))) { try await ask(charge, 31) }
         try await decide(try await ask(charge, 30), school.masha)
-        #expect(try await school.account(school.masha)?.balance == .roubles(500))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-12: an id that means a movement already is refused when it is asked for, and when it was taken meanwhile; nothing is given back twice")
@@ -86,8 +86,8 @@ import Testing
         await #expect(throws: RefundRefused.idTaken) { try await decide(id, school.masha) }
         try await decide(id, school.masha, refusal: "Номер занят")
         try await decide(try await ask(charge, 10), school.masha)
-        #expect(try await school.account(school.masha)?.balance == .roubles(410))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(410))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-12: a refused request moves nothing and says why; the next one may be asked")
@@ -97,9 +97,9 @@ import Testing
         await #expect(throws: RefundRefused.noReason) { try await decide(id, school.masha, refusal: "") }
         try await decide(id, school.masha, refusal: "Обед съеден")
         try await decide(id, school.masha)
-        #expect(try await school.account(school.masha)?.balance == .roubles(400))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(400))
         _ = try await ask(charge, 100)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a charge withdrawn after a refund gives back only the rest, and a withdrawn one is not refunded", arguments: [40, 100])
@@ -110,10 +110,10 @@ import Testing
         // Whoever repeats the charge hears the same sum as whoever withdrew it.
         let repeated = try await school.decide([charge, school.charge(school.masha, 1), charge])
         for outcome in withdrawn + [repeated[0], repeated[2]] { #expect(outcome?.amount == .roubles(100 - refunded) && outcome?.state == .reversed) }
-        #expect(try await school.account(school.masha)?.balance == .roubles(499))
-        #expect(try await school.account(school.masha)?.spentToday == .roubles(1))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(499))
+        try await expectEqual(school.account(school.masha)?.spentToday, .roubles(1))
         await #expect(throws: RefundRefused.noCharge) { try await ask(charge, 1) }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-01: a refund confirmed while the charge is withdrawn: the money is back once", arguments: UInt64(1)...5)
@@ -132,8 +132,8 @@ import Testing
             }
             try await group.waitForAll()
         }
-        #expect(try await school.account(school.masha)?.balance == .roubles(500))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(500))
+        try await expect(school.firstDifference() == nil)
     }
 }
 
@@ -179,14 +179,14 @@ import Testing
         try await school.open()
         try await school.topUp(school.masha, 500)
         let id = try await ask(school.masha, 450, way: way)
-        #expect(try await school.account(school.masha)?.available == .roubles(50))
-        #expect(try await school.decide([school.charge(school.masha, 51)]).first??.answer == .ended(.declined, .notEnoughMoney))
+        try await expectEqual(school.account(school.masha)?.available, .roubles(50))
+        try await expectEqual(school.decide([school.charge(school.masha, 51)]).first??.answer, .ended(.declined, .notEnoughMoney))
         await #expect(throws: TransferRefused.notEnough(.roubles(50))) { try await school.move(school.masha, school.egor, 51) }
         for _ in 1...2 { try await end(id, .paid(paper: "РКО-7")) }
         await #expect(throws: CashOutRefused.hasEnded) { try await end(id, .refused("Нет")) }
         let account = try #require(try await school.account(school.masha))
         #expect(account.balance == .roubles(50) && account.held == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: refused or taken back, the money is free again", arguments: [EndCashOut.End.refused("Нет заявления"), .withdrawn])
@@ -195,9 +195,9 @@ import Testing
         try await school.topUp(school.masha, 500)
         let id = try await ask(school.masha, 500)
         try await end(id, how)
-        #expect(try await school.account(school.masha)?.available == .roubles(500))
+        try await expectEqual(school.account(school.masha)?.available, .roubles(500))
         _ = try await ask(school.masha, 100)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: nothing is held that is not there, one request waits at a time, another school's accountant finds none")
@@ -213,7 +213,7 @@ import Testing
         await #expect(throws: CashOutRefused.waitsAlready) { try await ask(school.masha, 1) }
         await #expect(throws: CashOutRefused.noRequest) { try await end(id, .paid(paper: "1"), school: .v7()) }
         await #expect(throws: CashOutRefused.noPaper) { try await end(id, .paid(paper: "")) }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: a request whose id was taken by another movement is told so and can be refused; nothing is paid by it")
@@ -230,8 +230,8 @@ import Testing
         let second = TopUpAtDesk(id: other, child: school.egor, amount: .roubles(7), receipt: "R-2", by: school.accountant)
         try await school.database.transaction { [outbox = school.outbox, now = school.now] in _ = try second.run(in: $0, outbox, at: now) }
         await #expect(throws: CashOutRefused.repeatedWithOtherContents) { _ = try await ask(school.masha, 1, id: other) }
-        #expect(try await school.account(school.masha)?.available == .roubles(100))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.available, .roubles(100))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: a sale without a connection may eat what was held; then nothing is paid that is not there")
@@ -242,8 +242,8 @@ import Testing
         try await school.decide([school.charge(school.masha, 30, offline: school.today)])
         await #expect(throws: CashOutRefused.noLongerThere(.roubles(70))) { try await end(id, .paid(paper: "1")) }
         try await end(id, .refused("Меньше, чем просили"))
-        #expect(try await school.account(school.masha)?.available == .roubles(70))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.available, .roubles(70))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("BY-04: requests are answered within ten days")
@@ -270,7 +270,7 @@ import Testing
         }
         let (balance, free, held) = try #require(lowest)
         #expect(balance >= .zero && free >= .zero && held >= .zero, "seed \(seed)")
-        #expect(try await school.firstDifference() == nil, "seed \(seed)")
+        try await expect(school.firstDifference() == nil, "seed \(seed)")
     }
 
     private func step(_ dice: inout SeededGenerator) async throws {

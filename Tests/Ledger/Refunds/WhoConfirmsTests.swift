@@ -47,21 +47,21 @@ import Testing
             let root: String = "/ledger/schools/\(school.school.text)"
             let desk: String = try await accountant.get("/ledger/desk").body
             #expect(desk.contains(#"Заявления на возврат</span> <span class="tag tag--wait">1<"#))
-            #expect(try await director.get(root + "/today/line").body.contains(#"<span class="big">2</span>"#))
-            #expect(try await director.get("/ledger/refunds/waiting").body.contains("Заявления на возврат: 2"))
+            try await expect(director.get(root + "/today/line").body.contains(#"<span class="big">2</span>"#))
+            try await expect(director.get("/ledger/refunds/waiting").body.contains("Заявления на возврат: 2"))
 
             let ofMasha: String = "/ledger/children/\(school.masha.text)/refunds/\(own.text)/confirmation"
             let ofEgor: String = "\(root)/refunds/\(mothers.text)/confirmation"
-            #expect(try await accountant.post(ofMasha).status == .unprocessableContent)
-            #expect(try await cabinet.reader(cabinet.otherAccountant).post(ofEgor).status == .notFound)
-            #expect(try await accountant.get("/ledger/refunds").body.contains(ofEgor))
-            #expect(try await accountant.post(ofEgor).status == .seeOther)
-            #expect(try await director.post(ofMasha).status == .seeOther)
+            try await expectEqual(accountant.post(ofMasha).status, .unprocessableContent)
+            try await expectEqual(cabinet.reader(cabinet.otherAccountant).post(ofEgor).status, .notFound)
+            try await expect(accountant.get("/ledger/refunds").body.contains(ofEgor))
+            try await expectEqual(accountant.post(ofEgor).status, .seeOther)
+            try await expectEqual(director.post(ofMasha).status, .seeOther)
             for child in [school.masha, school.egor] {
-                #expect(try await school.account(child)?.balance == .roubles(100))
+                try await expectEqual(school.account(child)?.balance, .roubles(100))
             }
-            #expect(try await !director.get("/ledger/refunds/waiting").body.contains("<p"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(!director.get("/ledger/refunds/waiting").body.contains("<p"))
+            try await expect(school.firstDifference() == nil)
         }
     }
 }

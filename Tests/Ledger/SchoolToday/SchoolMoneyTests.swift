@@ -35,9 +35,9 @@ import Testing
             #expect(line.contains(">160") && line.contains("Долгов нет.") && !line.contains(" hidden>") && !line.contains("<html"))
             let page = try await head.get(address).body
             #expect(page.contains(">160") && !page.contains("[[") && !page.contains("I44F2EUE") && !page.contains("0270\u{a0}000"))
-            #expect(try await cabinet.accountant().get("/ledger/settlement.json").body.contains(#""dueToSupplier":16000"#))
-            #expect(try await cabinet.mother().get(address).status == .notFound)
-            #expect(try await head.get("/ledger/children/\(school.masha.text)/statement").status == .notFound)
+            try await expect(cabinet.accountant().get("/ledger/settlement.json").body.contains(#""dueToSupplier":16000"#))
+            try await expectEqual(cabinet.mother().get(address).status, .notFound)
+            try await expectEqual(head.get("/ledger/children/\(school.masha.text)/statement").status, .notFound)
         }
     }
 }

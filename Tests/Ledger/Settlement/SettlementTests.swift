@@ -81,7 +81,7 @@ import Testing
             #expect(settlement.closing > .zero)
         }
         // What the pupil ate before he moved stays with the supplier who served it.
-        #expect(try await month("2026-10").dueToSupplier == .roubles(24))
+        try await expectEqual(month("2026-10").dueToSupplier, .roubles(24))
     }
 
     @Test("What was booked for meals on a day is told when it has changed, and once more when the day is over")
@@ -92,14 +92,14 @@ import Testing
         try await school.decide([bun, lunch])
         try await school.withdraw([bun])
         let days = PublishBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        #expect(try await days.tell(at: school.now + 60) == 1)
-        #expect(try await days.tell(at: school.now + 120) == 0)
-        #expect(try await days.tell(at: school.now + 86_400) == 1)
-        #expect(try await days.tell(at: school.now + 86_460) == 0)
+        try await expectEqual(days.tell(at: school.now + 60), 1)
+        try await expectEqual(days.tell(at: school.now + 120), 0)
+        try await expectEqual(days.tell(at: school.now + 86_400), 1)
+        try await expectEqual(days.tell(at: school.now + 86_460), 0)
         let told = try await school.database.read { try PublishBookedDays.told(after: nil, limit: 9, in: $0) }
         #expect(told.map(\.count) == [1] && told.map(\.amount) == [.roubles(128)] && told.map(\.version) == [2])
         #expect(told.first?.until == SchoolZone.moscow.start(of: school.today + 1))
-        #expect(try await school.said().filter { $0 == DayBooked.name }.count == 2)
+        try await expectEqual(school.said().filter { $0 == DayBooked.name }.count, 2)
     }
 
     @Test("Each movement behind a day's sum is named once, in pages; a day that is over begins anew when one was written late")
@@ -116,9 +116,9 @@ import Testing
             try await school.database.rows("select body from outbox where type = \(ChargesBooked.name) order by seq", as: Data.self)
                 .flatMap { try EventCoding.decoder.decode(Letter.self, from: $0).data.charges }
         }
-        #expect(try await list.nameNext() == nil)
+        try await expect(list.nameNext() == nil)
         _ = try await days.tell(at: school.now + 60)
-        for count in [4, 2, nil] as [Int?] { #expect(try await list.nameNext(4) == count) }
+        for count in [4, 2, nil] as [Int?] { try await expectEqual(list.nameNext(4), count) }
         let told = try await named()
         #expect(Set(told.map(\.movementID)).count == 6 && told.map(\.amount).total == .roubles(130))
         #expect(told.filter { $0.chargeID == charges[1].chargeID }.map(\.amount).total == .zero)
@@ -126,8 +126,8 @@ import Testing
 
         try await school.decide([school.charge(school.masha, 60)], at: school.now - 30)
         _ = try await days.tell(at: school.now + 86_400)
-        #expect(try await list.round() == 7)
-        #expect(try await list.round() == 0)
+        try await expectEqual(list.round(), 7)
+        try await expectEqual(list.round(), 0)
         let all = try await named()
         #expect(all.count == 13 && Set(all.map(\.movementID)).count == 7)
         let period = DateInterval(start: school.now - 60, duration: 120)
@@ -148,10 +148,10 @@ import Testing
                 #expect(page.body.contains(text), "\(text)")
             }
             #expect(!page.body.contains("{{") && !page.body.contains("[["))
-            #expect(try await accountant.get("/ledger/settlement.json").body.contains(#""dueToSupplier":12800"#))
-            #expect(try await accountant.get("/ledger/settlement.xlsx").status == .ok)
-            #expect(try await accountant.get("/ledger/settlement?school=\(UUID.v7().text)").status == .notFound)
-            #expect(try await cabinet.mother().get("/ledger/settlement").status == .notFound)
+            try await expect(accountant.get("/ledger/settlement.json").body.contains(#""dueToSupplier":12800"#))
+            try await expectEqual(accountant.get("/ledger/settlement.xlsx").status, .ok)
+            try await expectEqual(accountant.get("/ledger/settlement?school=\(UUID.v7().text)").status, .notFound)
+            try await expectEqual(cabinet.mother().get("/ledger/settlement").status, .notFound)
         }
     }
 }

@@ -36,11 +36,11 @@ extension SchoolOfTests {
     func career() async throws {
         try await school.open()
         let second: UUID = .v7()
-        #expect(try await school.employ(teacher, at: []) == nil)
+        try await expect(school.employ(teacher, at: []) == nil)
         let opened: Account = try #require(try await school.employ(teacher, at: [school.school], version: 2))
         #expect(opened.isStaff && opened.isOpen)
         try await school.topUp(teacher, 300)
-        #expect(try await school.employ(teacher, at: [second, school.school], version: 3)?.schoolID == school.school)
+        try await expectEqual(school.employ(teacher, at: [second, school.school], version: 3)?.schoolID, school.school)
         let lunch: Charge = Charge(
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: teacher, amount: .roubles(100), kind: .personal,
             what: "Обед", soldAt: school.now, schoolID: second)
@@ -57,20 +57,20 @@ extension SchoolOfTests {
         }
         #expect(acts == [.zero, .roubles(100)])
 
-        #expect(try await school.employ(teacher, at: [second], version: 4)?.schoolID == second)
+        try await expectEqual(school.employ(teacher, at: [second], version: 4)?.schoolID, second)
         let closed: Account = try #require(try await school.employ(teacher, at: [], version: 5))
         #expect(!closed.isOpen && closed.balance == .roubles(200) && closed.schoolID == second)
-        #expect(try await school.employ(teacher, at: [second], version: 4) == closed)
-        #expect(try await school.decide([school.charge(teacher, 10)]).first??.answer == .ended(.declined, .accountClosed))
+        try await expectEqual(school.employ(teacher, at: [second], version: 4), closed)
+        try await expectEqual(school.decide([school.charge(teacher, 10)]).first??.answer, .ended(.declined, .accountClosed))
         let back: Account = try #require(try await school.employ(teacher, at: [school.school], version: 6))
         #expect(back.isOpen && back.balance == .roubles(200) && back.number == opened.number)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("A pupil who is given a role keeps the account that his family sees") func pupil() async throws {
         try await school.open()
         let before: Account? = try await school.account(school.masha)
-        #expect(try await school.employ(school.masha, at: [.v7()]) == before)
+        try await expectEqual(school.employ(school.masha, at: [.v7()]), before)
     }
 
     @Test("A staff number has ten digits and fails the check of a pupil's", arguments: Seeds.of(UInt64(1)...4))
@@ -95,9 +95,9 @@ extension SchoolOfTests {
             try await school.employ(cabinet.classTeacher, at: [school.school])
             let accountant: Browser = try await cabinet.bookkeeper()
             let path: String = "/ledger/schools/\(school.school.text)/staff-accounts/\(account.number)"
-            #expect(try await accountant.get("/ledger/desk?code=\(account.number)").body.contains("\(path)/top-ups"))
+            try await expect(accountant.get("/ledger/desk?code=\(account.number)").body.contains("\(path)/top-ups"))
             let form: [String: String] = ["id": UUID.v7().text, "amount": "500", "receipt": "С-1"]
-            for _ in 1...2 { #expect(try await accountant.post("\(path)/top-ups", form).status == .seeOther) }
+            for _ in 1...2 { try await expectEqual(accountant.post("\(path)/top-ups", form).status, .seeOther) }
             try await school.decide([school.charge(teacher, 128, what: "Суп с клёцками")])
 
             let own: Browser = try await cabinet.reader(teacher, sections: ["my-account"])
@@ -106,20 +106,20 @@ extension SchoolOfTests {
                 #expect(!page.body.contains("[[") && !page.body.contains("/canteen/children/"))
             }
             let topUp: String = "/ledger/children/\(teacher.text)/top-up"
-            #expect(try await own.get(topUp).body.contains("/ledger/my-account"))
-            #expect(try await own.get("/ledger/children/\(teacher.text)/auto-top-up").status == .notFound)
+            try await expect(own.get(topUp).body.contains("/ledger/my-account"))
+            try await expectEqual(own.get("/ledger/children/\(teacher.text)/auto-top-up").status, .notFound)
             let family: String = try await own.get("/ledger/money.json").body
             #expect(family.contains("0270000003") && !family.contains(account.number))
 
             let colleague: Browser = try await cabinet.reader(cabinet.classTeacher)
             for stranger in try await [colleague, cabinet.mother(), cabinet.reader(cabinet.otherAccountant)] {
-                #expect(try await stranger.get(path).status == .notFound)
-                #expect(try await stranger.get(topUp).status == .notFound)
-                #expect(try await stranger.post("\(path)/top-ups", form).status == .notFound)
+                try await expectEqual(stranger.get(path).status, .notFound)
+                try await expectEqual(stranger.get(topUp).status, .notFound)
+                try await expectEqual(stranger.post("\(path)/top-ups", form).status, .notFound)
             }
             let ofPupil: String = "/ledger/schools/\(school.school.text)/staff-accounts/0270000001"
-            #expect(try await accountant.get(ofPupil).status == .notFound)
-            #expect(try await !accountant.get("/ledger/refunds").body.contains("Суп с клёцками"))
+            try await expectEqual(accountant.get(ofPupil).status, .notFound)
+            try await expect(!accountant.get("/ledger/refunds").body.contains("Суп с клёцками"))
             let others: [Account] = try await school.database.read {
                 try $0.pupilsAccounts(.typed(account.number), at: school.now)
             }
@@ -136,18 +136,18 @@ extension SchoolOfTests {
             try await school.employ(teacher, at: [], version: 2)
             let accountant: Browser = try await cabinet.bookkeeper()
             for list in ["/ledger/leavers", "/ledger/cash-outs"] {
-                #expect(try await !accountant.get(list).body.contains(number.spacedNumber), "\(list)")
+                try await expect(!accountant.get(list).body.contains(number.spacedNumber), "\(list)")
             }
             let waiting: String = "Бывшие сотрудники с остатком или долгом"
-            #expect(try await accountant.get("/ledger/desk").body.contains(waiting))
-            #expect(try await accountant.get("/ledger/leavers?code=\(number)").body.contains("Выплатить остаток"))
+            try await expect(accountant.get("/ledger/desk").body.contains(waiting))
+            try await expect(accountant.get("/ledger/leavers?code=\(number)").body.contains("Выплатить остаток"))
             let paid: Browser.Seen = try await accountant.post(
                 "/ledger/schools/\(school.school.text)/leavers/payouts",
                 ["id": UUID.v7().text, "code": number, "amount": "250", "way": "cashDesk", "paper": "РКО-1"])
             #expect(paid.status == .seeOther)
-            #expect(try await school.account(teacher)?.balance == .zero)
-            #expect(try await !accountant.get("/ledger/desk").body.contains(waiting))
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(school.account(teacher)?.balance, .zero)
+            try await expect(!accountant.get("/ledger/desk").body.contains(waiting))
+            try await expect(school.firstDifference() == nil)
         }
     }
 }

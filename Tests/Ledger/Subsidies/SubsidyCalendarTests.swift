@@ -53,7 +53,7 @@ extension SchoolOfTests {
     /// Masha's and Egor's subsidies in roubles, so many days from now.
     private func balances(after days: Int) async throws -> [Int64] {
         _ = try await AccrueSubsidies.bringUpToDate(school.database, at: school.now + Double(days) * 86_400)
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
         return try await school.database.read { [school] tx in
             try [school.masha, school.egor].flatMap { try tx.subsidies(.child($0)) }.map { $0.balance.kopecks / 100 }
         }
@@ -63,32 +63,32 @@ extension SchoolOfTests {
     func accruals() async throws {
         try await open()
         try await publish(1, off: [3, 4], sixDay: [1])
-        #expect(try await balances(after: 3) == [200, 100])
+        try await expectEqual(balances(after: 3), [200, 100])
         _ = try await school.database.transaction { [school] in
             try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2026-11-24,tue,Лагерь"), of: school.school)
         }
-        #expect(try await balances(after: 4) == [300, 200])
+        try await expectEqual(balances(after: 4), [300, 200])
     }
 
     @Test("AC-08: a calendar that changes afterwards moves each day's money once, there and back; what paid for a meal stays")
     func afterwards() async throws {
         try await open()
         try await school.decide([school.charge(school.egor, 40, .collective)])
-        #expect(try await balances(after: 1) == [100, 60])
+        try await expectEqual(balances(after: 1), [100, 60])
         for version: Int64 in 1...2 {
             try await publish(version, working: [1])
-            #expect(try await balances(after: 1) == [200, 160])
+            try await expectEqual(balances(after: 1), [200, 160])
         }
         for version: Int64 in 3...4 {
             try await publish(version, off: [0])
-            #expect(try await balances(after: 1) == [0, 60])
+            try await expectEqual(balances(after: 1), [0, 60])
         }
         try await publish(5, working: [1])
-        #expect(try await balances(after: 1) == [200, 160])
+        try await expectEqual(balances(after: 1), [200, 160])
         // More than a week later these days stay as they are.
         let later = try await balances(after: 9)
         try await publish(6, off: [0])
-        #expect(try await balances(after: 9) == later)
+        try await expectEqual(balances(after: 9), later)
     }
 
     @Test("The forecast of a balance counts a lunch for school days only")

@@ -91,11 +91,11 @@ import Testing
         let outcome = try #require(try await school.decide([school.charge(school.masha, 150, .collective)]).first ?? nil)
         #expect(outcome.answer == .ended(.posted, nil))
         #expect(outcome.account?.balance == .roubles(480))
-        #expect(try await balance(sooner) == .zero)
-        #expect(try await balance(later) == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(balance(sooner), .zero)
+        try await expectEqual(balance(later), .zero)
+        try await expect(school.firstDifference() == nil)
         try await school.withdraw([school.charge(school.masha, 150, .collective)])
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-11: a lunch wholly paid by a subsidy needs no own money, and leaves no line of nothing")
@@ -103,8 +103,8 @@ import Testing
         try await school.open()
         let id = try await grant(school.masha, 128)
         let lunch = school.charge(school.masha, 128, .collective)
-        #expect(try await school.decide([lunch]).first??.answer == .ended(.posted, nil))
-        #expect(try await school.account(school.masha)?.balance == .zero)
+        try await expectEqual(school.decide([lunch]).first??.answer, .ended(.posted, nil))
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
         let second = try #require(try await school.decide([school.charge(school.masha, 128, .collective)]).first ?? nil)
         #expect(second.answer == .ended(.declined, .notEnoughMoney))
         #expect(second.available == .zero)
@@ -113,8 +113,8 @@ import Testing
         }
         #expect(statement.lines.map(\.amount) == [.roubles(128), .zero])
         try await school.withdraw([lunch])
-        #expect(try await balance(id) == .roubles(128))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(balance(id), .roubles(128))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-08: a subsidy for meals with the class pays for nothing else; one for anything does; the limit counts the whole purchase")
@@ -127,11 +127,11 @@ import Testing
         let forAll = try await grant(school.egor, 128, purpose: .any)
         let answers = try await school.decide([school.charge(school.masha, 60), school.charge(school.egor, 60), school.charge(school.egor, 30)])
         #expect(answers.map { $0?.answer } == [.ended(.posted, nil), .ended(.posted, nil), .ended(.declined, .dailyLimit)])
-        #expect(try await school.account(school.masha)?.balance == .roubles(40))
-        #expect(try await school.account(school.egor)?.balance == .roubles(100))
-        #expect(try await balance(forClass) == .roubles(128))
-        #expect(try await balance(forAll) == .roubles(68))
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(40))
+        try await expectEqual(school.account(school.egor)?.balance, .roubles(100))
+        try await expectEqual(balance(forClass), .roubles(128))
+        try await expectEqual(balance(forAll), .roubles(68))
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-08: each day counts once, however often and by how many the job looks; what is left goes back when the term ends")
@@ -139,26 +139,26 @@ import Testing
         try await school.open()
         // Friday; school days after it: 23 to 26 November.
         let id = try await grant(school.masha, 100, until: 6)
-        #expect(try await balance(id) == .roubles(100))
+        try await expectEqual(balance(id), .roubles(100))
         let changed = try await withThrowingTaskGroup(of: Int.self) { group in
             for _ in 1...4 { group.addTask { try await bringUpToDate(days: 4) } }
             return try await group.reduce(0, +)
         }
         #expect(changed == 1)
-        #expect(try await balance(id) == .roubles(300))
-        #expect(try await bringUpToDate(days: 4) == 0)
-        #expect(try await bringUpToDate(days: 6) == 1)
-        #expect(try await balance(id) == .roubles(500))
-        #expect(try await bringUpToDate(days: 7) == 1)
-        #expect(try await bringUpToDate(days: 8) == 0)
-        #expect(try await balance(id) == .zero)
+        try await expectEqual(balance(id), .roubles(300))
+        try await expectEqual(bringUpToDate(days: 4), 0)
+        try await expectEqual(bringUpToDate(days: 6), 1)
+        try await expectEqual(balance(id), .roubles(500))
+        try await expectEqual(bringUpToDate(days: 7), 1)
+        try await expectEqual(bringUpToDate(days: 8), 0)
+        try await expectEqual(balance(id), .zero)
         let municipality = OrganisationAccount.municipality.id(of: school.school)
         let kept = try await school.database.read {
             try $0.first("select coalesce(sum(amount), 0)::bigint from entry where account_id = \(municipality)", as: Money.self)
         }
         #expect(kept == .zero)
-        #expect(try await school.decide([school.charge(school.masha, 1, .collective)], at: school.now + 7 * 86_400).first??.state == .declined)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(school.decide([school.charge(school.masha, 1, .collective)], at: school.now + 7 * 86_400).first??.state, .declined)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-12, AC-08: a refund gives own money back first, then the subsidy's, also to one that has ended, and that goes on to the municipality")
@@ -168,18 +168,18 @@ import Testing
         let id = try await grant(school.masha, 100, .once, until: 0)
         let lunch = school.charge(school.masha, 150, .collective)
         try await school.decide([lunch])
-        #expect(try await school.account(school.masha)?.balance == .roubles(50))
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(50))
         try await refund(lunch, 70)
-        #expect(try await school.account(school.masha)?.balance == .roubles(100))
-        #expect(try await balance(id) == .roubles(20))
-        #expect(try await bringUpToDate(days: 1) == 1)
-        #expect(try await balance(id) == .zero)
+        try await expectEqual(school.account(school.masha)?.balance, .roubles(100))
+        try await expectEqual(balance(id), .roubles(20))
+        try await expectEqual(bringUpToDate(days: 1), 1)
+        try await expectEqual(balance(id), .zero)
         try await refund(lunch, 80)
-        #expect(try await balance(id) == .roubles(80))
-        #expect(try await school.decide([school.charge(school.masha, 101, .collective)], at: school.now + 86_400).first??.state == .declined)
-        #expect(try await bringUpToDate(days: 1) == 1)
-        #expect(try await balance(id) == .zero)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(balance(id), .roubles(80))
+        try await expectEqual(school.decide([school.charge(school.masha, 101, .collective)], at: school.now + 86_400).first??.state, .declined)
+        try await expectEqual(bringUpToDate(days: 1), 1)
+        try await expectEqual(balance(id), .zero)
+        try await expect(school.firstDifference() == nil)
     }
 
     private func refund(_ charge: Charge, _ roubles: Int64) async throws {
@@ -204,14 +204,14 @@ import Testing
         try await grant(school.egor, 100, certificate: "17")
         let end = EndSubsidy(id: id, school: school.school, by: school.accountant)
         for _ in 1...2 { try await school.database.transaction { [now = school.now] in try end.run(in: $0, at: now) } }
-        #expect(try await balance(id) == .zero)
-        #expect(try await school.decide([school.charge(school.masha, 1, .collective)]).first??.state == .declined)
-        #expect(try await bringUpToDate(days: 3) == 1)
+        try await expectEqual(balance(id), .zero)
+        try await expectEqual(school.decide([school.charge(school.masha, 1, .collective)]).first??.state, .declined)
+        try await expectEqual(bringUpToDate(days: 3), 1)
         let elsewhere = EndSubsidy(id: id, school: .v7(), by: school.accountant)
         await #expect(throws: SubsidyRefused.noSubsidy) {
             try await school.database.transaction { [now = school.now] in try elsewhere.run(in: $0, at: now) }
         }
-        #expect(try await school.firstDifference() == nil)
+        try await expect(school.firstDifference() == nil)
     }
 
     @Test("AC-08: a list enters what is new, leaves what is known, and says which lines are bad")
@@ -235,7 +235,7 @@ import Testing
             try $0.remember(calendar: NamedRows(text: "date,works_as,name\n2026-11-23,holiday,День школы\n2026-11-28,fri,Суббота за пятницу"), of: school.school)
         }
         #expect(count.days == 2 && count.bad == [])
-        #expect(try await bringUpToDate(days: 3) == 0)
-        #expect(try await school.firstDifference() == nil)
+        try await expectEqual(bringUpToDate(days: 3), 0)
+        try await expect(school.firstDifference() == nil)
     }
 }

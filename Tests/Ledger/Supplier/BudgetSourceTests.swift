@@ -66,10 +66,10 @@ extension SchoolOfTests {
             let root: String = "/ledger/schools/\(school.school.text)"
             try await school.feedThreeBudgets()
             let mistyped: [String: String] = SupplierPaymentTests.payer.merging(["kbk-federal": "905 0702"]) { $1 }
-            #expect(try await accountant.post("\(root)/supplier/details", mistyped).body.contains("В КБК 20 знаков"))
+            try await expect(accountant.post("\(root)/supplier/details", mistyped).body.contains("В КБК 20 знаков"))
             let payer: [String: String] = mistyped.merging(["kbk-federal": "905 0702 02101l3040 244"]) { $1 }
             for side in [SupplierPaymentTests.supplier, payer] {
-                #expect(try await accountant.post("\(root)/supplier/details", side).status == .seeOther)
+                try await expectEqual(accountant.post("\(root)/supplier/details", side).status, .seeOther)
             }
             try await school.closeOctober()
             try await school.assign(rate: 7_109, to: .municipal)
@@ -82,7 +82,7 @@ extension SchoolOfTests {
             let lines: String = try await accountant.get("\(root)/act/lines.json?month=2026-10&payer=regional").body
             #expect(lines.contains(#""total":285668"#))
             let owed: [String] = ["2026-10 accounts 105000", "2026-10 municipal 82000", "2026-10 regional 285668"]
-            #expect(try await school.dues() == owed + ["2026-10 federal 106635"])
+            try await expectEqual(school.dues(), owed + ["2026-10 federal 106635"])
             let tooMuch = try await accountant.post(
                 "\(root)/supplier/payments", Self.payment("1066,36", from: "federal", number: 1))
             #expect(tooMuch.status == .unprocessableContent && tooMuch.body.contains("из этого источника"))
@@ -93,18 +93,18 @@ extension SchoolOfTests {
             #expect(
                 order.contains("НазначениеПлатежа=(КБК \(Self.federalCode)) Оплата") && !order.contains("ПоказательКБК")
             )
-            #expect(try await school.dues() == owed)
-            #expect(
-                try await accountant.get("\(root)/supplier?month=2026-10&source=regional").body.contains(
+            try await expectEqual(school.dues(), owed)
+            try await expect(
+                accountant.get("\(root)/supplier?month=2026-10&source=regional").body.contains(
                     #"value="2856,68""#))
-            #expect(try await accountant.get("/ledger/desk").body.contains("Неоплаченные акты поставщика"))
+            try await expect(accountant.get("/ledger/desk").body.contains("Неоплаченные акты поставщика"))
             // A program of the last release names no source.
             _ = try await accountant.post("\(root)/supplier/payments", Self.payment("4726,68", from: "", number: 2))
             let split: String = try await accountant.get("\(root)/supplier").body
             #expect(split.contains("Платежами без источника покрыто: лицевые счета"))
-            #expect(try await school.dues().isEmpty)
-            #expect(try await !accountant.get("/ledger/desk").body.contains("Неоплаченные акты поставщика"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.dues().isEmpty)
+            try await expect(!accountant.get("/ledger/desk").body.contains("Неоплаченные акты поставщика"))
+            try await expect(school.firstDifference() == nil)
         }
     }
 
@@ -124,7 +124,7 @@ extension SchoolOfTests {
             let pdf: Data = try await accountant.bytes("/ledger/schools/\(school.school.text)/act.pdf?month=2026-10")
             let printed: String = try await SchoolOfTests.words(ofPDF: pdf)
             #expect(printed.contains("5793,03 4743,03 1050,00") && !printed.contains("Федеральный"), "\(printed)")
-            #expect(try await school.dues().count == 4)
+            try await expectEqual(school.dues().count, 4)
         }
     }
 

@@ -144,7 +144,7 @@ extension SchoolOfTests {
             let row = try #require(shown.rows.first { $0.title == "Обед, ОВЗ" })
             #expect(shown.rows.count == 3 && row.count == 17 && row.price == "168,04")
             #expect(row.shares.map(\.amount.kopecks) == [285_668, 0] && row.shares.last?.address == nil)
-            #expect(try await accountant.get("/ledger/settlement.json?month=2026-10").body.contains(#""dueToSupplier":579303"#))
+            try await expect(accountant.get("/ledger/settlement.json?month=2026-10").body.contains(#""dueToSupplier":579303"#))
             let printed = try await SchoolOfTests.words(ofPDF: accountant.bytes("\(path).pdf?month=2026-10"))
             for text in [
                 "Обед, 1-4 классы 15 71,09 1066,35 1066,35 0,00", "Обед, 5-11 классы 17 110,00 1870,00 820,00 1050,00",
@@ -153,7 +153,7 @@ extension SchoolOfTests {
             ] { #expect(printed.contains(text), "\(text) in \(printed)") }
             let cells = try await SchoolOfTests.rows(ofXLSX: accountant.bytes("\(path).xlsx?month=2026-10"))
             #expect(cells.contains("'Обед, ОВЗ' 17 168.04 2856.68 2856.68 0") && cells.contains("5793.03 4743.03 1050"), "\(cells)")
-            #expect(try await cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
+            try await expect(cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
         }
     }
 
@@ -184,7 +184,7 @@ extension SchoolOfTests {
             try await school.giveBack(11_000, of: late)
             try await school.lunch(school.egor, on: last, "ОВЗ", 16_804, rate: 16_804, bookedOn: school.today)
             try await school.decide([school.charge(school.masha, 45), school.charge(school.egor, 128, .collective)])
-            #expect(try await month(school.october) == closed)
+            try await expectEqual(month(school.october), closed)
             let november = try await month(school.october.next)
             #expect(november.rows.map(\.shares.amount.kopecks) == [12_800, 4_500, 16_804, -11_000])
             #expect(november.rows.map { $0.key.corrected != nil } == [false, false, true, true])
@@ -192,8 +192,8 @@ extension SchoolOfTests {
             for month in [school.october, school.october.next] {
                 try await Self.eachFigureOpensItsLines(ActPage.address(school.school, month), accountant)
             }
-            #expect(try await accountant.get(ActPage.address(school.school, november.month)).body.contains("Корректировка за октябрь 2026"))
-            #expect(try await school.firstDifference() == nil)
+            try await expect(accountant.get(ActPage.address(school.school, november.month)).body.contains("Корректировка за октябрь 2026"))
+            try await expect(school.firstDifference() == nil)
         }
     }
 }

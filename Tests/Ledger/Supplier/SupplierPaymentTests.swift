@@ -43,19 +43,20 @@ import Testing
             let wrong = String(try #require(sent.first ?? nil).prefix { $0 != "?" })
             #expect(sent.count == 1)
             for refused in [form.merging(["amount": "100"]) { $1 }, Self.payment("100", number: 7), Self.payment("400,01", number: 8)] {
-                #expect(try await accountant.post("\(path)/payments", refused).status == .unprocessableContent)
+                try await expectEqual(accountant.post("\(path)/payments", refused).status, .unprocessableContent)
             }
-            #expect(try await accountant.get("\(path).json").body.contains(#""debt":65000"#))
-            #expect(try await accountant.post("\(wrong)/reversal", ["reason": " "]).status == .unprocessableContent)
-            #expect(try await cabinet.reader(cabinet.otherAccountant).post("\(wrong)/reversal", ["reason": "x"]).status != .seeOther)
-            for _ in 1...2 { #expect(try await accountant.post("\(wrong)/reversal", ["reason": "Не та сумма"]).status == .seeOther) }
+            try await expect(accountant.get("\(path).json").body.contains(#""debt":65000"#))
+            try await expectEqual(accountant.post("\(wrong)/reversal", ["reason": " "]).status, .unprocessableContent)
+            try await expect(cabinet.reader(cabinet.otherAccountant).post("\(wrong)/reversal", ["reason": "x"]).status != .seeOther)
+            for _ in 1...2 { try await expectEqual(accountant.post("\(wrong)/reversal", ["reason": "Не та сумма"]).status, .seeOther) }
             // Sent again after its reversal, the form pays nothing.
-            #expect(try await accountant.post("\(path)/payments", form).status == .seeOther)
-            #expect(try await accountant.get(wrong).body.contains("Не та сумма"))
-            #expect(try await accountant.get("\(wrong)/order.txt").status == .conflict)
-            #expect(try await accountant.post("\(path)/payments", Self.payment("1 000", number: 7)).status == .seeOther)
-            #expect(
-                try await school.database.read { try $0.supplierPayments(of: school.school) }.map(\.amount.kopecks).sorted() == [
+            try await expectEqual(accountant.post("\(path)/payments", form).status, .seeOther)
+            try await expect(accountant.get(wrong).body.contains("Не та сумма"))
+            try await expectEqual(accountant.get("\(wrong)/order.txt").status, .conflict)
+            try await expectEqual(accountant.post("\(path)/payments", Self.payment("1 000", number: 7)).status, .seeOther)
+            try await expectEqual(
+                school.database.read { try $0.supplierPayments(of: school.school) }.map(\.amount.kopecks).sorted(),
+                [
                     -60_000, 60_000, 100_000,
                 ])
             let settlement = try await accountant.get("/ledger/settlement.json").body
@@ -71,10 +72,10 @@ import Testing
             ] { #expect(printed.contains(text), "\(text) in \(printed)") }
             let cells = try await SchoolOfTests.rows(ofXLSX: accountant.bytes("\(path)/statement.xlsx"))
             #expect(cells.contains("'Сальдо на начало' 0") && cells.contains("'Обороты' 1250 1000"), "\(cells)")
-            #expect(try await school.firstDifference() == nil)
+            try await expect(school.firstDifference() == nil)
             await #expect(throws: PostgresError.self) { try await school.database.execute("delete from supplier_payment") }
             try await school.database.execute("update supplier_paid set balance = balance + 1")
-            #expect(try await school.firstDifference()?.hasPrefix("what a supplier was paid") == true)
+            try await expectEqual(school.firstDifference()?.hasPrefix("what a supplier was paid"), true)
         }
     }
 
@@ -94,7 +95,7 @@ import Testing
                 #expect(page.status == .unprocessableContent && page.body.contains("id=\"\(name)-wrong\""), "\(name) \(typed)")
                 #expect(page.body.contains("Пирогов") && page.body.components(separatedBy: "field--wrong").count == 2, "\(name) \(typed)")
             }
-            #expect(try await accountant.post(path, Self.supplier).status == .seeOther)
+            try await expectEqual(accountant.post(path, Self.supplier).status, .seeOther)
             try await school.database.transaction { tx in
                 try tx.execute(
                     "insert into closed_month (school_id, month, closed_at) values (\(school.school), \(school.october.first), \(school.now))"
@@ -105,8 +106,8 @@ import Testing
                         name: "ООО «Каша»", inn: "", kpp: "", account: "", bank: "", city: "", bic: "", correspondent: ""))
                 try tx.save(next, of: school.school, by: school.accountant, at: school.now + 60)
             }
-            #expect(try await accountant.get(ActPage.address(school.school, school.october)).body.contains("ООО «Щи"))
-            #expect(try await accountant.get(ActPage.address(school.school, school.october.next)).body.contains("ООО «Каша»"))
+            try await expect(accountant.get(ActPage.address(school.school, school.october)).body.contains("ООО «Щи"))
+            try await expect(accountant.get(ActPage.address(school.school, school.october.next)).body.contains("ООО «Каша»"))
         }
     }
 
@@ -126,9 +127,9 @@ import Testing
                 let question = try await stale.post(root + act, form)
                 #expect(question.status == .forbidden && question.body.contains("Подтвердите, что это вы"), "\(act)")
             }
-            #expect(try await school.database.rows("select count(*) from supply_party", as: Int.self) == [0])
+            try await expectEqual(school.database.rows("select count(*) from supply_party", as: Int.self), [0])
             _ = try await cabinet.reader(school.accountant, provedUntil: .distantFuture).post(root + "supplier/details", form)
-            #expect(try await school.database.rows("select count(*) from supply_party", as: Int.self) == [1])
+            try await expectEqual(school.database.rows("select count(*) from supply_party", as: Int.self), [1])
         }
     }
 
@@ -141,7 +142,7 @@ import Testing
                 let saved = try await accountant.post(
                     "/ledger/schools/\(school.school.text)/supplier/details", Self.supplier.merging(change) { $1 })
                 #expect(saved.status == .seeOther)
-                #expect(try await school.said().filter { $0 == SupplyAccountChanged.name }.count == count)
+                try await expectEqual(school.said().filter { $0 == SupplyAccountChanged.name }.count, count)
             }
         }
     }
@@ -154,8 +155,8 @@ import Testing
             try await school.lunch(school.masha, on: school.october.first, "все", 579_303, rate: 579_303)
             let sent = try await accountant.post("\(path)/payments", Self.payment("5 793,03", number: 41))
             let order = "\(try #require(sent.location).prefix { $0 != "?" })/order.txt"
-            #expect(try await accountant.get(order).status == .conflict)
-            for side in [Self.supplier, Self.payer] { #expect(try await accountant.post("\(path)/details", side).status == .seeOther) }
+            try await expectEqual(accountant.get(order).status, .conflict)
+            for side in [Self.supplier, Self.payer] { try await expectEqual(accountant.post("\(path)/details", side).status, .seeOther) }
             // The file guards itself too, whatever is stored.
             try await school.database.execute("update supply_party set city = \("Москва\r\nПолучательСчет=1") where side = 'payer'")
             let program = """

@@ -183,10 +183,10 @@ private struct ChangingSchool: Sendable {
                 }
             } catch is NotYet { queue.append(message) }
         }
-        #expect(try await year.state() == (turns % 2 == 1 ? ChangingSchool.after : ChangingSchool.before), "seed \(seed)")
-        #expect(try await year.movements() == books, "seed \(seed)")
-        #expect(try await year.school.said().contains(LedgerFollowedYear.name))
-        #expect(try await year.school.firstDifference() == nil)
+        try await expectEqual(year.state(), turns % 2 == 1 ? ChangingSchool.after : ChangingSchool.before, "seed \(seed)")
+        try await expectEqual(year.movements(), books, "seed \(seed)")
+        try await expect(year.school.said().contains(LedgerFollowedYear.name))
+        try await expect(year.school.firstDifference() == nil)
     }
 
     @Test("MV-13: what will end and what goes on is said ahead, once, and the day changes nothing of it")
@@ -210,9 +210,9 @@ private struct ChangingSchool: Sendable {
             ChildServicesChange(personID: school.timur, continuing: ["Услуга 0", "Услуга 2"]),
         ]
         try await year.hear(scheduled, at: first - 86_400)
-        #expect(try await round.tell(at: first - 86_400) == 1)
-        #expect(try await round.tell(at: first - 3_600) == 0)
-        #expect(try await told() == expected)
+        try await expectEqual(round.tell(at: first - 86_400), 1)
+        try await expectEqual(round.tell(at: first - 3_600), 0)
+        try await expectEqual(told(), expected)
         let readings: [ServicesReading] = try await school.database.read {
             try $0.servicesReadings(of: [school.egor, school.timur], at: first - 3_600 * 20)
         }
@@ -221,8 +221,8 @@ private struct ChangingSchool: Sendable {
         }
         #expect(ending == [["Услуга 1"], []])
         try await year.turn(version: 3, .applied, times: 1, at: first)
-        #expect(try await round.tell(at: first) == 1)
-        #expect(try await told() == expected)
+        try await expectEqual(round.tell(at: first), 1)
+        try await expectEqual(told(), expected)
     }
 
     @Test("ID-35: a month without school days is not charged, and ticking it begins with the next month")
@@ -259,21 +259,21 @@ private struct ChangingSchool: Sendable {
         try await year.rounds(at: ChangingSchool.noon("2027-08-31"))
         try await year.hear(year.event(version: 2, .scheduled, times: 0), at: first - 86_400)
         _ = try await ChargeSubscriptions.bringUpToDate(year.school.database, year.school.outbox, at: first)
-        #expect(try await year.money() == [4_760, 4_760, 4_760])
+        try await expectEqual(year.money(), [4_760, 4_760, 4_760])
         try await year.turn(version: 3, .applied, times: 1, at: first)
         try await year.rounds(at: first)
-        #expect(try await year.money() == [4_760, 4_450, 4_140])
-        #expect(try await year.subsidies() == [80, 90, 90])
+        try await expectEqual(year.money(), [4_760, 4_450, 4_140])
+        try await expectEqual(year.subsidies(), [80, 90, 90])
         let later = try ChangingSchool.noon("2027-09-10")
         try await year.turn(version: 4, .undone, times: 1, at: later)
         _ = try await ChargeSubscriptions.bringUpToDate(year.school.database, year.school.outbox, at: later + 3_600)
         try await year.turn(version: 5, .applied, times: 2, at: later + 7_200)
         try await year.rounds(at: ChangingSchool.noon("2027-10-29"))
-        #expect(try await year.money() == [4_760, 4_140, 3_520])
-        #expect(try await year.subsidies().first == 80)
+        try await expectEqual(year.money(), [4_760, 4_140, 3_520])
+        try await expectEqual(year.subsidies().first, 80)
         try await year.rounds(at: ChangingSchool.noon("2027-11-01"))
-        #expect(try await year.subsidies().first == 0)
-        #expect(try await year.school.firstDifference() == nil)
+        try await expectEqual(year.subsidies().first, 0)
+        try await expect(year.school.firstDifference() == nil)
     }
 
     @Test("MV-13: a leaving that is taken back costs nothing; who is enrolled again gets no subsidy for his days away, and subscribes anew")
@@ -294,13 +294,13 @@ private struct ChangingSchool: Sendable {
             try await year.place(pupil(child, number, version: 3, past: [stay], ended: true), at: away)
         }
         try await year.rounds(at: ChangingSchool.noon("2027-08-27"))
-        #expect(try await year.subsidies() == [60, 20, 20])
+        try await expectEqual(year.subsidies(), [60, 20, 20])
         try await year.place(pupil(school.egor, 2, version: 4, past: [], ended: false), at: again)
         try await year.place(pupil(school.timur, 3, version: 4, since: back, past: [stay], ended: false), at: again)
         try await year.rounds(at: again)
-        #expect(try await year.subsidies() == [70, 70, 30])
+        try await expectEqual(year.subsidies(), [70, 70, 30])
         try await year.rounds(at: ChangingSchool.noon("2027-09-08"))
-        #expect(try await year.money() == [4_140, 4_140, 4_760])
+        try await expectEqual(year.money(), [4_140, 4_140, 4_760])
     }
 
     @Test("MV-12: an undo leaves the classes that staff have named since, and the next application does not move them again")
@@ -315,7 +315,7 @@ private struct ChangingSchool: Sendable {
         try await school.database.transaction { try terms.run(in: $0, at: now) }
         try await year.turn(version: 4, .undone, times: 1, at: now)
         try await year.turn(version: 5, .applied, times: 2, at: now)
-        #expect(try await year.state().contains { $0.hasPrefix("Услуга 2 {4} ") })
+        try await expect(year.state().contains { $0.hasPrefix("Услуга 2 {4} ") })
     }
 
     @Test("BY-04, D-05, EX-3: the accountant finds a graduate's money, moves and pays it once, takes a debt, and exports the books")
@@ -337,31 +337,31 @@ private struct ChangingSchool: Sendable {
             let accountant = try await cabinet.accountant()
             let path = "/ledger/schools/\(school.school.text)"
             let payout = ["id": UUID.v7().text, "code": "0270000001", "amount": "300", "way": "cashDesk", "paper": "РКО-1"]
-            #expect(try await accountant.post(path + "/leavers/payouts", payout).body.contains("снова числится в школе"))
+            try await expect(accountant.post(path + "/leavers/payouts", payout).body.contains("снова числится в школе"))
             for (child, number) in [(school.masha, 1), (school.timur, 3)] {
                 try await year.place(school.pupil(child, number: number, version: 2, ended: true), at: now)
             }
-            #expect(try await cabinet.mother().get("/ledger/money").body.contains("Остаток можно вернуть"))
-            #expect(try await accountant.get("/ledger/desk").body.contains("href=\"/ledger/leavers\""))
+            try await expect(cabinet.mother().get("/ledger/money").body.contains("Остаток можно вернуть"))
+            try await expect(accountant.get("/ledger/desk").body.contains("href=\"/ledger/leavers\""))
             let page = try await accountant.get("/ledger/leavers?code=0270000001").body
             #expect(
                 page.contains("0270\u{a0}000\u{a0}003") && page.contains(school.egor.text) && !page.contains("Маша") && !page.contains("[[")
             )
-            #expect(try await accountant.bytes("/ledger/leavers.xlsx").starts(with: Data("PK".utf8)))
+            try await expect(accountant.bytes("/ledger/leavers.xlsx").starts(with: Data("PK".utf8)))
             let line = try await cabinet.reader(head).get(path + "/year-change/line").body.withoutRandomDigits
             #expect(line.contains("500") && line.contains("70") && !line.contains("0270") && !line.contains("<html"))
 
             var transfer = ["id": UUID.v7().text, "code": "0270000001", "amount": "200", "to": school.timur.text]
-            #expect(try await accountant.post(path + "/leavers/transfers", transfer).status == .unprocessableContent)
+            try await expectEqual(accountant.post(path + "/leavers/transfers", transfer).status, .unprocessableContent)
             transfer["to"] = school.egor.text
             var debt = ["id": UUID.v7().text, "code": "0270000003", "amount": "71", "receipt": "ПКО-9"]
-            #expect(try await accountant.post(path + "/leavers/top-ups", debt).body.contains("не больше его долга"))
+            try await expect(accountant.post(path + "/leavers/top-ups", debt).body.contains("не больше его долга"))
             debt["amount"] = "70"
             for (action, form) in [("transfers", transfer), ("payouts", payout), ("top-ups", debt)] {
-                for _ in 1...2 { #expect(try await accountant.post(path + "/leavers/" + action, form).status == .seeOther, "\(action)") }
+                for _ in 1...2 { try await expectEqual(accountant.post(path + "/leavers/" + action, form).status, .seeOther, "\(action)") }
             }
-            #expect(try await year.money() == [0, 200, 0])
-            #expect(try await school.firstDifference() == nil)
+            try await expectEqual(year.money(), [0, 200, 0])
+            try await expect(school.firstDifference() == nil)
 
             let zip = try #require(Archive(try await accountant.bytes(path + "/export.zip")))
             let accounts = String(decoding: try zip.content(of: "accounts.csv") ?? Data(), as: UTF8.self)
@@ -370,9 +370,9 @@ private struct ChangingSchool: Sendable {
             #expect(accounts.contains(";\(school.egor.text)\r\n") && zip.contains("accounts.xlsx"))
             #expect(zip.contains("subscriptions.csv") && zip.contains("supplier-payments.csv"))
             #expect(entries.contains("выплата;;;РКО-1;\"-300,00\";\"0,00\"") && entries.split(whereSeparator: \.isNewline).count == 7)
-            #expect(try await school.said().filter { $0 == RecordExport.name }.count == 1)
-            #expect(try await accountant.get("/ledger/export").body.contains("export.zip?year=2026"))
-            #expect(try await cabinet.reader(head).get(path + "/export.zip").status == .notFound)
+            try await expectEqual(school.said().filter { $0 == RecordExport.name }.count, 1)
+            try await expect(accountant.get("/ledger/export").body.contains("export.zip?year=2026"))
+            try await expectEqual(cabinet.reader(head).get(path + "/export.zip").status, .notFound)
         }
     }
 
@@ -400,11 +400,11 @@ private struct ChangingSchool: Sendable {
             }
             let reader = try await cabinet.reader(tutor)
             let path = "/ledger/schools/\(school.school.text)/refunds/\(request.text)/confirmation"
-            #expect(try await reader.post(path).status == .notFound)
+            try await expectEqual(reader.post(path).status, .notFound)
             try await year.place(school.pupil(school.masha, number: 1, version: 2, ended: true), at: school.now)
-            #expect(try await reader.get("/ledger/refunds").body.contains(path))
-            #expect(try await reader.post(path).status == .seeOther)
-            #expect(try await year.money().first == 100)
+            try await expect(reader.get("/ledger/refunds").body.contains(path))
+            try await expectEqual(reader.post(path).status, .seeOther)
+            try await expectEqual(year.money().first, 100)
         }
     }
 }

@@ -54,7 +54,7 @@ import Testing
             for id in ids.shuffled(using: &dice) { try await tell([absence(id: id, at: now)], at: now) }
         }
         let sender = try await sender()
-        #expect(try await sender.send(at: now.addingTimeInterval(10)).letters == 0)
+        try await expectEqual(sender.send(at: now.addingTimeInterval(10)).letters, 0)
         for minute in 2...5 {
             _ = try await sender.send(at: now.addingTimeInterval(Double(minute) * 60))
             for id in ids { try await tell([absence(id: id, at: now)], at: now) }
@@ -73,14 +73,14 @@ import Testing
         try await tell([absence(id: corrected, at: now)], at: now)
         try await tell([absence(2, id: corrected, at: now, ended: true)], at: now)
         try await tell([absence(id: old, at: now.addingTimeInterval(-5 * 3600))], at: now)
-        #expect(try await sender.send(at: now.addingTimeInterval(90)).letters == 0)
+        try await expectEqual(sender.send(at: now.addingTimeInterval(90)).letters, 0)
         try await tell([absence(id: revoked, at: now)], at: now)
         let mother = school.mother
         try await school.database.transaction { tx in
             try Directory.apply([Told(RightsChanged(personID: mother, version: 2, roles: [], children: []))], in: tx)
         }
-        #expect(try await sender.send(at: now.addingTimeInterval(90)).letters == 0)
-        #expect(try await letters().isEmpty)
+        try await expectEqual(sender.send(at: now.addingTimeInterval(90)).letters, 0)
+        try await expect(letters().isEmpty)
     }
 
     @Test("BY-13: nobody is woken; in the morning he hears what is still news, by the clock of his school") func quiet() async throws {
@@ -93,10 +93,10 @@ import Testing
             topic: .money,
             facts: .lowBalance(available: Money(roubles: 20), threshold: Money(roubles: 500)), version: 1)
         try await tell([mark], at: late)
-        #expect(try await sender.send(at: late.addingTimeInterval(120)).letters == 0)
+        try await expectEqual(sender.send(at: late.addingTimeInterval(120)).letters, 0)
         let morning = SchoolZone.moscow.date(day + 1, TimeOfDay(hour: 7, minute: 0) ?? .midnight)
-        #expect(try await sender.send(at: morning.addingTimeInterval(-60)).letters == 0)
-        #expect(try await sender.send(at: morning.addingTimeInterval(1)).letters == 1)
+        try await expectEqual(sender.send(at: morning.addingTimeInterval(-60)).letters, 0)
+        try await expectEqual(sender.send(at: morning.addingTimeInterval(1)).letters, 1)
         let text: String = try await school.database.rows("select body_text from letter", as: String.self).joined()
         let payment: String = "https://school.test/ledger/children/\(school.masha.text)/top-up?amount=500"
         #expect(text.contains("Пополнить на 500\u{a0}₽: \(payment)"))
@@ -130,16 +130,16 @@ import Testing
         let before = try await alerts()
         #expect(before != [0])
         let sender = try await sender()
-        #expect(try await sender.send(at: now.addingTimeInterval(90)).letters == 1)
+        try await expectEqual(sender.send(at: now.addingTimeInterval(90)).letters, 1)
         for round in 1...50 {
             // What is heard five hours later, and what happened five hours before, is news to nobody.
             let late = (0..<10).map { _ in absence(id: dice.uuid(), at: now.addingTimeInterval(-5 * 3600)) }
             let again = ids.shuffled(using: &dice).map { absence(id: $0, at: now) }
             try await tell(again + late, at: now.addingTimeInterval(Double(round) * 360))
         }
-        #expect(try await alerts() == before)
-        #expect(try await sender.send(at: now.addingTimeInterval(4000)).letters == 0)
-        #expect(try await letters().count == 1)
+        try await expectEqual(alerts(), before)
+        try await expectEqual(sender.send(at: now.addingTimeInterval(4000)).letters, 0)
+        try await expectEqual(letters().count, 1)
     }
 
     @Test("quiet hours go over midnight, and are none when they begin as they end")
@@ -151,7 +151,7 @@ import Testing
                 for hour in 0...23 {
                     // Counted hour by hour from the beginning.
                     let isQuiet = (hour - from + 24) % 24 < (until - from + 24) % 24
-                    #expect(try hours.contains(time(hour)) == isQuiet, "\(from) to \(until) at \(hour)")
+                    try expectEqual(hours.contains(time(hour)), isQuiet, "\(from) to \(until) at \(hour)")
                     let moment = SchoolZone.moscow.date(school.day, try time(hour))
                     let next = hours.next(after: moment, in: .moscow)
                     #expect(isQuiet ? next > moment && SchoolZone.moscow.timeOfDay(of: next) == hours.until : next == moment)
@@ -190,17 +190,17 @@ import Testing
                 try await browser.get("/notifier/subscription").body.matches(of: /name="preset" value="(\w+)"/)
                     .map { String($0.output.1) }
             }
-            #expect(try await offered() == ["quiet", "everything"])
+            try await expectEqual(offered(), ["quiet", "everything"])
             for preset in ["everything", "quiet", "important"] {
-                #expect(
-                    try await browser.post("/notifier/subscription/preset", [("preset", preset)]).status == .seeOther)
-                #expect(try await offered() == AlertPreset.allCases.map(\.rawValue).filter { $0 != preset })
+                try await expectEqual(
+                    browser.post("/notifier/subscription/preset", [("preset", preset)]).status, .seeOther)
+                try await expectEqual(offered(), AlertPreset.allCases.map(\.rawValue).filter { $0 != preset })
                 let page: String = try await browser.get("/notifier/subscription").body
                 let ticks: [Bool] = page.matches(of: /name="on" value="[^"]+"( checked)?/).map { $0.output.1 != nil }
                 #expect(Set(ticks) == ["everything": [true], "quiet": [false], "important": [true, false]][preset])
             }
             _ = try await browser.post("/notifier/subscription", [("on", "none"), ("from", "22"), ("until", "7")])
-            #expect(try await offered() == ["important", "everything"])
+            try await expectEqual(offered(), ["important", "everything"])
         }
     }
 
@@ -225,21 +225,21 @@ import Testing
             func waiting() async throws -> [String] {
                 try await school.database.rows("select body_text from letter where kind = 'message' and state = 'waiting'", as: String.self)
             }
-            #expect(try await writer.post("/notifier/messages", form).status == .seeOther)
-            #expect(try await waiting().isEmpty)
+            try await expectEqual(writer.post("/notifier/messages", form).status, .seeOther)
+            try await expect(waiting().isEmpty)
             let wanted = SubscriptionPage.value(mother.id, .messages, .email)
             // Nobody is disturbed at any hour but one: the copy waits for it.
             let hour = SchoolZone.moscow.timeOfDay(of: Date()).hour
             let hours = [("from", "\(hour)"), ("until", "\((hour + 2) % 24)")]
-            #expect(try await browser.post("/notifier/subscription", [("on", wanted)] + hours).status == .seeOther)
+            try await expectEqual(browser.post("/notifier/subscription", [("on", wanted)] + hours).status, .seeOther)
             let sent = try await writer.post("/notifier/messages", form)
             let copy = try #require(try await waiting().first)
             #expect(copy.contains("Секретная тема") && copy.contains(teacher.name.full))
             let due = try await school.database.rows(
                 "select try_after > now() + interval '5 minutes' from letter where kind = 'message'", as: Bool.self)
             #expect(due == [true])
-            #expect(try await browser.get(String(sent.location.prefix { $0 != "?" })).status == .ok)
-            #expect(try await waiting().isEmpty)
+            try await expectEqual(browser.get(String(sent.location.prefix { $0 != "?" })).status, .ok)
+            try await expect(waiting().isEmpty)
         }
     }
 

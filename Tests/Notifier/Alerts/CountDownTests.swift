@@ -35,9 +35,9 @@ import Web
         for _ in 1...2 { try await tell(1, .prolonged) }
         var days: [Int] = []
         for day in 0...9 {
-            #expect(try await reminded(after: day, at: 8) == 0)
+            try await expectEqual(reminded(after: day, at: 8), 0)
             if try await reminded(after: day, at: 10) == 1 { days.append(day) }
-            #expect(try await reminded(after: day, at: 15) == 0)
+            try await expectEqual(reminded(after: day, at: 15), 0)
         }
         #expect(days == CountDownProlongations.steps)
         let mother = school.mother
@@ -52,13 +52,13 @@ import Web
     @Test("BY-20: a day on which nothing ran is made up for; whoever has refused hears no more of it") func refused() async throws {
         try await school.open()
         try await tell(1, .prolonged)
-        #expect(try await reminded(after: 5, at: 10) == 1)
+        try await expectEqual(reminded(after: 5, at: 10), 1)
         try await tell(2, .left)
-        #expect(try await reminded(after: 6, at: 10) == 0)
+        try await expectEqual(reminded(after: 6, at: 10), 0)
         // What comes late wakes nothing.
         try await tell(1, .prolonged)
-        #expect(try await reminded(after: 6, at: 12) == 0)
-        #expect(try await school.database.rows("select id from notice where not ended", as: UUID.self).isEmpty)
+        try await expectEqual(reminded(after: 6, at: 12), 0)
+        try await expect(school.database.rows("select id from notice where not ended", as: UUID.self).isEmpty)
     }
 
     /// What the certificate of a child can pay, as Ledger tells it.
@@ -90,11 +90,11 @@ import Web
                 "До 30 ноября включительно сертификат может оплатить 2000 ₽, потом 1000 ₽: программа ещё не выбрана"
             ])
         // No letter of its own: it is in the evening's.
-        #expect(try await school.database.rows("select notice_id from alert", as: UUID.self).isEmpty)
+        try await expect(school.database.rows("select notice_id from alert", as: UUID.self).isEmpty)
         try await certificate(2, chosenOn: school.day)
-        #expect(try await school.database.rows("select id from notice where not ended", as: UUID.self).isEmpty)
+        try await expect(school.database.rows("select id from notice where not ended", as: UUID.self).isEmpty)
         let december = SchoolZone.moscow.date(school.day + 35, TimeOfDay(hour: 10, minute: 0) ?? .midnight)
-        #expect(try await countdown.tell(at: december) == 0)
+        try await expectEqual(countdown.tell(at: december), 0)
     }
 
     @Test("every month has its last day") func months() throws {

@@ -48,7 +48,7 @@ import Testing
         #expect(sent.count == 1 && reader == school.mother && subject == "Маша: автопополнение спишет 500\u{a0}₽")
         #expect(text.contains("с карты ···· 4477") && text.contains("15:00"))
         #expect(text.contains("https://school.test/ledger/children/\(school.masha.text)/auto-top-up"))
-        #expect(try await answers().contains(DebitWarningQueued.name))
+        try await expect(answers().contains(DebitWarningQueued.name))
     }
 
     @Test("a warning that is late, or can reach nobody, is not answered") func unanswered() async throws {
@@ -56,8 +56,8 @@ import Testing
         try await tell(news(.warning, to: school.mother), at: 14)
         try await tell(news(.warning, to: school.mother), sendsMail: false)
         try await tell(news(.warning, to: school.aunt))
-        #expect(try await letters().isEmpty)
-        #expect(try await answers().isEmpty)
+        try await expect(letters().isEmpty)
+        try await expect(answers().isEmpty)
     }
 
     @Test("who has lost his access reads of the end without the child's name") func stranger() async throws {

@@ -83,18 +83,18 @@ import Testing
             "select child_id from alert where person_id = \(school.mother) and channel = 'email' and kind = 'money' order by child_id",
             as: UUID.self)
         #expect(alerts == [school.masha, school.egor].sorted())
-        #expect(try await tellErrands() == 2)
-        #expect(try await letters() == [teacher])
+        try await expectEqual(tellErrands(), 2)
+        try await expectEqual(letters(), [teacher])
         try await refuse(.v7(), of: school.egor)
-        #expect(try await tellErrands() == 0)
+        try await expectEqual(tellErrands(), 0)
         let page = try await announcements(teacher)
         #expect(page.contains("не хватило денег на питание") && page.contains("Ким Егор; Ким Маша"))
         #expect(page.contains("/canteen/classes/\(school.schoolClass.text)/eaten?day=\(today)"))
         for other in [otherTeacher, cook, school.mother] {
-            #expect(try await !announcements(other).contains("не хватило денег на питание"))
+            try await expect(!announcements(other).contains("не хватило денег на питание"))
         }
         try await pay(breakfast, of: school.masha)
-        #expect(try await announcements(teacher).contains("Ким Маша"))
+        try await expect(announcements(teacher).contains("Ким Маша"))
         try await pay(lunch, of: school.masha)
         // What was refused before that is heard only now.
         try await refuse(lunch, of: school.masha)
@@ -108,10 +108,10 @@ import Testing
         let decided = ConsentChanged(consentID: .v7(), version: 1, personID: school.masha, kind: .personalData, holds: false, at: Date())
         try await school.database.transaction { try WhenConsentIsDecided.remember([Received(decided)], in: $0) }
         for child in [school.masha, school.egor] { try await refuse(.v7(), of: child) }
-        #expect(try await tellErrands() == 2)
+        try await expectEqual(tellErrands(), 2)
         let texts = try await school.database.rows("select body_text from letter where kind = 'announcement'", as: String.self)
         #expect(texts.count == 1 && texts.allSatisfy { $0.contains("Ким Егор") && !$0.contains("Маша") })
-        #expect(try await announcements(teacher).contains("Ким Егор; Ким Маша"))
+        try await expect(announcements(teacher).contains("Ким Егор; Ким Маша"))
     }
 
     @Test("BY-19: the kitchen is told of a missing menu once, and reads of it until it is there")
@@ -123,18 +123,18 @@ import Testing
         }
         try await hear(2, today + 1)
         try await hear(1, today + 1, ended: true)
-        #expect(try await tellErrands() == 1)
-        #expect(try await letters() == [cook])
-        #expect(try await announcements(cook).contains("Составить меню"))
-        #expect(try await !announcements(teacher).contains("Составить меню"))
+        try await expectEqual(tellErrands(), 1)
+        try await expectEqual(letters(), [cook])
+        try await expect(announcements(cook).contains("Составить меню"))
+        try await expect(!announcements(teacher).contains("Составить меню"))
         try await hear(3, today + 1, ended: true)
-        #expect(try await !announcements(cook).contains("Составить меню"))
+        try await expect(!announcements(cook).contains("Составить меню"))
         // It was taken back: the same day is told once.
         try await hear(4, today + 1)
-        #expect(try await tellErrands() == 0)
+        try await expectEqual(tellErrands(), 0)
         try await hear(5, today + 2)
-        #expect(try await tellErrands() == 1)
-        #expect(try await letters().count == 2)
+        try await expectEqual(tellErrands(), 1)
+        try await expectEqual(letters().count, 2)
     }
 
     @Test("a teacher who is reminded of his gradebooks is told once, he alone, and reads what is left until nothing is")
@@ -148,17 +148,17 @@ import Testing
             try await school.database.transaction { try WhenTeacherIsReminded.remember([Received(reminder)], in: $0) }
         }
         for _ in 1...2 { try await hear(1, topics: 3) }
-        #expect(try await tellErrands() == 1)
-        #expect(try await announcements(teacher).contains("за период — 28, уроков без темы — 3."))
-        #expect(try await !announcements(otherTeacher).contains("напоминают"))
+        try await expectEqual(tellErrands(), 1)
+        try await expect(announcements(teacher).contains("за период — 28, уроков без темы — 3."))
+        try await expect(!announcements(otherTeacher).contains("напоминают"))
         try await hear(2, topics: 0)
         try await hear(1, topics: 3)
-        #expect(try await tellErrands() == 0)
-        #expect(try await letters() == [teacher])
+        try await expectEqual(tellErrands(), 0)
+        try await expectEqual(letters(), [teacher])
         let page = try await announcements(teacher)
         #expect(page.contains("за период — 28.") && page.contains("/journal/reminder?id=\(id.text)"))
         try await hear(3, topics: 0, ended: true)
-        #expect(try await !announcements(teacher).contains("напоминают"))
+        try await expect(!announcements(teacher).contains("напоминают"))
     }
 
     @Test("BY-09: whoever has a visitor is told at once, he alone, until the visitor has gone")
@@ -174,15 +174,15 @@ import Testing
         try await hear(1)
         // He stands at the door: nothing is gathered first.
         let errands = SendErrands(try await school.parts)
-        #expect(try await errands.tell(at: Date()) == 1)
-        #expect(try await letters() == [teacher])
-        #expect(try await announcements(teacher).contains("Лосев Фёдор"))
-        for other in [otherTeacher, cook, school.mother] { #expect(try await !announcements(other).contains("Лосев Фёдор")) }
+        try await expectEqual(errands.tell(at: Date()), 1)
+        try await expectEqual(letters(), [teacher])
+        try await expect(announcements(teacher).contains("Лосев Фёдор"))
+        for other in [otherTeacher, cook, school.mother] { try await expect(!announcements(other).contains("Лосев Фёдор")) }
         try await hear(2, ended: true)
         try await hear(1)
-        #expect(try await !announcements(teacher).contains("Лосев Фёдор"))
-        #expect(try await errands.tell(at: Date()) == 0)
-        #expect(try await school.database.rows("select count(about) from staff_errand", as: Int.self) == [0])
+        try await expect(!announcements(teacher).contains("Лосев Фёдор"))
+        try await expectEqual(errands.tell(at: Date()), 0)
+        try await expectEqual(school.database.rows("select count(about) from staff_errand", as: Int.self), [0])
     }
 
     @Test("a silent turnstile is told once to the operator, until it speaks; its next silence is told again")
@@ -201,14 +201,14 @@ import Testing
             try await hear(first, 1)
             _ = try await tellErrands()
         }
-        #expect(try await letters() == [keeper])
-        #expect(try await announcements(keeper).contains("Двор (gate-1)"))
-        #expect(try await !announcements(teacher).contains("gate-1"))
+        try await expectEqual(letters(), [keeper])
+        try await expect(announcements(keeper).contains("Двор (gate-1)"))
+        try await expect(!announcements(teacher).contains("gate-1"))
         for version: Int64 in [2, 1] { try await hear(first, version) }
-        #expect(try await !announcements(keeper).contains("gate-1"))
+        try await expect(!announcements(keeper).contains("gate-1"))
         try await hear(second, 1)
-        #expect(try await tellErrands() == 1)
-        #expect(try await letters() == [keeper, keeper])
+        try await expectEqual(tellErrands(), 1)
+        try await expectEqual(letters(), [keeper, keeper])
     }
 
     @Test("CA-10: the family reads the answer to its complaint at home, with the way to the purchase; the pupil does not")
@@ -227,7 +227,7 @@ import Testing
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
             #expect(home.contains("Столовая отвечает о покупке «Обед»: Починили титан"))
             #expect(home.contains("/canteen/children/\(school.masha.text)/purchases/\(answered.saleID.text)"))
-            #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("Починили титан"))
+            try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("Починили титан"))
         }
     }
 }

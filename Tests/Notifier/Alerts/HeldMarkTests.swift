@@ -67,13 +67,13 @@ import Web
         try await tell(mark("2", version: 1), at: 0)
         let shown = try await school.database.rows("select id from notice where not ended", as: UUID.self)
         #expect(shown == [id], "the cabinet has it at once")
-        #expect(try await sent(at: 179) == [])
+        try await expectEqual(sent(at: 179), [])
         try await tell(mark("2", version: 2, isEnded: true), at: 179)
-        #expect(try await sent(at: 181) == [])
+        try await expectEqual(sent(at: 181), [])
         try await tell(mark("2", version: 1), at: 200)
-        #expect(try await sent(at: 600) == [], "a repeated event revives nothing")
+        try await expectEqual(sent(at: 600), [], "a repeated event revives nothing")
         try await tell(mark("5", version: 3), at: 900)
-        #expect(try await sent(at: 1079) == [])
+        try await expectEqual(sent(at: 1079), [])
         let told = try await sent(at: 1081)
         #expect(told.count == 2 && told.allSatisfy { $0.contains("5") })
     }
@@ -90,11 +90,11 @@ import Web
             try await tell(second, at: 100)
         }
         try await tell(second, first, at: 250)
-        #expect(try await sent(at: 279) == [])
+        try await expectEqual(sent(at: 279), [])
         let told = try await sent(at: 281)
         #expect(told.count == 2 && told.allSatisfy { $0.contains("4") && !$0.contains("3") })
         try await tell(second, at: 300)
-        #expect(try await sent(at: 2000) == told)
+        try await expectEqual(sent(at: 2000), told)
     }
 
     @Test("BY-14: the correction of an old mark names the value that the family knew, and is no alert once undone") func old() async throws
@@ -102,7 +102,7 @@ import Web
         try await open()
         try await tell(mark("2", version: 2, previous: "4"), at: 0)
         try await tell(mark("4", version: 3, previous: "2"), at: 10)
-        #expect(try await sent(at: 200) == [])
+        try await expectEqual(sent(at: 200), [])
         try await tell(mark("3", version: 4, previous: "4"), at: 300)
         try await tell(mark("5", version: 5, previous: "3"), at: 310)
         let told = try await sent(at: 500)
@@ -115,6 +115,6 @@ import Web
         try await tell(notice(.v7(), absence, .attendance, version: 1), mark("2", version: 1), at: 0)
         let told = try await sent(at: 61)
         #expect(told.count == 2 && told.allSatisfy { $0.lowercased().contains("химия") && !$0.lowercased().contains("алгебра") })
-        #expect(try await sent(at: 700).count { $0.contains("Алгебра") } == 2)
+        try await expectEqual(sent(at: 700).count { $0.contains("Алгебра") }, 2)
     }
 }

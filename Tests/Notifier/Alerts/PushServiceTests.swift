@@ -71,7 +71,7 @@ import Testing
             try await queue(1, .absences, to: phone)
             try await queue(1, to: nil)
             let sender = SendPings(try await school.parts(settings))
-            #expect(try await sender.tell(at: Date()) == 2 * PingQueue.perService + 1)
+            try await expectEqual(sender.tell(at: Date()), 2 * PingQueue.perService + 1)
             let begun = try await school.database.rows("select attempts from ping where kind = 'absences'", as: Int.self)
             #expect(begun == [1], "an absence goes before what was queued earlier")
             try await eventually("the healthy service and the gateway have theirs") {
@@ -97,7 +97,7 @@ import Testing
             for host in ["jmt17.google.com", "fcm.googleapis.com", "wns2-a.notify.windows.com", "wns2-b.notify.windows.com"] {
                 // Only queued: no sender runs in this test.
                 let form = [("address", "https://\(host)/a.b/c"), ("key", key), ("secret", Data(count: 16).base64URL)]
-                #expect(try await browser.post("/notifier/devices", form).status == .seeOther, "\(host)")
+                try await expectEqual(browser.post("/notifier/devices", form).status, .seeOther, "\(host)")
             }
             let open = ["windows.com": PingQueue.perService - 1, "googleapis.com": PingQueue.perService]
             let claimed = try await school.database.transaction { try PingQueue.claim(at: Date(), open: open, in: $0) }
@@ -117,11 +117,11 @@ import Testing
                 #expect(readiness.ready, "the pages go on")
                 return try #require(readiness.checks.first { $0.name == "push" })
             }
-            #expect(try await finding().detail == "none was sent within a day")
+            try await expectEqual(finding().detail, "none was sent within a day")
             try await service.switchOn(Way.throttled, by: browser)
-            #expect(try await [send(sender), send(sender, after: 60), send(sender, after: 125)] == [1, 0, 1])
-            #expect(try await school.database.rows("select state from ping", as: String.self) == ["sent"])
-            #expect(try await finding().detail == "push services take them")
+            try await expectEqual([send(sender), send(sender, after: 60), send(sender, after: 125)], [1, 0, 1])
+            try await expectEqual(school.database.rows("select state from ping", as: String.self), ["sent"])
+            try await expectEqual(finding().detail, "push services take them")
 
             let badge = try await browsers.client.execute(uri: try #require(try service.told.last).content.badge, method: .get)
             // The PNG's width, height and colour type 4: grey with alpha.
@@ -130,16 +130,16 @@ import Testing
 
             try await service.switchOn(Way.refusing, by: browser)
             try await queue(2, to: try await device(at: service.subscriptions[Way.refusing].address))
-            #expect(try await send(sender) == 3)
+            try await expectEqual(send(sender), 3)
             let refused = try await finding()
             #expect(!refused.ok && refused.detail.contains("the last 3 were refused: answered 403"))
             try await service.switchOn(Way.taken, by: browser)
-            #expect(try await send(sender) == 1)
-            #expect(try await finding().ok)
+            try await expectEqual(send(sender), 1)
+            try await expect(finding().ok)
 
             service.stop()
             try await queue(1, to: try await device(at: service.subscriptions[Way.taken].address))
-            for seconds in [0.0, 30, 60] { #expect(try await send(sender, after: seconds) == 1) }
+            for seconds in [0.0, 30, 60] { try await expectEqual(send(sender, after: seconds), 1) }
             let waiting = try await finding()
             #expect(!waiting.ok && waiting.detail.contains("1 wait: \(service.origin)"))
         }
@@ -158,7 +158,7 @@ import Testing
             }
             func isSaid() async throws -> Bool {
                 let isAtHome = try await browser.get("/notifier/home").body.contains(sentence)
-                #expect(try await browser.get("/notifier/subscription").body.contains(sentence) == isAtHome)
+                try await expectEqual(browser.get("/notifier/subscription").body.contains(sentence), isAtHome)
                 return isAtHome
             }
             func renew(_ way: Int, previous: Int?, by browser: Browser) async throws -> HTTPResponse.Status {
@@ -167,39 +167,39 @@ import Testing
                 let form = [("address", new.address), ("key", new.key), ("secret", new.secret), ("previous", old)]
                 return try await browser.post("/notifier/devices/renewal", form).status
             }
-            #expect(try await renew(Way.taken, previous: nil, by: browser) == .conflict, "a browser switches nothing on by itself")
+            try await expectEqual(renew(Way.taken, previous: nil, by: browser), .conflict, "a browser switches nothing on by itself")
             try await service.switchOn(Way.gone, by: browser)
             let phone = try await device(at: service.subscriptions[Way.gone].address)
             try await queue(2, to: phone)
-            #expect(try await send(sender) == 3)
+            try await expectEqual(send(sender), 3)
             let written = try await letters()
             #expect(written.count == 1)
             #expect(written.allSatisfy { $0.contains(sentence) && $0.contains("https://school.test/notifier/subscription") })
-            #expect(try await isSaid())
+            try await expect(isSaid())
             let reached = try await school.database.read { [mother] tx in try PushDevice.of([mother], in: tx) }
             #expect(reached.isEmpty)
 
-            #expect(try await renew(Way.taken, previous: Way.gone, by: try await browsers.of(school.mother(1))) == .conflict)
-            for _ in 1...2 { #expect(try await renew(Way.taken, previous: Way.gone, by: browser) == .seeOther) }
-            #expect(try await !isSaid())
-            #expect(try await letters().isEmpty)
+            try await expectEqual(renew(Way.taken, previous: Way.gone, by: try await browsers.of(school.mother(1))), .conflict)
+            for _ in 1...2 { try await expectEqual(renew(Way.taken, previous: Way.gone, by: browser), .seeOther) }
+            try await expect(!isSaid())
+            try await expect(letters().isEmpty)
             // A browser that does not say which address it had; what waits goes to the new one.
             try await queue(1, to: phone)
-            #expect(try await renew(Way.other, previous: nil, by: browser) == .seeOther)
-            #expect(try await send(sender) == 1)
-            #expect(try service.told.map(\.path) == ["/gone/2", "/gone/2", "/gone/2", "/taken/1"])
+            try await expectEqual(renew(Way.other, previous: nil, by: browser), .seeOther)
+            try await expectEqual(send(sender), 1)
+            try expectEqual(service.told.map(\.path), ["/gone/2", "/gone/2", "/gone/2", "/taken/1"])
 
             for mend in ["dismissed", "switched on anew"] {
                 try await service.switchOn(Way.gone, by: browser)
                 let lost = try await device(at: service.subscriptions[Way.gone].address)
-                #expect(try await send(sender) == 1)
-                #expect(try await isSaid())
+                try await expectEqual(send(sender), 1)
+                try await expect(isSaid())
                 if mend == "dismissed" {
-                    #expect(try await browser.post("/notifier/devices/\(lost.text)/end").status == .seeOther)
+                    try await expectEqual(browser.post("/notifier/devices/\(lost.text)/end").status, .seeOther)
                 } else {
                     try await service.switchOn(Way.taken, by: browser)
                 }
-                #expect(try await !isSaid(), "\(mend)")
+                try await expect(!isSaid(), "\(mend)")
             }
         }
     }
@@ -213,9 +213,9 @@ import Testing
             try signatures.authorization(for: origin, by: key, contact: "mailto:it@school.example", at: now + seconds)
         }
         let first = try token("https://a.example", after: 0)
-        #expect(try token("https://b.example", after: 1) != first)
-        #expect(try token("https://a.example", after: 3599) == first)
-        #expect(try token("https://a.example", after: 3600) != first)
+        try expect(token("https://b.example", after: 1) != first)
+        try expectEqual(token("https://a.example", after: 3599), first)
+        try expect(token("https://a.example", after: 3600) != first)
 
         let cases = [([:], false), (["push.contact": "mailto:it@school.example"], true), (["push.hosts": ""], true)]
         for (settings, isRight) in cases {

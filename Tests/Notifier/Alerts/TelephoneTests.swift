@@ -26,7 +26,7 @@ extension PushServer {
     /// A family whose mother is disturbed at any hour, and what she has chosen.
     private func choose(_ on: [(AlertKind, AlertChannel)], about child: UUID, by browser: Browser) async throws {
         let boxes = on.map { ("on", SubscriptionPage.value(child, $0.0, $0.1)) }
-        #expect(try await browser.post("/notifier/subscription", boxes + [("from", "0"), ("until", "0")]).status == .seeOther)
+        try await expectEqual(browser.post("/notifier/subscription", boxes + [("from", "0"), ("until", "0")]).status, .seeOther)
     }
 
     private func comesIn(_ child: TalkingSchool.Person, of school: TalkingSchool, at moment: Date = Date()) async throws {
@@ -58,18 +58,18 @@ extension PushServer {
                     return (try Notice.of([child.id], on: day, in: tx).map(\.kind), waiting)
                 }
             }
-            #expect(try await tell(1, .entered) == ([.entered], 1))
-            #expect(try await tell(2, .entered) == ([.entered], 0))
-            #expect(try await tell(3, .left) == ([.left], 1))
-            #expect(try await tell(2, .entered) == ([.left], 0))
-            #expect(try await tell(4, .left, ended: true) == ([], 0))
+            try await expect(tell(1, .entered) == ([.entered], 1))
+            try await expect(tell(2, .entered) == ([.entered], 0))
+            try await expect(tell(3, .left) == ([.left], 1))
+            try await expect(tell(2, .entered) == ([.left], 0))
+            try await expect(tell(4, .left, ended: true) == ([], 0))
             let recorded = PassageRecorded(
                 passageID: id, personID: child.id, schoolID: school.schools[0], deviceID: .v7(), place: "вход", direction: .entered,
                 occurredAt: moment, receivedAt: moment, day: day, repaired: false)
             try await school.database.transaction { tx in
                 try NotifierHearings.tell([Received(recorded)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
             }
-            #expect(try await tell(3, .left) == ([], 0))
+            try await expect(tell(3, .left) == ([], 0))
         }
     }
 
@@ -83,7 +83,7 @@ extension PushServer {
             let sender = SendPings(try await school.parts(service.settings))
             _ = try await sender.tell(at: Date())
             let browser = try await browsers.of(mother)
-            #expect(try await browser.get("/notifier/subscription").body.contains("data-push=\""))
+            try await expect(browser.get("/notifier/subscription").body.contains("data-push=\""))
             try await choose([(.passages, .push)], about: child.id, by: browser)
             try await service.switchOn(0, by: browser)
             let running = Task { try await sender.run() }
@@ -111,7 +111,7 @@ extension PushServer {
             #expect(last.content.title == "Маша")
             #expect(last.content.text.hasPrefix("Вошла в школу (главный вход), "))
             #expect(last.content.path == "/notifier/children/\(child.id.text)/day")
-            #expect(try await browser.get(last.content.path).status == .ok)
+            try await expectEqual(browser.get(last.content.path).status, .ok)
         }
     }
 
@@ -122,24 +122,24 @@ extension PushServer {
             let sender = SendPings(try await school.parts(service.settings))
             let browser = try await browsers.of(school.mother(0))
             for number in 1...4 { try await service.switchOn(number, by: browser) }
-            #expect(try await sender.tell(at: Date()) == 4)
+            try await expectEqual(sender.tell(at: Date()), 4)
             await sender.finish()
-            #expect(try service.told.map(\.path).sorted() == ["/busy/3", "/gone/2", "/moved/4", "/taken/1"])
+            try expectEqual(service.told.map(\.path).sorted(), ["/busy/3", "/gone/2", "/moved/4", "/taken/1"])
             func ways() async throws -> [String] {
                 let rows = try await school.database.rows(
                     "select substring(address from '/([a-z]+)/[0-9]$') || ' ' || state from ping join push_device d on d.id = device_id",
                     as: String.self)
                 return rows.sorted()
             }
-            #expect(try await ways() == ["busy waiting", "moved refused", "taken sent"])
-            #expect(try await sender.tell(at: Date().addingTimeInterval(5)) == 1)
+            try await expectEqual(ways(), ["busy waiting", "moved refused", "taken sent"])
+            try await expectEqual(sender.tell(at: Date().addingTimeInterval(5)), 1)
             await sender.finish()
-            #expect(try await ways() == ["busy sent", "moved refused", "taken sent"])
+            try await expectEqual(ways(), ["busy sent", "moved refused", "taken sent"])
             let busy = try service.told.filter { $0.path == "/busy/3" }
             #expect(busy.count == 2)
             #expect(Set(busy.map(\.content.id)).count == 1)
             #expect(busy.allSatisfy { $0.topic == nil })
-            #expect(try service.told.allSatisfy { $0.path != "/taken/0" })
+            try expect(service.told.allSatisfy { $0.path != "/taken/0" })
         }
     }
 
@@ -160,15 +160,15 @@ extension PushServer {
             let ways = page.matches(of: /\/notifier\/devices\/[0-9a-f-]+\/end/).map { String($0.output) }
             #expect(ways.count == 2)
             // Nobody else can end it.
-            #expect(try await browsers.of(school.mother(1)).post(ways[0]).status == .notFound)
-            #expect(try await browser.post(ways[0]).status == .seeOther)
+            try await expectEqual(browsers.of(school.mother(1)).post(ways[0]).status, .notFound)
+            try await expectEqual(browser.post(ways[0]).status, .seeOther)
             let sessions = try await school.database.rows("select session_id from push_device", as: UUID.self)
             try await school.database.transaction { tx in
                 try Directory.apply(ended: sessions.map { SessionEnded(sessionID: $0, personID: mother.id, at: Date()) }, in: tx)
             }
             try await comesIn(child, of: school)
-            #expect(try await sender.tell(at: Date()) == 0)
-            #expect(try service.told.count == 2)
+            try await expectEqual(sender.tell(at: Date()), 0)
+            try expectEqual(service.told.count, 2)
         }
     }
 
@@ -243,10 +243,10 @@ extension PushServer {
             }
             let sender = SendPings(try await school.parts(settings))
             let browser = try await browsers.of(mother)
-            #expect(try await browser.get("/notifier/subscription").body.contains(">SMS<"))
+            try await expect(browser.get("/notifier/subscription").body.contains(">SMS<"))
             // It may cost money: nothing comes that nobody has chosen.
             try await comesIn(child, of: school)
-            #expect(try await sender.tell(at: Date()) == 0)
+            try await expectEqual(sender.tell(at: Date()), 0)
             try await choose([(.passages, .gateway)], about: child.id, by: browser)
             try await comesIn(child, of: school)
             for later in [0.0, 5, 10] {
@@ -305,7 +305,7 @@ extension PushServer {
             #expect(refused.status == .unprocessableContent)
             let broken = try await browser.post("/notifier/devices", [("address", "https://push.example/1"), ("key", "BCV")])
             #expect(broken.status == .badRequest)
-            #expect(try await school.database.rows("select id from push_device", as: UUID.self).isEmpty)
+            try await expect(school.database.rows("select id from push_device", as: UUID.self).isEmpty)
         }
     }
 }

@@ -28,28 +28,28 @@ import Web
                 "/notifier/announcements", form("Школа закрыта", [("people", "guardians"), ("confirm", "yes")]))
             #expect(published.status == .seeOther)
             let address = String(published.location.prefix { $0 != "?" })
-            #expect(try await mother.get("/notifier/home").body.contains("Школа закрыта"))
-            #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
+            try await expect(mother.get("/notifier/home").body.contains("Школа закрыта"))
+            try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
             let read = try await mother.get(address)
             #expect(read.status == .ok && read.body.contains("отключили воду") && read.body.contains(">Прочитала<"))
             // MS-11: its day and time; midnight may just have passed.
             #expect(read.body.contains(/(сегодня|вчера), \d?\d:\d\d/))
             // Opened is not confirmed: it still waits.
-            #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
-            #expect(try await director.json("\(address)/readers")["read"] as? Int == 0)
-            for _ in 1...2 { #expect(try await mother.post("\(address)/confirmation").status == .seeOther) }
-            #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0"))
-            #expect(try await !mother.get("/notifier/home").body.contains("Школа закрыта"))
+            try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
+            try await expectEqual(director.json("\(address)/readers")["read"] as? Int, 0)
+            for _ in 1...2 { try await expectEqual(mother.post("\(address)/confirmation").status, .seeOther) }
+            try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0"))
+            try await expect(!mother.get("/notifier/home").body.contains("Школа закрыта"))
             let readers = try await director.json("\(address)/readers")
             #expect(readers["read"] as? Int == 1 && (readers["all"] as? Int ?? 0) >= 6)
             // Another school's family finds nothing, and neither does a pupil of this one.
-            #expect(try await other.get(address).status == .notFound)
-            #expect(try await browsers.of(school.pupil(0)).get(address).status == .notFound)
-            #expect(try await mother.get("\(address)/readers").status == .notFound)
+            try await expectEqual(other.get(address).status, .notFound)
+            try await expectEqual(browsers.of(school.pupil(0)).get(address).status, .notFound)
+            try await expectEqual(mother.get("\(address)/readers").status, .notFound)
             // Taken back, it is gone for her.
-            #expect(try await director.post("\(address)/end").status == .seeOther)
-            #expect(try await mother.get(address).status == .notFound)
-            #expect(try await director.get(address).body.contains("отозвано"))
+            try await expectEqual(director.post("\(address)/end").status, .seeOther)
+            try await expectEqual(mother.get(address).status, .notFound)
+            try await expect(director.get(address).body.contains("отозвано"))
         }
     }
 
@@ -81,10 +81,10 @@ import Web
             }
             // Nobody speaks to a class that is not his, or to the whole school.
             let foreign = form("Чужой класс", [("people", "guardians"), ("class", school.classes[1].id.text)])
-            #expect(try await teacher.post("/notifier/announcements", foreign).status == .badRequest)
+            try await expectEqual(teacher.post("/notifier/announcements", foreign).status, .badRequest)
             let whole = form("Вся школа", [("people", "guardians"), ("school", school.schools[0].text)])
-            #expect(try await teacher.post("/notifier/announcements", whole).status == .badRequest)
-            #expect(try await browsers.of(school.person(.subjectTeacher)).get("/notifier/announcements/new").status == .notFound)
+            try await expectEqual(teacher.post("/notifier/announcements", whole).status, .badRequest)
+            try await expectEqual(browsers.of(school.person(.subjectTeacher)).get("/notifier/announcements/new").status, .notFound)
         }
     }
 

@@ -77,39 +77,39 @@ import Testing
             ]
             // An adult who was only let in reads; a pupil and another school's family do not even that.
             let aunt: Browser = try await browsers.of(school.mother(2))
-            #expect(try await aunt.get(page).status == .ok)
+            try await expectEqual(aunt.get(page).status, .ok)
             for person in [school.mother(2), school.pupil(0), school.mother(3)] {
-                #expect(try await browsers.of(person).post("\(page)/proposal", wanted).status == .notFound)
+                try await expectEqual(browsers.of(person).post("\(page)/proposal", wanted).status, .notFound)
             }
-            #expect(try await mother.post("\(page)/proposal").status == .unprocessableContent)
+            try await expectEqual(mother.post("\(page)/proposal").status, .unprocessableContent)
 
             try await mother.post("\(page)/proposal", wanted)
             let late: Fields = try await shownRound(mother, page)
             try await school.database.execute("update evening_meeting set held_until = now() - interval '1 second'")
-            #expect(try await mother.post("\(page)/confirmation", late).status == .unprocessableContent)
+            try await expectEqual(mother.post("\(page)/confirmation", late).status, .unprocessableContent)
             try await mother.post("\(page)/proposal", wanted)
             let round: Fields = try await shownRound(mother, page)
-            for _ in 1...2 { #expect(try await mother.post("\(page)/confirmation", round).status == .seeOther) }
-            #expect(try await values("time", "booked", mother, page) == ["18:00", "18:20", "18:40"])
+            for _ in 1...2 { try await expectEqual(mother.post("\(page)/confirmation", round).status, .seeOther) }
+            try await expectEqual(values("time", "booked", mother, page), ["18:00", "18:20", "18:40"])
 
             // The other parent of the second child sees that child's meeting, and cannot move it onto the sibling's.
-            #expect(try await values("time", "booked", father, second) == ["18:40"])
+            try await expectEqual(values("time", "booked", father, second), ["18:40"])
             let clash = try await father.post("\(second)/move", [wanted[2], ("time", "18:30")])
             #expect(clash.status == .unprocessableContent)
             try await father.post("\(second)/move", [wanted[2], ("time", "19:00")])
-            #expect(try await teacher.get("\(page)/list").body.contains(school.pupil(0).name.listed))
-            #expect(try await mother.get("\(page)/list").status == .notFound)
-            #expect(try await organiser.json("\(page)/families")["booked"] as? Int == 1)
-            #expect(try await organiser.post("\(page)/reminder").location.hasSuffix("reminded=2"))
+            try await expect(teacher.get("\(page)/list").body.contains(school.pupil(0).name.listed))
+            try await expectEqual(mother.get("\(page)/list").status, .notFound)
+            try await expectEqual(organiser.json("\(page)/families")["booked"] as? Int, 1)
+            try await expect(organiser.post("\(page)/reminder").location.hasSuffix("reminded=2"))
 
             try await teacher.post("\(page)/offer", [("room", "21"), ("slot", "19:40")])
-            #expect(try await values("time", "booked", mother, page) == ["18:00", "19:00"])
-            #expect(try await subjects(school, to: school.mother(0)) == ["Ваша встреча с учителем отменена"])
-            #expect(try await subjects(school, to: school.mother(2)).isEmpty)
+            try await expectEqual(values("time", "booked", mother, page), ["18:00", "19:00"])
+            try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша встреча с учителем отменена"])
+            try await expect(subjects(school, to: school.mother(2)).isEmpty)
             try await organiser.post("\(page)/end")
-            #expect(try await mother.get(page).body.contains("Все встречи этого вечера отменены"))
-            #expect(try await mother.json(page)["remaining"] as? String == second)
-            #expect(try await values("time", "booked", mother, second) == ["19:00"])
+            try await expect(mother.get(page).body.contains("Все встречи этого вечера отменены"))
+            try await expectEqual(mother.json(page)["remaining"] as? String, second)
+            try await expectEqual(values("time", "booked", mother, second), ["19:00"])
         }
     }
 
@@ -134,18 +134,18 @@ import Testing
                 by: head, school, [("class", school.classes[1].id.text), ("slot", "15")])
             try await mother.post("\(second)/proposal", [with(leader, about: school.pupil(1).id)])
             try await mother.post("\(second)/confirmation", shownRound(mother, second))
-            #expect(try await values("time", "booked", mother, second) == ["19:00"])
+            try await expectEqual(values("time", "booked", mother, second), ["19:00"])
             let seen: String = try await mother.get(second).body
             #expect(seen.contains("каб. 21") && !seen.contains("кабинет: каб"))
-            #expect(try await teacher.get("\(first)/list").body.contains("(19:00–19:15)"))
+            try await expect(teacher.get("\(first)/list").body.contains("(19:00–19:15)"))
 
             // Saving the longer slots as they stand does not widen the break among the shorter ones.
             try await teacher.post("\(second)/offer", [("slot", "19:00")])
             let slots: [[String: Any]] = try await teacher.json("\(first)/list")["slots"] as? [[String: Any]] ?? []
             #expect(slots.count { $0["isOffered"] as? Bool == true } == 2)
             try await teacher.post("\(first)/offer", hours + [("away", "yes")])
-            #expect(try await values("time", "booked", mother, second).isEmpty)
-            #expect(try await subjects(school, to: school.mother(1)) == ["Ваша встреча с учителем отменена"])
+            try await expect(values("time", "booked", mother, second).isEmpty)
+            try await expectEqual(subjects(school, to: school.mother(1)), ["Ваша встреча с учителем отменена"])
         }
     }
 
@@ -160,7 +160,7 @@ import Testing
             try await school.database.transaction { _ = try Directory.apply([Told(days)], in: $0) }
             let leader: TalkingSchool.Person = school.person(.classTeacher)
             let teacher: Browser = try await browsers.of(leader)
-            #expect(try await teacher.get("/notifier/evenings/new").body.contains("value=\"\(monday.iso)\""))
+            try await expect(teacher.get("/notifier/evenings/new").body.contains("value=\"\(monday.iso)\""))
 
             let page: String = try await announce(by: teacher, school)
             let mother: Browser = try await browsers.of(school.mother(0))
@@ -175,12 +175,12 @@ import Testing
                 insert into contact (person_id, email, email_confirmed, language, version)
                 values (\(school.mother(0).id), 'mother@example.org', true, 'ru', 1)
                 """)
-            #expect(try await SettleEvenings(school.parts()).settle(at: Date()) == 1)
+            try await expectEqual(SettleEvenings(school.parts()).settle(at: Date()), 1)
             let letters: [String] = try await school.database.rows("select body_text from letter", as: String.self)
             #expect(letters.count { $0.contains("в другом классе") } == 1)
-            #expect(try await mother.get(page).status == .notFound)
+            try await expectEqual(mother.get(page).status, .notFound)
             #expect(!letters.contains { $0.contains("в другом классе") && $0.contains(page) })
-            #expect(try await subjects(school, to: school.mother(0)) == ["Ваша встреча с учителем отменена"])
+            try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша встреча с учителем отменена"])
         }
     }
 
@@ -196,7 +196,7 @@ import Testing
             let children: [UUID] = [parents[0].children[0].id, parents[1].children[0].id]
             let wishes: Fields = children.map { with(leader, about: $0) }
             let tooMany: Fields = [wishes[0], with(school.person(.subjectTeacher), about: children[0])]
-            #expect(try await both[0].post("\(page)/proposal", tooMany).status == .unprocessableContent)
+            try await expectEqual(both[0].post("\(page)/proposal", tooMany).status, .unprocessableContent)
             async let first = both[0].post("\(page)/proposal", [wishes[0]])
             async let second = both[1].post("\(page)/proposal", [wishes[1]])
             let lost: [Bool] = try await [first, second].map { $0.location.hasSuffix("partly") }
@@ -226,14 +226,14 @@ import Testing
                 accountNumber: "4079000000", pupilCode: "I99")
             try await school.database.transaction { _ = try Directory.apply([Told(left)], in: $0) }
             let round: SettleEvenings = SettleEvenings(try await school.parts())
-            #expect(try await round.settle(at: Date()) == 2)
-            #expect(try await round.settle(at: Date()) == 0)
-            #expect(try await values("time", "booked", both[loser], page) == ["18:00"])
-            #expect(try await subjects(school, to: parents[loser]) == ["У учителя освободилось время"])
+            try await expectEqual(round.settle(at: Date()), 2)
+            try await expectEqual(round.settle(at: Date()), 0)
+            try await expectEqual(values("time", "booked", both[loser], page), ["18:00"])
+            try await expectEqual(subjects(school, to: parents[loser]), ["У учителя освободилось время"])
             let told: [String] = try await school.database.rows("select body from message", as: String.self)
             #expect(told.contains { $0.hasSuffix(page) })
             try await both[loser].post("\(page)/release", [wishes[loser]])
-            #expect(try await values("time", "booked", both[loser], page).isEmpty)
+            try await expect(values("time", "booked", both[loser], page).isEmpty)
         }
     }
 }

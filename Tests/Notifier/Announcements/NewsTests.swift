@@ -24,11 +24,11 @@ import Web
             let second = try await browsers.of(school.person(.director, of: 1))
             let mother = try await browsers.of(school.mother(0))
             let pupil = try await browsers.of(school.pupil(2))
-            #expect(try await mother.get("/notifier/news").body.contains("Новостей пока нет"))
+            try await expect(mother.get("/notifier/news").body.contains("Новостей пока нет"))
             let published = try await first.post("/notifier/news", Self.story("Мы открыли <музей>"))
             #expect(published.status == .seeOther)
             let address = String(published.location.prefix { $0 != "?" })
-            #expect(try await second.post("/notifier/news", Self.story("Победа в олимпиаде")).status == .seeOther)
+            try await expectEqual(second.post("/notifier/news", Self.story("Победа в олимпиаде")).status, .seeOther)
             // Nobody was written to, and everybody finds both, of whichever school he is.
             for reader in [mother, pupil] {
                 let body = try await reader.get("/notifier/news").body
@@ -36,18 +36,18 @@ import Web
                 let newer = try #require(body.range(of: "Победа в олимпиаде"))
                 #expect(newer.lowerBound < older.lowerBound)
                 #expect(body.contains("Первая строка") && !body.contains("Вторая строка") && !body.contains("/notifier/news/new"))
-                #expect(try await reader.get(address).body.contains("Вторая строка"))
+                try await expect(reader.get(address).body.contains("Вторая строка"))
             }
             let own = try await mother.get("/notifier/news?from=\(school.schools[1].text)").body
             #expect(own.contains("Победа в олимпиаде") && !own.contains("Мы открыли"))
-            #expect(try await mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0"))
+            try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0"))
 
-            #expect(try await second.post("\(address)/end").status == .notFound)
-            #expect(try await mother.post("/notifier/news", Self.story("Слух")).status == .notFound)
-            #expect(try await first.post("\(address)/end").status == .seeOther)
-            #expect(try await mother.get(address).status == .notFound)
-            #expect(try await first.get(address).body.contains("Новость отозвана"))
-            #expect(try await !mother.get("/notifier/news").body.contains("Мы открыли"))
+            try await expectEqual(second.post("\(address)/end").status, .notFound)
+            try await expectEqual(mother.post("/notifier/news", Self.story("Слух")).status, .notFound)
+            try await expectEqual(first.post("\(address)/end").status, .seeOther)
+            try await expectEqual(mother.get(address).status, .notFound)
+            try await expect(first.get(address).body.contains("Новость отозвана"))
+            try await expect(!mother.get("/notifier/news").body.contains("Мы открыли"))
         }
     }
 
@@ -58,15 +58,15 @@ import Web
             let director = try await browsers.of(school.person(.director))
             let keeper = try await browsers.of(school.person(.operatorOfSystem))
             let forRegion = [("from", "regionalOperator"), ("authority", "Центр «Детство»")]
-            #expect(try await director.post("/notifier/news", Self.story("Сертификаты", forRegion)).status == .badRequest)
-            #expect(try await !director.get("/notifier/news/new").body.contains("Региональный оператор"))
+            try await expectEqual(director.post("/notifier/news", Self.story("Сертификаты", forRegion)).status, .badRequest)
+            try await expect(!director.get("/notifier/news/new").body.contains("Региональный оператор"))
             let refused = try await keeper.post("/notifier/news", Self.story("", [("from", "authority"), ("authority", " ")]))
             #expect(refused.status == .unprocessableContent)
             for words in ["Напишите заголовок", "Напишите название органа", "Вторая строка"] {
                 #expect(refused.body.contains(words), "\(words)")
             }
-            #expect(try await keeper.post("/notifier/news", Self.story("Сертификаты", forRegion)).status == .seeOther)
-            #expect(try await director.post("/notifier/news", Self.story("Ёлка")).status == .seeOther)
+            try await expectEqual(keeper.post("/notifier/news", Self.story("Сертификаты", forRegion)).status, .seeOther)
+            try await expectEqual(director.post("/notifier/news", Self.story("Ёлка")).status, .seeOther)
             let page = try await browsers.of(school.mother(0)).json("/notifier/news")
             let rows = try #require(page["rows"] as? [[String: Any]])
             #expect(rows.compactMap { $0["title"] as? String } == ["Ёлка", "Сертификаты"])
@@ -110,19 +110,19 @@ import Web
                 #expect(calendar.contains(line + "\r\n"), "\(line)")
             }
 
-            #expect(try await director.get("\(address)/change").body.contains("value=\"18:30\""))
-            #expect(try await other.get("\(address)/change").status == .notFound)
-            #expect(try await other.post("\(address)/change", moved).status == .notFound)
-            for _ in 1...2 { #expect(try await director.post("\(address)/change", moved).status == .seeOther) }
+            try await expect(director.get("\(address)/change").body.contains("value=\"18:30\""))
+            try await expectEqual(other.get("\(address)/change").status, .notFound)
+            try await expectEqual(other.post("\(address)/change", moved).status, .notFound)
+            for _ in 1...2 { try await expectEqual(director.post("\(address)/change", moved).status, .seeOther) }
             let changed = try await mother.get("\(address)/calendar.ics").body
             #expect(changed.contains("LOCATION:Спортзал\r\n") && changed.contains("SEQUENCE:1\r\n"))
             #expect(changed.contains("LAST-MODIFIED:") && !calendar.contains("LAST-MODIFIED:"))
-            #expect(try await other.post("\(address)/end").status == .notFound)
-            #expect(try await director.post("\(address)/end").status == .seeOther)
-            #expect(try await mother.get("/notifier/events").body.contains("не состоится"))
-            #expect(try await !mother.get(address).body.contains("calendar.ics"))
-            #expect(try await mother.get("\(address)/calendar.ics").body.contains("STATUS:CANCELLED"))
-            #expect(try await mother.get("\(address)/calendar.ics").body.contains("SUMMARY:Отменено: "))
+            try await expectEqual(other.post("\(address)/end").status, .notFound)
+            try await expectEqual(director.post("\(address)/end").status, .seeOther)
+            try await expect(mother.get("/notifier/events").body.contains("не состоится"))
+            try await expect(!mother.get(address).body.contains("calendar.ics"))
+            try await expect(mother.get("\(address)/calendar.ics").body.contains("STATUS:CANCELLED"))
+            try await expect(mother.get("\(address)/calendar.ics").body.contains("SUMMARY:Отменено: "))
         }
     }
 }

@@ -100,10 +100,10 @@ import Testing
             let aunt: Browser = try await browsers.of(people.aunt)
             let poll: UUID = try await make(by: teacher)
             let first: String = ballot(poll, people.children[0])
-            #expect(try await subjects(to: people.aunt) == ["Школа 1: Куда поедем"])
-            #expect(try await mother.get(path(poll)).body.contains("кто что выбрал"))
-            #expect(try await waiting(mother).first?.hasPrefix("Маша, Маша · ответьте не позже") == true)
-            #expect(try await mother.get("/notifier/unread").body.contains("\"count\":1"))
+            try await expectEqual(subjects(to: people.aunt), ["Школа 1: Куда поедем"])
+            try await expect(mother.get(path(poll)).body.contains("кто что выбрал"))
+            try await expectEqual(waiting(mother).first?.hasPrefix("Маша, Маша · ответьте не позже"), true)
+            try await expect(mother.get("/notifier/unread").body.contains("\"count\":1"))
             // A letter needs some news that was not mailed by itself.
             try await teacher.post(
                 "/notifier/announcements",
@@ -114,45 +114,45 @@ import Testing
             try await school.database.execute("delete from letter where subject like '%Новость'")
             for rhythm in ["daily", "weekly"] {
                 let letter: String = "/notifier/letters/next?rhythm=\(rhythm)"
-                #expect(try await mother.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
-                #expect(try await !aunt.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
+                try await expect(mother.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
+                try await expect(!aunt.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
             }
             // Whoever was only let in reads it, and neither she nor a pupil nor another family answers.
-            #expect(try await waiting(aunt) == [])
-            #expect(try await !aunt.get(path(poll)).body.contains("name=\"option\""))
+            try await expectEqual(waiting(aunt), [])
+            try await expect(!aunt.get(path(poll)).body.contains("name=\"option\""))
             for stranger in [aunt, other, try await browsers.of(school.pupil(0)), teacher] {
-                #expect(try await stranger.post(first, [("option", "0")]).status.kind == .clientError)
+                try await expectEqual(stranger.post(first, [("option", "0")]).status.kind, .clientError)
             }
             let unasked: Browser = try await browsers.of(school.mother(1))
-            #expect(try await unasked.post(ballot(poll, school.pupil(1).id), [("option", "0")]).status == .notFound)
+            try await expectEqual(unasked.post(ballot(poll, school.pupil(1).id), [("option", "0")]).status, .notFound)
             for wrong in [[], ["3"], ["0", "1"], ["да"]] as [[String]] {
                 let form: [(String, String)] = wrong.map { ("option", $0) }
-                #expect(try await mother.post(first, form).status == .unprocessableContent)
+                try await expectEqual(mother.post(first, form).status, .unprocessableContent)
             }
 
             try await other.post(ballot(poll, people.children[1]), [("option", "1")])
             for _ in 1...2 { try await teacher.post(path(poll) + "/reminder") }
             let reminder: String = "Школа 1: Ждём вашего ответа: Куда поедем"
-            #expect(try await subjects(to: people.mother) == [reminder])
-            #expect(try await number("reminders from question") == [1])
-            #expect(try await !(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
-            #expect(try await waiting(mother).first?.hasPrefix("Маша · ") == true)
+            try await expectEqual(subjects(to: people.mother), [reminder])
+            try await expectEqual(number("reminders from question"), [1])
+            try await expect(!(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
+            try await expectEqual(waiting(mother).first?.hasPrefix("Маша · "), true)
             for option in ["0", "0", "1"] { try await mother.post(first, [("option", option)]) }
             let forms: String = try await mother.get(path(poll)).body
             #expect(forms.ranges(of: "<legend>Маша: ").count == 2 && forms.contains("action=\"\(first)\""))
             #expect(forms.contains("Ответ семьи: Зоопарк") && forms.contains(">Театр<"))
-            #expect(try await waiting(mother) == [])
-            #expect(try await subjects(to: people.mother) == [], "a reminder that has not gone is withdrawn")
-            #expect(try await counts(poll, teacher) == [0, 2, 0])
-            #expect(try await counts(poll, mother) == [])
-            #expect(try await teacher.json(path(poll))["silentTitle"] as? String == "Не ответили: 1")
+            try await expectEqual(waiting(mother), [])
+            try await expectEqual(subjects(to: people.mother), [], "a reminder that has not gone is withdrawn")
+            try await expectEqual(counts(poll, teacher), [0, 2, 0])
+            try await expectEqual(counts(poll, mother), [])
+            try await expectEqual(teacher.json(path(poll))["silentTitle"] as? String, "Не ответили: 1")
 
-            #expect(try await mother.post(path(poll) + "/closing").status.kind == .clientError)
+            try await expectEqual(mother.post(path(poll) + "/closing").status.kind, .clientError)
             try await teacher.post(path(poll) + "/closing")
-            #expect(try await mother.post(first, [("option", "2")]).status == .unprocessableContent)
-            #expect(try await counts(poll, mother) == [0, 2, 0])
-            #expect(try await !mother.get(path(poll)).body.contains(school.pupil(0).name.surname))
-            #expect(try await waiting(browsers.of(mothers[2])) == [])
+            try await expectEqual(mother.post(first, [("option", "2")]).status, .unprocessableContent)
+            try await expectEqual(counts(poll, mother), [0, 2, 0])
+            try await expect(!mother.get(path(poll)).body.contains(school.pupil(0).name.surname))
+            try await expectEqual(waiting(browsers.of(mothers[2])), [])
         }
     }
 
@@ -169,15 +169,15 @@ import Testing
             try await school.database.transaction {
                 try asking.askAgain(poll, until: night + 86_400, at: night, in: $0)
             }
-            #expect(try await waiting(other).first?.hasPrefix("условия изменились") == true)
-            #expect(try await subjects(to: people.other) == ["Школа 1: Изменения: Куда поедем"])
+            try await expectEqual(waiting(other).first?.hasPrefix("условия изменились"), true)
+            try await expectEqual(subjects(to: people.other), ["Школа 1: Изменения: Куда поедем"])
             let early: [UUID] = try await school.database.rows(
                 "select id from letter where state = 'waiting' and try_after < \(night + 3600)", as: UUID.self)
             #expect(early == [])
             for _ in 1...2 { try await school.database.transaction { try asking.cancel(poll, at: night, in: $0) } }
-            #expect(try await subjects(to: people.other) == ["Школа 1: Отменено: Куда поедем"])
-            #expect(try await waiting(other) == [])
-            #expect(try await other.get("/notifier/home").body.contains("Отменено: Куда поедем"))
+            try await expectEqual(subjects(to: people.other), ["Школа 1: Отменено: Куда поедем"])
+            try await expectEqual(waiting(other), [])
+            try await expect(other.get("/notifier/home").body.contains("Отменено: Куда поедем"))
         }
     }
 
@@ -206,11 +206,11 @@ import Testing
                 try await browsers.of(mother).post(ballot(poll, mother.children[0].id), [("option", "0")])
             }
             try await school.database.execute("update question set closes_at = now() - interval '1 minute'")
-            #expect(try await counts(poll, head) == [])
+            try await expectEqual(counts(poll, head), [])
             _ = try await SweepPolls(database: school.database, logger: Logger(label: "test")).round()
-            #expect(try await head.get(path(poll)).body.contains("меньше пяти"))
-            #expect(try await number("cardinality(totals) from poll") == [0])
-            #expect(try await number("count(*) from question_answered") == [0])
+            try await expect(head.get(path(poll)).body.contains("меньше пяти"))
+            try await expectEqual(number("cardinality(totals) from poll"), [0])
+            try await expectEqual(number("count(*) from question_answered"), [0])
         }
     }
 
@@ -282,10 +282,10 @@ import Testing
             #expect(file.status == .ok && !file.body.contains(/Планетарий|Зоопарк|Театр|chosen|totals/))
             let lines: [String] = log.lines.withLock { $0 }
             #expect(!lines.joined().contains(/option|totals/))
-            #expect(try await counts(poll, head) == [], "five answers, but it is open")
+            try await expectEqual(counts(poll, head), [], "five answers, but it is open")
             try await head.post(path(poll) + "/closing")
-            #expect(try await counts(poll, head) == [3, 1, 2])
-            #expect(try await number("count(*) from question_answered") == [0])
+            try await expectEqual(counts(poll, head), [3, 1, 2])
+            try await expectEqual(number("count(*) from question_answered"), [0])
         }
     }
 }

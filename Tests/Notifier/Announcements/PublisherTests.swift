@@ -21,7 +21,7 @@ import Testing
 
     @Test("case, spaces and «ё» make no second authority") func folding() async throws {
         for name in ["Комитет  по делам МОЛОДЁЖИ", "комитет по делам молоде\u{308}жи"] {
-            #expect(try await id(of: name) == released("комитет по делам молодежи"))
+            try await expectEqual(id(of: name), released("комитет по делам молодежи"))
         }
     }
 
@@ -31,7 +31,7 @@ import Testing
             id: .v7(), publisher: known, schoolID: .v7(), writtenBy: .v7(), title: "Ярмарка", text: "В субботу.", publishedAt: Date(),
             isWithdrawn: false)
         try await database.transaction { try story.publish(in: $0) }
-        for name in [known.name, "Район"] { #expect(try await id(of: name) == known.id) }
-        #expect(try await id(of: "Район", .regionalOperator) != known.id)
+        for name in [known.name, "Район"] { try await expectEqual(id(of: name), known.id) }
+        try await expect(id(of: "Район", .regionalOperator) != known.id)
     }
 }

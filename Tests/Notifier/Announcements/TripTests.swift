@@ -25,9 +25,9 @@ import Testing
             let pupils: [UUID] = (0..<25).map { _ in UUID() }
             for pupil in pupils { try await trip.place(pupil, inClass: 0) }
             for (index, pupil) in pupils.prefix(23).enumerated() { try await trip.adult(of: pupil).say(index < 21) }
-            for _ in 1...2 { #expect(try await trip.paper("yes", for: pupils[23]) == .seeOther) }
-            #expect(try await trip.paper("yes", for: trip.school.pupil(1).id) == .unprocessableContent)
-            #expect(try await trip.counts() == [22, 2, 4])
+            for _ in 1...2 { try await expectEqual(trip.paper("yes", for: pupils[23]), .seeOther) }
+            try await expectEqual(trip.paper("yes", for: trip.school.pupil(1).id), .unprocessableContent)
+            try await expectEqual(trip.counts(), [22, 2, 4])
             let places: [TripPlaceChanged] = try await trip.published()
             let owed: Money = places.map(\.owed).total
             #expect(places.count == 22 && owed == Money(roubles: 9_900))
@@ -49,7 +49,7 @@ import Testing
                     uri: "\(trip.address)/\(file)", method: .get, headers: [.cookie: cookie])
                 #expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
             }
-            #expect(try await trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
+            try await expect(trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
             let again: [TripPlaceChanged] = try await trip.school.database.read {
                 try TripPlaces.page(after: nil, limit: 100, in: $0)
             }
@@ -65,8 +65,8 @@ import Testing
                 try tx.execute("update peer set version = case service when 'access' then '0.6.0' else '0.7.0' end")
             }
             let teacher = try await browsers.of(browsers.school.person(.classTeacher))
-            #expect(try await teacher.get("/notifier/trips/new").body.contains("обновит службы: Access."))
-            #expect(try await teacher.post("/notifier/trips", TripClass.form()).status == .serviceUnavailable)
+            try await expect(teacher.get("/notifier/trips/new").body.contains("обновит службы: Access."))
+            try await expectEqual(teacher.post("/notifier/trips", TripClass.form()).status, .serviceUnavailable)
         }
     }
 
@@ -82,30 +82,30 @@ import Testing
             let log = StatementLog()
             let asked: String = try await log.noting { try await mother.browser.get(trip.address).body }
             #expect(asked.contains("Даю согласие") && asked.contains("450\u{a0}₽") && log.statements.count <= 15)
-            #expect(try await aunt.say(true) == .notFound)
-            #expect(try await trip.published().isEmpty)
+            try await expectEqual(aunt.say(true), .notFound)
+            try await expect(trip.published().isEmpty)
             async let yes = mother.say(true)
             async let no = father.say(false)
-            #expect(try await [yes, no] == [.seeOther, .seeOther])
-            #expect(try await trip.places()[child]?.ended != false)
-            #expect(try await mother.browser.get(trip.address).body.contains("Второй родитель"))
+            try await expectEqual([yes, no], [.seeOther, .seeOther])
+            try await expect(trip.places()[child]?.ended != false)
+            try await expect(mother.browser.get(trip.address).body.contains("Второй родитель"))
             try await father.say(true)
             for reader in [aunt.browser, pupil] {
                 let page: String = try await reader.get(trip.address).body
                 #expect(page.contains("Согласие дано") && !page.contains("₽") && !page.contains("name=\"answer\""))
-                #expect(try await !reader.get("/notifier/announcements/\(trip.id.text)").body.contains("₽"))
+                try await expect(!reader.get("/notifier/announcements/\(trip.id.text)").body.contains("₽"))
             }
-            #expect(try await browsers.of(trip.school.mother(1)).get(trip.address).status == .notFound)
+            try await expectEqual(browsers.of(trip.school.mother(1)).get(trip.address).status, .notFound)
             // The page that promised a return is not taken at its word after the deadline.
             try await trip.passDeadline()
-            #expect(try await mother.say(false) == .unprocessableContent)
-            #expect(try await mother.browser.get(trip.address).body.contains("name=\"warned\""))
+            try await expectEqual(mother.say(false), .unprocessableContent)
+            try await expect(mother.browser.get(trip.address).body.contains("name=\"warned\""))
             try await mother.say(false, isWarned: true)
             let late: TripPlaceChanged = try #require(try await trip.places()[child])
             #expect(late.ended && late.owed == Self.price && late.answeredBy == mother.id)
             // Withdrawing the announcement cancels the trip.
             try await trip.teacher.post("/notifier/announcements/\(trip.id.text)/end")
-            #expect(try await trip.places()[child]?.owed == .zero)
+            try await expectEqual(trip.places()[child]?.owed, .zero)
         }
     }
 
@@ -116,21 +116,21 @@ import Testing
             let school: TalkingSchool = trip.school
             let head: Browser = try await browsers.of(school.person(.director))
             let both: [(String, String)] = school.classes.prefix(2).map { ("class", $0.id.text) }
-            #expect(try await head.post("/notifier/trips", TripClass.form()).body.contains("Выберите классы"))
+            try await expect(head.post("/notifier/trips", TripClass.form()).body.contains("Выберите классы"))
             let wrongs: [(field: String, value: String, words: String)] = [
                 ("from", (school.today - 1).iso, "уже прошли"), ("returns", "8:00", "позже начала"),
                 ("deadline", (school.today + 11).iso, "не позже дня"), ("until", school.today.iso, "30 дней"),
             ]
             for (field, value, words) in wrongs {
-                #expect(
-                    try await head.post("/notifier/trips", both + TripClass.form([field: value])).body.contains(words))
+                try await expect(
+                    head.post("/notifier/trips", both + TripClass.form([field: value])).body.contains(words))
             }
             let wide = String(
                 try await head.post("/notifier/trips", both + TripClass.form()).location.prefix { $0 != "?" })
             for (reader, pupils) in [(head, 6), (trip.teacher, 3)] {
-                #expect((try await reader.json(wide)["answers"] as? [String: Any])?["total"] as? Int == pupils)
+                expectEqual((try await reader.json(wide)["answers"] as? [String: Any])?["total"] as? Int, pupils)
             }
-            #expect(try await trip.teacher.post("\(wide)/end").status == .notFound)
+            try await expectEqual(trip.teacher.post("\(wide)/end").status, .notFound)
 
             let pupils: [UUID] = (0..<3).map { _ in UUID() }
             for pupil in pupils { try await trip.place(pupil, inClass: 0) }
@@ -141,17 +141,17 @@ import Testing
             for pupil in pupils.dropFirst() { try await trip.adult(of: pupil).say(true) }
             // His no lapses with his rights, and she is asked anew instead of being charged.
             try await trip.grant(father.id, pupils[0], [], version: 2)
-            #expect(try await trip.follow() == 1)
-            #expect(try await trip.counts() == [2, 0, 4])
+            try await expectEqual(trip.follow(), 1)
+            try await expectEqual(trip.counts(), [2, 0, 4])
             try await mother.say(true)
-            #expect(try await trip.places()[pupils[0]]?.ended == false)
+            try await expectEqual(trip.places()[pupils[0]]?.ended, false)
             let outbox: Outbox = try await school.parts().outbox
             try await school.database.transaction { try WhatIsKept.forget(pupils[1], in: $0, outbox) }
             let erased: TripPlaceChanged = try #require(try await trip.places()[pupils[1]])
             #expect(erased.ended && erased.owed == .zero)
             // A move after the start changes nothing.
             try await trip.place(pupils[2], inClass: 1, version: 2)
-            #expect(try await trip.follow(at: Date() + 11 * 86_400) == 0)
+            try await expectEqual(trip.follow(at: Date() + 11 * 86_400), 0)
             // An older Notifier withdraws the announcement, and knows of no places.
             try await school.database.transaction { try Announcement.withdraw(trip.id, at: Date(), in: $0) }
             try await trip.follow()
@@ -167,18 +167,18 @@ import Testing
             func value(_ field: String, at address: String) async throws -> String? {
                 (try await trip.teacher.json(address)[field] as? [String: Any])?["value"] as? String
             }
-            #expect(try await value("price", at: "/notifier/trips/new") == "")
-            #expect(try await value("deadline", at: "\(trip.address)/edit") == "")
-            #expect(try await trip.teacher.json("/notifier/trips/new")["asksContact"] as? Bool == false)
+            try await expectEqual(value("price", at: "/notifier/trips/new"), "")
+            try await expectEqual(value("deadline", at: "\(trip.address)/edit"), "")
+            try await expectEqual(trip.teacher.json("/notifier/trips/new")["asksContact"] as? Bool, false)
             let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
-            #expect(try await mother.say(true, phone: "") == .unprocessableContent)
+            try await expectEqual(mother.say(true, phone: ""), .unprocessableContent)
             let day: String = (trip.school.today + 10).iso
             try await trip.teacher.post(trip.address, TripClass.form(["deadline": day]).filter { $0.0 != "contact" })
-            #expect(try await mother.say(true, phone: "мама") == .unprocessableContent)
-            #expect(try await mother.say(true, phone: "") == .seeOther)
-            #expect(try await trip.teacher.get(trip.address).body.contains("телефон не указан"))
-            #expect(try await value("deadline", at: "\(trip.address)/edit") == day)
-            #expect(try await mother.browser.get(trip.address).body.contains(", 9:00 включительно"))
+            try await expectEqual(mother.say(true, phone: "мама"), .unprocessableContent)
+            try await expectEqual(mother.say(true, phone: ""), .seeOther)
+            try await expect(trip.teacher.get(trip.address).body.contains("телефон не указан"))
+            try await expectEqual(value("deadline", at: "\(trip.address)/edit"), day)
+            try await expect(mother.browser.get(trip.address).body.contains(", 9:00 включительно"))
         }
     }
 
@@ -202,15 +202,15 @@ import Testing
             }
             try await mother.say(true)
             try await father.say(false)
-            #expect(try await told("поступил отказ") == [mother.id])
+            try await expectEqual(told("поступил отказ"), [mother.id])
             try await father.say(true)
             try await trip.teacher.post(trip.address, TripClass.form(["price": "500"]))
-            #expect(try await told("не участвует").isEmpty)
-            #expect(try await told("Изменилась стоимость.").count == 2)
+            try await expect(told("не участвует").isEmpty)
+            try await expectEqual(told("Изменилась стоимость.").count, 2)
             try await mother.say(true, terms: 2)
             try await trip.place(child, inClass: 1, version: 9)
             try await trip.follow()
-            #expect(try await told("больше не учится").count == 2)
+            try await expectEqual(told("больше не учится").count, 2)
         }
     }
 

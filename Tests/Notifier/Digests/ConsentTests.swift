@@ -67,7 +67,7 @@ import Testing
             try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
         }
         try await school.tell(school.mark("5"))
-        #expect(try await Set(letters().map(\.personID)) == [school.mother, father], "neither was asked for anything")
+        try await expectEqual(Set(letters().map(\.personID)), [school.mother, father], "neither was asked for anything")
 
         // The mother comes into the cabinet and agrees for herself; the father does too, or never comes.
         let (isFatherThere, answer) = (seed & 1 == 0, seed >> 1)
@@ -92,7 +92,7 @@ import Testing
         try await school.open()
         try await school.tell(school.mark("5"))
         try await decide(school.masha, false, version: 1, kind: .photos)
-        #expect(try await letters().count == 1)
+        try await expectEqual(letters().count, 1)
         try await decide(school.mother, false, version: 1)
         let school = school
         try await school.withClient { client in
@@ -105,18 +105,18 @@ import Testing
         try await school.open()
         try await school.tell(school.mark("5"))
         try await decide(school.mother, false, version: 0)
-        #expect(try await letters().isEmpty)
+        try await expect(letters().isEmpty)
         let school = school
         try await school.withClient { client in
-            #expect(try await school.get(client, "/notifier/letters", school.mother).1.contains("Вы ещё не дали согласие"))
+            try await expect(school.get(client, "/notifier/letters", school.mother).1.contains("Вы ещё не дали согласие"))
             let home = try await school.get(client, "/notifier/home", school.mother).1
             #expect(home.contains("на обработку данных: вы<") && home.contains("href=\"/identity/family/consents\""))
-            #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("согласие"))
+            try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("согласие"))
         }
         // Said again at the next sign-in, it undoes no decision.
         try await decide(school.mother, true, version: 1)
         try await decide(school.mother, false, version: 0)
-        #expect(try await letters().count == 1)
+        try await expectEqual(letters().count, 1)
     }
 
     @Test("the home page asks for all missing consents in one row") func oneRow() async throws {
@@ -148,10 +148,10 @@ import Testing
     @Test("a letter that waits for the mail server does not go out after the consent was taken back, nor after unsubscribing") func waiting() async throws {
         try await school.open()
         try await school.tell(school.mark("5"))
-        #expect(try await letters().count == 1)
+        try await expectEqual(letters().count, 1)
         try await decide(school.masha, false, version: 1)
         let (server, evening) = (try await MailServer("plain"), school.evening)
-        #expect(try await school.delivery(server).sendWaiting { evening }.sent == 0)
-        #expect(try await school.database.rows("select state from letter", as: String.self) == ["withdrawn"])
+        try await expectEqual(school.delivery(server).sendWaiting { evening }.sent, 0)
+        try await expectEqual(school.database.rows("select state from letter", as: String.self), ["withdrawn"])
     }
 }

@@ -50,8 +50,8 @@ import Web
         try await school.remark("Разговаривает")
         let server = try await MailServer("plain")
         let (worker, now) = (try await worker(server), evening)
-        #expect(try await worker.sendDue { now } == 1)
-        #expect(try await worker.sendDue { now } == 0)
+        try await expectEqual(worker.sendDue { now }, 1)
+        try await expectEqual(worker.sendDue { now }, 0)
         try await eventually { try server.taken.count == 1 }
         let letter = try #require(try server.taken.first)
         #expect(letter.to == ["olga@example.org"] && letter.subject.contains("Маша") && letter.subject.contains("Егор"))
@@ -61,7 +61,7 @@ import Web
         }
         #expect(letter.id.hasPrefix("<digest.") && letter.id.contains(".daily.\(school.mother.text)@school.test"))
         #expect(letter.unsubscribe?.hasPrefix("<https://school.test/notifier/unsubscribe/") == true)
-        #expect(try await school.database.rows("select count(*) from outbox where type = 'notifier.digest.sent.v1'", as: Int.self) == [1])
+        try await expectEqual(school.database.rows("select count(*) from outbox where type = 'notifier.digest.sent.v1'", as: Int.self), [1])
     }
 
     @Test("JR-01: a letter names the files of the homework and leads to them in the cabinet") func worksheets() async throws {
@@ -83,7 +83,7 @@ import Web
         }
         let server = try await MailServer("plain")
         let (worker, now) = (try await worker(server), evening)
-        #expect(try await worker.sendDue { now } == 1)
+        try await expectEqual(worker.sendDue { now }, 1)
         try await eventually { try server.taken.count == 1 }
         let letter = try #require(try server.taken.first)
         let address = "https://school.test/journal/children/\(school.masha.text)/extra-homework/\(task.text)/files/\(file.text)"
@@ -100,13 +100,13 @@ import Web
         // It dies after freezing, after claiming, or after sending and before it wrote that down.
         let claimed = try await school.database.transaction { try digests.build(at: now, by: step == 0 ? nil : UUID(), in: $0) }.letters
         if step > 1 { try await worker.delivery.mailer.send(worker.delivery.letter(try #require(claimed.first), at: now)) }
-        if step > 0 { #expect(try await worker.sendDue { now } == 0) }
+        if step > 0 { try await expectEqual(worker.sendDue { now }, 0) }
         let later = now.addingTimeInterval(step == 0 ? 0 : 301)
-        #expect(try await worker.delivery.sendWaiting { later }.sent == 1)
-        #expect(try await worker.delivery.sendWaiting { later.addingTimeInterval(9999) }.sent == 0)
+        try await expectEqual(worker.delivery.sendWaiting { later }.sent, 1)
+        try await expectEqual(worker.delivery.sendWaiting { later.addingTimeInterval(9999) }.sent, 0)
         try await eventually { try server.taken.count == (step == 2 ? 2 : 1) }
-        #expect(try Set(server.taken.map(\.id)).count == 1)
-        #expect(try await state() == ["sent"])
+        try expectEqual(Set(server.taken.map(\.id)).count, 1)
+        try await expectEqual(state(), ["sent"])
     }
 
     @Test("copies that work at once send one letter") func copies() async throws {
@@ -156,8 +156,8 @@ import Web
         }
         let rest = try await database.transaction { try digests.build(at: now, limit: 1000, in: $0) }
         #expect([written + rest.letters.count] == wanted)
-        #expect(try await database.rows("select count(*) from digest", as: Int.self) == wanted)
-        #expect(try await database.transaction { try digests.build(at: now, in: $0) }.looked == 0)
+        try await expectEqual(database.rows("select count(*) from digest", as: Int.self), wanted)
+        try await expectEqual(database.transaction { try digests.build(at: now, in: $0) }.looked, 0)
     }
 
     @Test("a refusal for good ends it; a refusal for now waits longer each time") func failures() async throws {
@@ -167,29 +167,29 @@ import Web
         let (putting, refuser) = (try await MailServer("later"), try await MailServer("refuse"))
         defer { withExtendedLifetime((putting, refuser)) {} }
         let later = try await worker(putting)
-        #expect(try await later.sendDue { now } == 0)
-        #expect(try await state() == ["queued"])
-        #expect(try await school.database.rows("select last_error from letter", as: String.self)[0].contains("451"))
-        #expect(try await later.sendDue { now.addingTimeInterval(30) } == 0)
-        #expect(try await school.database.rows("select attempts from letter", as: Int.self) == [1])
+        try await expectEqual(later.sendDue { now }, 0)
+        try await expectEqual(state(), ["queued"])
+        try await expect(school.database.rows("select last_error from letter", as: String.self)[0].contains("451"))
+        try await expectEqual(later.sendDue { now.addingTimeInterval(30) }, 0)
+        try await expectEqual(school.database.rows("select attempts from letter", as: Int.self), [1])
         let refusing = try await worker(refuser)
-        #expect(try await refusing.sendDue { now.addingTimeInterval(59) } == 0)
+        try await expectEqual(refusing.sendDue { now.addingTimeInterval(59) }, 0)
         _ = try await refusing.sendDue { now.addingTimeInterval(61) }
-        #expect(try await state().contains("refused"))
+        try await expect(state().contains("refused"))
     }
 
     @Test("a letter that the relay did not take for a day is replaced by the next, which tells both days") func replaced() async throws {
         try await school.open()
         try await school.tell(school.mark("5"))
         let (door, now) = (try await MailServer("door"), evening)
-        #expect(try await worker(door).sendDue { now } == 0)
-        #expect(try await state() == ["queued"])
+        try await expectEqual(worker(door).sendDue { now }, 0)
+        try await expectEqual(state(), ["queued"])
         try await school.tell(school.mark("4", of: school.egor))
         let server = try await MailServer("plain")
-        #expect(try await worker(server).sendDue { now.addingTimeInterval(86_400) } == 1)
+        try await expectEqual(worker(server).sendDue { now.addingTimeInterval(86_400) }, 1)
         let text = try await server.taken(1)[0].parts["text/plain"] ?? ""
         #expect(text.contains("Маша") && text.contains("Егор"))
-        #expect(try await state().sorted() == ["refused", "sent"])
+        try await expectEqual(state().sorted(), ["refused", "sent"])
     }
 
     @Test("whoever sends for a later hour tells what there is; what comes until then is the next letter's") func ahead() async throws {
@@ -197,12 +197,12 @@ import Web
         try await school.tell(school.mark("5"))
         let (server, now) = (try await MailServer("plain"), evening)
         let worker = try await worker(server)
-        #expect(try await worker.sendDue { now } == 1)
+        try await expectEqual(worker.sendDue { now }, 1)
         // The lag of these tests looks five seconds ahead.
         try await school.database.execute("update digest set until = until - interval '5 seconds'")
         try await school.tell(school.mark("4", of: school.egor))
-        #expect(try await worker.sendDue { now.addingTimeInterval(86_400) } == 1)
-        #expect(try await server.taken(2)[1].parts["text/plain"]?.contains("Егор") == true)
+        try await expectEqual(worker.sendDue { now.addingTimeInterval(86_400) }, 1)
+        try await expectEqual(server.taken(2)[1].parts["text/plain"]?.contains("Егор"), true)
     }
 
     @Test("a paid service is told on the day that it was by the school's clock", arguments: ["Pacific/Honolulu", "Asia/Kamchatka"])
@@ -218,7 +218,7 @@ import Web
             subscriptionID: .v7(), version: 1, personID: school.masha, schoolID: school.school, serviceID: change.serviceID, title: "Английский клуб",
             rhythm: .month, price: change.price, startsOn: school.day, endsOn: nil, by: nil, at: moment)
         try await school.database.transaction { try NotifierHearings.tell(subscriptions: [Received(event)], in: $0) }
-        #expect(try await school.database.rows("select day from notice", as: Day.self) == [school.day + (zone.hasPrefix("Pacific") ? 0 : 2)])
+        try await expectEqual(school.database.rows("select day from notice", as: Day.self), [school.day + (zone.hasPrefix("Pacific") ? 0 : 2)])
     }
 
     @Test("NT-01: the next letter can be seen before it goes, and a sent one be read again, as far as it is still open") func cabinet() async throws {
@@ -231,13 +231,13 @@ import Web
         try await school.withClient { client in
             let next = try await school.get(client, "/notifier/letters/next", school.mother)
             #expect(next.0 == .ok && next.1.contains("Разговаривает") && next.1.contains("Алгебра") && !next.1.contains("[["))
-            #expect(try await school.get(client, "/notifier/letters/next", school.aunt).1.contains("Пока нечего рассказать"))
-            #expect(try await worker.sendDue { now } == 1)
+            try await expect(school.get(client, "/notifier/letters/next", school.aunt).1.contains("Пока нечего рассказать"))
+            try await expectEqual(worker.sendDue { now }, 1)
             let list = try await school.get(client, "/notifier/letters", school.mother).1
             let path = try #require(list.firstMatch(of: #/href="(/notifier/letters/[0-9a-f-]{36})"/#)?.1)
-            #expect(try await school.get(client, String(path), school.mother).1.contains("Разговаривает"))
+            try await expect(school.get(client, String(path), school.mother).1.contains("Разговаривает"))
             // Somebody else's letter is not there, and what was closed since is not shown.
-            #expect(try await school.get(client, String(path), school.aunt).0 == .notFound)
+            try await expectEqual(school.get(client, String(path), school.aunt).0, .notFound)
             try await school.database.transaction { tx in
                 let guardianship = Guardianship(childID: school.masha, topics: [.attendance], isPrimary: false, until: nil)
                 try Directory.apply([Told(RightsChanged(personID: school.mother, version: 2, roles: [], children: [guardianship]))], in: tx)
@@ -257,19 +257,19 @@ import Web
         let database = school.database
         try await school.withClient { client in
             let path = "/notifier/unsubscribe/\(token.text)"
-            #expect(try await client.execute(uri: path, method: .get).status == .ok)
-            #expect(try await database.rows("select rhythm from letter_choice", as: String.self) == ["daily"])
+            try await expectEqual(client.execute(uri: path, method: .get).status, .ok)
+            try await expectEqual(database.rows("select rhythm from letter_choice", as: String.self), ["daily"])
             for _ in 0..<2 {
                 let answer = try await client.execute(
                     uri: path, method: .post, headers: [.contentType: "application/x-www-form-urlencoded"], body: ByteBuffer(string: "List-Unsubscribe=One-Click"))
                 #expect(answer.status == .ok)
             }
-            #expect(try await database.rows("select rhythm from letter_choice", as: String.self) == ["never"])
+            try await expectEqual(database.rows("select rhythm from letter_choice", as: String.self), ["never"])
             let stranger = try await client.execute(uri: "/notifier/unsubscribe/\(UUID().text)", method: .post)
             #expect(stranger.status == .notFound)
         }
         let (digests, now) = (try await digests, evening)
-        #expect(try await school.database.transaction { try digests.build(at: now, in: $0) }.looked == 0)
+        try await expectEqual(school.database.transaction { try digests.build(at: now, in: $0) }.looked, 0)
     }
 
     @Test("due once a day at the school's hour, also when the clocks change", arguments: ["Europe/Moscow", "Europe/Berlin", "Asia/Kamchatka"])

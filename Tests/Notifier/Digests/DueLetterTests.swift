@@ -37,7 +37,7 @@ import Web
             let mother = Browser(client: client, token: cookie)
             let saved = try await mother.post("/notifier/letters", [("rhythm", rhythm.rawValue), ("hour", "\(hour)"), ("weekday", "5")])
             #expect(saved.status == .seeOther)
-            #expect(try await mother.get("/notifier/letters").body.contains("value=\"\(rhythm.rawValue)\" selected"))
+            try await expect(mother.get("/notifier/letters").body.contains("value=\"\(rhythm.rawValue)\" selected"))
         }
     }
 
@@ -45,18 +45,18 @@ import Web
         async throws
     {
         try await school.open()
-        #expect(try await due(17).kinds == [])
-        #expect(try await due(18) == ([], 2))
+        try await expectEqual(due(17).kinds, [])
+        try await expect(due(18) == ([], 2))
         try await choose(.both, hour: 18)
-        #expect(try await due(18).kinds == ["daily", "weekly"])
-        #expect(try await due(23) == ([], 2))
+        try await expectEqual(due(18).kinds, ["daily", "weekly"])
+        try await expect(due(23) == ([], 2))
         // The version before reads this row as the daily letter.
-        #expect(try await school.database.rows("select rhythm from letter_choice", as: String.self) == ["daily"])
+        try await expectEqual(school.database.rows("select rhythm from letter_choice", as: String.self), ["daily"])
 
         // `send-digests --now` with the next Friday, and then the days between.
-        #expect(try await due(days: 7, 18).kinds == ["daily", "weekly"])
-        #expect(try await due(days: 1, 17).kinds == [])
-        #expect(try await due(days: 1, 18).kinds == ["daily"])
+        try await expectEqual(due(days: 7, 18).kinds, ["daily", "weekly"])
+        try await expectEqual(due(days: 1, 17).kinds, [])
+        try await expectEqual(due(days: 1, 18).kinds, ["daily"])
 
         // An address that is confirmed, and a child that comes, after the hour has struck.
         let father = UUID.v7()
@@ -69,9 +69,9 @@ import Web
         }
         try await contact(school.aunt, isConfirmed: false)
         try await contact(father, isConfirmed: true)
-        #expect(try await due(days: 1, 20).kinds == [])
+        try await expectEqual(due(days: 1, 20).kinds, [])
         try await contact(school.aunt, isConfirmed: true)
-        #expect(try await due(days: 1, 20).kinds == ["daily"])
+        try await expectEqual(due(days: 1, 20).kinds, ["daily"])
         try await school.database.transaction { tx in
             try Directory.apply([Told(RightsChanged(personID: father, version: 1, roles: [], children: [child]))], in: tx)
             // More than once, and also for somebody without a contact.
@@ -79,9 +79,9 @@ import Web
             for _ in 1...2 { try DueLetters.lookAgain(at: [father, stranger], in: tx) }
             try DueLetters.sweep(in: tx)
         }
-        #expect(try await due(days: 1, 20).kinds == ["daily"])
-        #expect(try await due(days: 1, 21).kinds == [])
-        #expect(try await school.database.rows("select count(*) from digest_due", as: Int.self) == [3])
+        try await expectEqual(due(days: 1, 20).kinds, ["daily"])
+        try await expectEqual(due(days: 1, 21).kinds, [])
+        try await expectEqual(school.database.rows("select count(*) from digest_due", as: Int.self), [3])
     }
 
     @Test("a daily letter takes back no weekly one that waits for the mail server") func waiting() async throws {
@@ -89,8 +89,8 @@ import Web
         try await choose(.both, hour: 18)
         try await school.tell(school.mark("5"))
         try await school.database.execute("update notice set changed_at = happened_at")
-        #expect(try await due(18).kinds == ["daily", "weekly"])
-        #expect(try await due(days: 1, 18).kinds == ["daily"])
+        try await expectEqual(due(18).kinds, ["daily", "weekly"])
+        try await expectEqual(due(days: 1, 18).kinds, ["daily"])
         let states = try await school.database.rows("select rhythm || ' ' || state from digest order by day, rhythm", as: String.self)
         #expect(states == ["daily refused", "weekly queued", "daily queued"])
     }

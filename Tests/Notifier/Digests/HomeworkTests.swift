@@ -38,7 +38,7 @@ import Testing
             insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
             values (\(UUID.v7()), \(school.schoolClass), \(school.day - 2), 1, 'Алгебра', '№ 317', 1)
             """)
-        #expect(try await homework(of: school.masha) == ["Алгебра: № 317"])
+        try await expectEqual(homework(of: school.masha), ["Алгебра: № 317"])
         let algebra = LessonSlot(
             lessonID: .v7(), number: 1, startsAt: .midnight, endsAt: .midnight, subject: "Алгебра", room: nil, teacher: nil,
             isCancelled: false, isClub: false)
@@ -46,7 +46,7 @@ import Testing
             classDayID: .v7(), classID: school.schoolClass, schoolID: school.school, day: school.day - 1, version: 1, lessons: [algebra],
             termName: nil, termStarts: nil, ended: false)
         try await school.database.transaction { try NotifierHearings.remember(days: [Received(eve)], in: $0) }
-        #expect(try await homework(of: school.masha) == [])
+        try await expectEqual(homework(of: school.masha), [])
     }
 
     @Test("YR-3: what a class was set in May for September goes with its pupils, and not to those who come into it")
@@ -103,11 +103,11 @@ import Testing
         let own = UUID.v7(at: school.at(9))
         let told = [task(all, "Доклад", for: []), task(own, "Рабочий лист", for: [school.masha])]
         for _ in 1...2 { try await school.database.transaction { try NotifierHearings.remember(tasks: told, in: $0) } }
-        #expect(try await homework(of: school.masha) == ["Биология: Доклад; Рабочий лист"])
-        #expect(try await homework(of: school.egor) == ["Биология: Доклад"])
+        try await expectEqual(homework(of: school.masha), ["Биология: Доклад; Рабочий лист"])
+        try await expectEqual(homework(of: school.egor), ["Биология: Доклад"])
         // Taken back, and said late again.
         let back = task(own, "Рабочий лист", for: [school.masha], version: 2)
         for one in [back, told[1]] { try await school.database.transaction { try NotifierHearings.remember(tasks: [one], in: $0) } }
-        #expect(try await homework(of: school.masha) == ["Биология: Доклад"])
+        try await expectEqual(homework(of: school.masha), ["Биология: Доклад"])
     }
 }

@@ -119,8 +119,9 @@ import Web
             }
         }
         // The cabinet lists a letter whatever has been closed since, so its stored subject tells nothing.
-        #expect(
-            try await school.database.rows("select subject from digest", as: String.self).map(\.unbound) == [
+        try await expectEqual(
+            school.database.rows("select subject from digest", as: String.self).map(\.unbound),
+            [
                 "Егор и Маша: неделя 16–20 ноября"
             ])
     }
@@ -173,7 +174,7 @@ import Web
         let lines: String =
             "- Алгебра: 5 (Текстовые задачи; исправлено с 4 на 5; за урок 18 ноября)\n- Алгебра: 3 (Линейные"
         #expect(text.contains(lines))
-        #expect(try await words.lineWithValue(corrected, isWoman: true) == "Алгебра; исправлено с 4 на 5")
+        try await expectEqual(words.lineWithValue(corrected, isWoman: true), "Алгебра; исправлено с 4 на 5")
     }
 
     @Test("several failing marks, then holidays, outweigh the canteen; a count of marks says its days") func weights()

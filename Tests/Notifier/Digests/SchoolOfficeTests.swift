@@ -24,37 +24,37 @@ import Web
             let other = try await browsers.of(school.person(.secretary, of: 1))
             let address = "/notifier/applications/\(mother.id.text)"
             let surname = child.name.surname.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
-            #expect(try await office.get("/notifier/applications?words=\(surname)").body.contains(address))
-            #expect(try await office.get(address).body.contains("value=\"passages email\" checked"))
-            #expect(try await other.get(address).status == .notFound)
-            #expect(try await browsers.of(mother).get(address).status == .notFound)
+            try await expect(office.get("/notifier/applications?words=\(surname)").body.contains(address))
+            try await expect(office.get(address).body.contains("value=\"passages email\" checked"))
+            try await expectEqual(other.get(address).status, .notFound)
+            try await expectEqual(browsers.of(mother).get(address).status, .notFound)
 
             let on = [("on", "passages email"), ("day", school.today.iso)]
             let wrong = try await office.post(address, [("phone", "дома нет"), ("email", "mama@example.org")] + on)
             #expect(
                 wrong.status == .unprocessableContent && wrong.body.contains("+7 916 123-45-67") && wrong.body.contains("mama@example.org"))
-            #expect(try await other.post(address, [("phone", "89161234567"), ("email", "x@example.org")] + on).status == .notFound)
+            try await expectEqual(other.post(address, [("phone", "89161234567"), ("email", "x@example.org")] + on).status, .notFound)
             let recorded = try await office.post(address, [("phone", "8 (916) 123-45-67"), ("email", "mama@example.org")] + on)
             #expect(recorded.location == "/notifier/applications?done=1")
             let list = try await office.get("/notifier/applications").body
             #expect(list.contains("+79161234567") && list.contains("mama@example.org") && list.contains(mother.name.full))
-            #expect(try await !other.get("/notifier/applications").body.contains("mama@example.org"))
+            try await expect(!other.get("/notifier/applications").body.contains("mama@example.org"))
 
             func reader() async throws -> String? {
                 try await school.database.read { try ContactAddress.emails(of: [mother.id], in: $0)[mother.id]?.of(school.schools[0]) }
             }
             let choices = try await school.database.read { try AlertChoices(of: [mother.id], in: $0) }
             #expect(choices.isOn(.passages, by: .email, for: mother.id, about: child.id))
-            #expect(try await reader() == "mama@example.org")
+            try await expectEqual(reader(), "mama@example.org")
             // What she confirms herself goes before it, and what she has only typed does not.
             for (version, isConfirmed) in [(Int64(1), false), (2, true)] {
                 let contact = ContactChanged(
                     personID: mother.id, version: version, email: "own@example.org", emailConfirmed: isConfirmed, language: "ru")
                 try await school.database.transaction { try NotifierHearings.remember(contacts: [Received(contact)], in: $0) }
-                #expect(try await reader() == (isConfirmed ? "own@example.org" : "mama@example.org"))
+                try await expectEqual(reader(), isConfirmed ? "own@example.org" : "mama@example.org")
             }
-            #expect(try await office.post(address + "/end").location == "/notifier/applications?done=end")
-            #expect(try await !office.get("/notifier/applications").body.contains("mama@example.org"))
+            try await expectEqual(office.post(address + "/end").location, "/notifier/applications?done=end")
+            try await expect(!office.get("/notifier/applications").body.contains("mama@example.org"))
         }
     }
 
@@ -74,8 +74,8 @@ import Web
                 try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
                 try LetterQueue.add([letter], at: Date(), by: UUID(), in: tx)
             }
-            #expect(try await office.get("/notifier/fates").body.contains("Все письма дошли"))
-            #expect(try await office.get("/notifier/fates?all=1").body.contains("отправляется"))
+            try await expect(office.get("/notifier/fates").body.contains("Все письма дошли"))
+            try await expect(office.get("/notifier/fates?all=1").body.contains("отправляется"))
             try await school.database.transaction { tx in
                 let refused = TriedLetter(letter: letter, outcome: .refused("550 5.1.1 no such user here"))
                 _ = try LetterQueue.settle([refused], at: Date(), in: tx)
@@ -86,18 +86,18 @@ import Web
             #expect(!page.contains("Секрет") && page.ranges(of: "такого ящика нет").count == 2)
             let again = "/notifier/fates/\(mother.id.text)/again"
             #expect(page.contains(again))
-            #expect(try await !other.get("/notifier/fates?all=1").body.contains("mama@example.org"))
-            #expect(try await other.post(again).status == .notFound)
-            #expect(try await browsers.of(mother).get("/notifier/fates").status == .notFound)
-            #expect(try await office.post(again).location == "/notifier/fates?done=1")
-            #expect(try await !office.get("/notifier/fates").body.contains(again))
+            try await expect(!other.get("/notifier/fates?all=1").body.contains("mama@example.org"))
+            try await expectEqual(other.post(again).status, .notFound)
+            try await expectEqual(browsers.of(mother).get("/notifier/fates").status, .notFound)
+            try await expectEqual(office.post(again).location, "/notifier/fates?done=1")
+            try await expect(!office.get("/notifier/fates").body.contains(again))
             let causes: [(change: SQL, isOfSchool: Bool)] = [
                 ("state = 'returned', diagnosis = 'troubledMailbox'", false), ("diagnosis = 'spam'", true), ("state = 'waiting'", false),
                 ("waits_for_operator = true", true),
             ]
             for (change, isOfSchool) in causes {
                 try await school.database.execute("update letter set \(change)")
-                #expect(try await office.get("/notifier/fates").body.contains("Дело в почте школы") == isOfSchool)
+                try await expectEqual(office.get("/notifier/fates").body.contains("Дело в почте школы"), isOfSchool)
             }
         }
     }

@@ -280,7 +280,7 @@ import Web
         for (topic, sign) in signs { #expect(all.contains(sign) == topics.contains(topic), "\(sign)") }
         #expect(!all.contains("егор") && (topics.contains(.remarks) || !all.contains("замечани")))
 
-        #expect(try await week.letter(.daily, to: school.masha) == nil)
+        try await expect(week.letter(.daily, to: school.masha) == nil)
         for day in 0..<5 {
             let path: String = "/notifier/home?day=\((school.day - 4 + day).iso)"
             let page: String = try await school.withClient { [school] in try await school.get($0, path, school.masha).1

@@ -67,7 +67,7 @@ import Web
         #expect(wednesday.contains("Неделя 19–25 ноября") && wednesday.contains("- Алгебра: 5 (") && !wednesday.contains("№ 240"))
 
         try await week.play()
-        #expect(try await text().split(separator: "Отписаться")[0] == imported.split(separator: "Отписаться")[0])
+        try await expectEqual(text().split(separator: "Отписаться")[0], imported.split(separator: "Отписаться")[0])
 
         // A mark that came after Friday's letter for a lesson before it is the next letter's.
         try await school.database.execute("update notice set changed_at = \(week.at(5, 12)) where facts ->> 'value' = '2'")
@@ -86,7 +86,7 @@ import Web
         for words in ["Егор", "стебля", "§", "оцен", "средний", "₽", "амечани", "кружок", "онтрольная", "дневник", "/absence"] {
             #expect(!aunts.contains(words), "\(words)")
         }
-        #expect(try await week.letter(.weekly, to: school.masha) == nil)
+        try await expect(week.letter(.weekly, to: school.masha) == nil)
 
         let bare = SchoolChanged(
             schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow", modules: ["diary"], contacts: [])
@@ -134,7 +134,7 @@ import Web
         #expect(counts.allSatisfy { (1...15).contains($0) }, "\(counts)")
         let mailed = try #require(weekly.html.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)
         for page in pages.prefix(2) {
-            #expect(words(try #require(page.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)) == words(mailed))
+            expectEqual(words(try #require(page.firstMatch(of: /<h1[\s\S]*Выбрать письма/)?.output)), words(mailed))
             #expect(!page.contains(" style=") && !page.contains("unsubscribe"))
         }
         #expect(pages[2].unbound.contains("Задано на 23 ноября"))
@@ -218,7 +218,7 @@ import Web
         try await school.database.transaction { [school, week] in
             try Announcement.note(meeting, readBy: school.mother, isConfirmed: true, at: week.at(4, 12), in: $0)
         }
-        #expect(try await !text().contains("Собрание"))
+        try await expect(!text().contains("Собрание"))
     }
 
     @Test("a pupil who changed class is told its topics from his first day there, and all that it has been set") func moved() async throws {

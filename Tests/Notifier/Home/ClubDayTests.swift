@@ -45,7 +45,7 @@ import Testing
         let masha = try await day(of: school.masha, [.diary, .attendance], hour: 15)
         #expect(masha.line.lessons.filter(\.isClub).map(\.startsAt.text) == ["15:00", "17:00"])
         #expect(masha.current?.subject == "Шахматы")
-        #expect(try await day(of: school.masha, [.diary, .attendance], hour: 17).current == nil)
+        try await expect(day(of: school.masha, [.diary, .attendance], hour: 17).current == nil)
         for other in [try await day(of: school.egor, [.diary], hour: 15), try await day(of: school.masha, [.attendance], hour: 15)] {
             #expect(other.line.lessons.count == 4 && other.current == nil)
         }

@@ -57,18 +57,18 @@ import Web
                 try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
             }
             func home() async throws -> String { try await school.get(client, "/notifier/home", school.mother).1 }
-            #expect(try await !home().contains(asked))
+            try await expect(!home().contains(asked))
             try await miss(of: id)
-            #expect(try await home().contains(asked))
-            #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains(asked))
+            try await expect(home().contains(asked))
+            try await expect(!school.get(client, "/notifier/home", school.masha).1.contains(asked))
             try await note(1, ended: false)
-            #expect(try await !home().contains(asked))
+            try await expect(!home().contains(asked))
             try await note(2, ended: true)
             // What comes late changes nothing.
             try await note(1, ended: false)
-            #expect(try await home().contains(asked))
+            try await expect(home().contains(asked))
             try await miss(2, .excused, of: id)
-            #expect(try await !home().contains(asked))
+            try await expect(!home().contains(asked))
         }
     }
 
@@ -94,14 +94,14 @@ import Web
             #expect(!own.contains(fragment) && !own.contains("по записке"))
             let part = try await home(2, from: 9)
             #expect(part.contains(fragment) && !part.contains(excused))
-            #expect(try await !home(3, from: nil, ended: true).contains(fragment))
+            try await expect(!home(3, from: nil, ended: true).contains(fragment))
 
             let later = AbsenceNoteChanged(
                 noteID: .v7(), version: 1, personID: school.egor, schoolID: school.school, classID: school.schoolClass, from: school.day,
                 until: school.day, firstLesson: 5, reason: .doctor, state: .sent, at: school.at(8))
             try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
             try await miss(of: .v7())
-            #expect(try await school.get(client, "/notifier/home", school.mother).1.contains("Егор</b>: нет на уроках"))
+            try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Егор</b>: нет на уроках"))
         }
     }
 
@@ -120,7 +120,7 @@ import Web
                 let home = try await school.get(client, "/notifier/home", school.mother).1
                 #expect(home.contains("/\(school.masha.text)/absence-in-short?day=\(note.from.iso)") == isShown, "\(ahead)")
                 #expect(!home.contains("/\(school.egor.text)/absence-in-short") && !home.contains("отсутствует по записке"))
-                #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("absence-in-short"))
+                try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("absence-in-short"))
             }
         }
     }
@@ -171,10 +171,10 @@ import Web
                 return try tx.first("select count(*) from alert where notice_id = \(low.id)", as: Int.self) ?? 0
             }
         }
-        #expect(try await alerts() == 0)
+        try await expectEqual(alerts(), 0)
         try await connect(3, ["management", "wallet"])
-        #expect(try await alerts() > 0)
-        #expect(try await seen().home.contains(balance))
+        try await expect(alerts() > 0)
+        try await expect(seen().home.contains(balance))
     }
 
     @Test("JR-19: how the term goes is asked of the journal for whoever may read marks, the pupil too") func statistics() async throws {
@@ -207,7 +207,7 @@ import Web
         try await school.tell(school.mark("5"))
         try await school.withClient { client in
             for reader in [school.mother, school.masha] {
-                #expect(try await school.get(client, "/notifier/home", reader).1.contains("контрольная: Алгебра"))
+                try await expect(school.get(client, "/notifier/home", reader).1.contains("контрольная: Алгебра"))
             }
             let letter = try await school.get(client, "/notifier/letters/next", school.mother).1
             #expect(letter.unbound.contains("Контрольная 23 ноября: алгебра") && letter.contains("Квадратные уравнения"))
@@ -237,11 +237,11 @@ import Web
                 try await school.get(client, "/notifier/home", reader).1.components(separatedBy: "class=\"home-kids\"")[0]
             }
             let asked = "вы просили предупредить"
-            #expect(try await top(school.mother).contains(asked))
-            #expect(try await top(school.mother).contains("/ledger/children/\(school.masha.text)/top-up"))
-            for other in [school.masha, school.aunt] { #expect(try await !top(other).contains(asked)) }
+            try await expect(top(school.mother).contains(asked))
+            try await expect(top(school.mother).contains("/ledger/children/\(school.masha.text)/top-up"))
+            for other in [school.masha, school.aunt] { try await expect(!top(other).contains(asked)) }
             try await becomes(account(800, 4))
-            #expect(try await !top(school.mother).contains(asked))
+            try await expect(!top(school.mother).contains(asked))
         }
     }
 

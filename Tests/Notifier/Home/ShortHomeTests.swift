@@ -57,13 +57,13 @@ import Web
         #expect(home.contains("Маша</b>: пропуск без записки <small>в среду, пропущено 2\u{a0}урока"))
         #expect(!home.contains("Егор</b>: пропуск"))
         #expect(home.contains("class=\"btn btn--main\" href=\"/journal/children/\(school.masha.text)/absence?day=2026-11-18\""))
-        #expect(try await !page(school.masha).contains("без записки"))
+        try await expect(!page(school.masha).contains("без записки"))
         for (first, rest) in [(2, "пропущен 1\u{a0}урок"), (nil, nil)] as [(Int?, String?)] {
             let note = AbsenceNoteChanged(
                 noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
                 from: school.day - 2, until: school.day - 2, firstLesson: first, reason: .illness, state: .sent, at: school.at(8))
             try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
-            #expect(try await page(school.mother).contains(rest ?? "без записки") == (rest != nil))
+            try await expectEqual(page(school.mother).contains(rest ?? "без записки"), rest != nil)
         }
     }
 
@@ -74,7 +74,7 @@ import Web
         for child in [school.masha, school.egor] {
             for daysAgo in [0, 1] { try await miss(1, daysAgo: daysAgo, of: child) }
         }
-        #expect(try await !page(school.mother).contains("<summary>Ещё"))
+        try await expect(!page(school.mother).contains("<summary>Ещё"))
         let account = AccountState(
             accountID: .v7(), version: 3, personID: school.masha, schoolID: school.school, accountNumber: "0000000000",
             balance: Money(roubles: -20), dailyLimit: nil, spentToday: .zero, day: school.day, isOpen: true)
@@ -108,7 +108,7 @@ import Web
         try await tell(.mark(old), daysAgo: 7, of: school.egor, topic: .diary, to: .family)
         let home = try await page(school.mother)
         #expect(home.contains("Маша</b>: «2» и «н/а» за 2-ю четверть") && !home.contains("Егор</b>: «2»"))
-        #expect(try await !page(school.aunt).contains("«н/а»"))
+        try await expect(!page(school.aunt).contains("«н/а»"))
     }
 
     @Test("under the balance stand the school days that it lasts, by meals and buffet") func purse() async throws {
@@ -118,9 +118,9 @@ import Web
             try await tell(.purchase(bill, kind: kind, meal: nil), daysAgo: daysAgo, of: school.masha, topic: .meals, to: .family)
         }
         for (roubles, daysAgo) in [(45, 0), (32, 0), (90, 1)] as [(Int64, Int)] { try await buy(roubles, .personal, daysAgo: daysAgo) }
-        #expect(try await page(school.mother).contains(/<small>хватит на 4\sучебных дня</))
+        try await expect(page(school.mother).contains(/<small>хватит на 4\sучебных дня</))
         try await buy(128, .collective, daysAgo: 1)
-        #expect(try await page(school.mother).contains(/<small>хватит на 1\sучебный день</))
+        try await expect(page(school.mother).contains(/<small>хватит на 1\sучебный день</))
     }
 
     @Test("homework is for the next school day, which after holidays has its date; names are declined") func homework() async throws {
@@ -135,7 +135,7 @@ import Web
             try await school.database.transaction { try NotifierHearings.remember(days: [Received(changed)], in: $0) }
         }
         try await open(school.day + 10)
-        #expect(try await page(school.mother).contains("data-if-filled hidden"))
+        try await expect(page(school.mother).contains("data-if-filled hidden"))
         try await school.database.transaction { tx in
             _ = try tx.execute(
                 """
@@ -143,7 +143,7 @@ import Web
                 values (\(UUID.v7()), \(school.schoolClass), \(school.day), 1, 'Алгебра', '№ 231', 1)
                 """)
         }
-        #expect(try await page(school.mother).contains("<b>Егору</b>, на 30\u{a0}ноября"))
+        try await expect(page(school.mother).contains("<b>Егору</b>, на 30\u{a0}ноября"))
         let holiday = try await page(school.mother, "/notifier/home?day=2026-11-24")
         #expect(holiday.contains("Следующий урок 30\u{a0}ноября в 8:30: алгебра") && !holiday.contains("<figure"))
         #expect(!holiday.contains("data-live"), "today's news would replace the day that was asked for")

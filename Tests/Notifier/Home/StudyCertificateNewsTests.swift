@@ -29,7 +29,7 @@ import Testing
         try await school.withClient { client in
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
             #expect(home.contains("правка об обучении готова") == (daysAgo < 7))
-            #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("обучении готова"))
+            try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("обучении готова"))
         }
     }
 }

@@ -38,27 +38,27 @@ import Web
                 return page.body.contains("записка об отсутствии ждёт")
                     && page.body.contains("/journal/classes/\(schoolClass.text)/today#notes")
             }
-            #expect(try await !waits(for: teacher))
+            try await expect(!waits(for: teacher))
             try await note(1, .sent, until: today)
-            #expect(try await waits(for: teacher))
-            for other in others { #expect(try await !waits(for: other), "\(other.roles.map(\.role))") }
+            try await expect(waits(for: teacher))
+            for other in others { try await expect(!waits(for: other), "\(other.roles.map(\.role))") }
             try await note(2, .confirmed, until: today)
             // What comes late changes nothing.
             try await note(1, .sent, until: today)
-            #expect(try await !waits(for: teacher))
+            try await expect(!waits(for: teacher))
             // The parents have written it anew.
             try await note(3, .sent, until: today + 1)
-            #expect(try await waits(for: teacher))
+            try await expect(waits(for: teacher))
             try await note(4, .withdrawn, until: today + 1)
             try await note(1, .sent, until: today - 1, another: .v7())
-            #expect(try await !waits(for: teacher))
+            try await expect(!waits(for: teacher))
 
             // What was kept before it was known whether somebody has confirmed it is learned when it is said again.
             try await school.database.execute(
                 "update absence_note set is_confirmed = null, ended = false, until_on = \(today) where id = \(id)")
-            #expect(try await !waits(for: teacher))
+            try await expect(!waits(for: teacher))
             try await note(4, .sent, until: today)
-            #expect(try await waits(for: teacher))
+            try await expect(waits(for: teacher))
         }
     }
 
@@ -78,9 +78,9 @@ import Web
                 let page = try await browsers.of(reader).get(Self.address).body
                 #expect(page.components(separatedBy: "Республика ШКИД").count == 2 && page.contains("href=\"/access/my-books\""))
             }
-            #expect(try await !browsers.of(school.person(.director, of: 1)).get(Self.address).body.contains("ШКИД"))
+            try await expect(!browsers.of(school.person(.director, of: 1)).get(Self.address).body.contains("ШКИД"))
             try await tell(4, .overdue, ended: true)
-            #expect(try await !browsers.of(reader).get(Self.address).body.contains("ШКИД"))
+            try await expect(!browsers.of(reader).get(Self.address).body.contains("ШКИД"))
         }
     }
 
@@ -94,32 +94,32 @@ import Web
             let appeal = String(try await mother.post("/notifier/appeals", form).location.prefix { $0 != "?" })
             let waiting = try await director.get(Self.address).body
             #expect(waiting.contains("Обращение «Холодно в раздевалке» ждёт ответа") && waiting.contains("href=\"\(appeal)\""))
-            #expect(try await !browsers.of(school.person(.director, of: 1)).get(Self.address).body.contains("Холодно"))
+            try await expect(!browsers.of(school.person(.director, of: 1)).get(Self.address).body.contains("Холодно"))
             // The head's first page takes as many lines as it has room for, and folds the others.
             for (room, isFolded) in [(1, false), (0, true)] {
                 let lines = try await director.get("/notifier/decisions/lines?shown=\(room)").body
                 #expect(lines.contains("href=\"\(appeal)\"") && lines.contains("<details") == isFolded && !lines.contains("<html"))
             }
-            #expect(try await director.get("/notifier/decisions").body.contains("Холодно в раздевалке"))
-            #expect(try await mother.get("/notifier/decisions").status == .notFound)
-            #expect(try await director.post(appeal, [("text", "Исправили.")]).status == .seeOther)
-            #expect(try await !director.get(Self.address).body.contains("Холодно"))
+            try await expect(director.get("/notifier/decisions").body.contains("Холодно в раздевалке"))
+            try await expectEqual(mother.get("/notifier/decisions").status, .notFound)
+            try await expectEqual(director.post(appeal, [("text", "Исправили.")]).status, .seeOther)
+            try await expect(!director.get(Self.address).body.contains("Холодно"))
 
             let written = try await mother.post(
                 "/notifier/messages",
                 [("to", Recipient(Audience(.administration, school.schools[0]), school.person(.director).id).key), ("text", "Спасибо")])
             #expect(written.status == .seeOther)
-            #expect(try await director.get(Self.address).body.contains("1 новое сообщение"))
+            try await expect(director.get(Self.address).body.contains("1 новое сообщение"))
             _ = try await director.get(String(written.location.prefix { $0 != "?" }))
-            #expect(try await !director.get(Self.address).body.contains("новое сообщение"))
+            try await expect(!director.get(Self.address).body.contains("новое сообщение"))
 
             let announced = try await browsers.of(school.person(.secretary)).post(
                 "/notifier/announcements",
                 [("headline", "Педсовет"), ("text", "В три часа."), ("until", (school.today + 1).iso), ("people", "staff")])
             #expect(announced.status == .seeOther)
-            #expect(try await director.get(Self.address).body.contains("Педсовет"))
+            try await expect(director.get(Self.address).body.contains("Педсовет"))
             _ = try await director.get(String(announced.location.prefix { $0 != "?" }))
-            #expect(try await !director.get(Self.address).body.contains("Педсовет"))
+            try await expect(!director.get(Self.address).body.contains("Педсовет"))
         }
     }
 
@@ -140,11 +140,11 @@ import Web
                 return page.body.contains("/identity/transfers/\(transfer.text)")
             }
             try await step(.asked, 1)
-            for role in [Role.secretary, .curator, .director, .deputyHead] { #expect(try await waits(for: role, of: 1), "\(role)") }
-            #expect(try await !waits(for: .secretary, of: 0))
-            #expect(try await !waits(for: .nurse, of: 1))
+            for role in [Role.secretary, .curator, .director, .deputyHead] { try await expect(waits(for: role, of: 1), "\(role)") }
+            try await expect(!waits(for: .secretary, of: 0))
+            try await expect(!waits(for: .nurse, of: 1))
             try await step(.confirmed, 2)
-            #expect(try await !waits(for: .secretary, of: 1))
+            try await expect(!waits(for: .secretary, of: 1))
         }
     }
 }

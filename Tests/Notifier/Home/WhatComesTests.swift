@@ -97,7 +97,7 @@ import Web
     private func told(at now: Date) async throws -> [String] {
         let round = TellOfUnusualDays(database: school.database, logger: Logger(label: "test"))
         try await round.tell(at: now)
-        #expect(try await round.tell(at: now) == 0)
+        try await expectEqual(round.tell(at: now), 0)
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let notices: [Notice] = try await school.database.read { [school] in
             try Notice.of([school.masha], kind: .unusualDay, since: school.day - 1, in: $0)
@@ -195,17 +195,17 @@ import Web
         let text: String = "Каникулы 21–29 ноября, в школу 30 ноября"
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.ranges(of: text).count == 1 && page.contains(/(?s)Впереди.*Каникулы.*<article/))
-        #expect(try await told(at: at(friday, 16, 59)) == [])
-        #expect(try await told(at: at(friday, 17)) == [text])
-        #expect(try await mailed() == 0, "the evening's letter is still to come")
+        try await expectEqual(told(at: at(friday, 16, 59)), [])
+        try await expectEqual(told(at: at(friday, 17)), [text])
+        try await expectEqual(mailed(), 0, "the evening's letter is still to come")
         try await publish(friday + 10, from: 14)
-        for ahead in 1...8 { #expect(try await told(at: at(friday + ahead, 18)) == []) }
+        for ahead in 1...8 { try await expectEqual(told(at: at(friday + ahead, 18)), []) }
         let back: String = "Понедельник, 30 ноября: в школу после каникул, уроки с 14:00"
-        #expect(try await home(school.mother, at: at(friday + 5, 12)).contains(back))
-        #expect(try await told(at: at(friday + 9, 19, 30)) == [back])
-        #expect(try await mailed() == 1, "the evening's letter has gone")
-        #expect(try await told(at: at(friday + 10, 7)) == [])
-        #expect(try await !home(school.mother, at: at(friday + 10, 7)).contains("каникул"))
+        try await expect(home(school.mother, at: at(friday + 5, 12)).contains(back))
+        try await expectEqual(told(at: at(friday + 9, 19, 30)), [back])
+        try await expectEqual(mailed(), 1, "the evening's letter has gone")
+        try await expectEqual(told(at: at(friday + 10, 7)), [])
+        try await expect(!home(school.mother, at: at(friday + 10, 7)).contains("каникул"))
     }
 
     @Test("LS-8: a short day is told with the class's own hours, and so is its end") func shortDay() async throws {
@@ -214,33 +214,33 @@ import Web
         try await publish(monday, from: 14, minutes: 30)
         try await calendar(1, short: monday)
         let text: String = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (уроки по 30 минут)"
-        for moment in [at(friday, 12), at(monday, 16)] { #expect(try await home(school.aunt, at: moment).contains(text)) }
-        #expect(try await !home(school.mother, at: at(monday, 17)).contains(text))
-        #expect(try await told(at: at(monday - 1, 17)) == [text])
-        #expect(try await told(at: at(monday, 6)) == [])
+        for moment in [at(friday, 12), at(monday, 16)] { try await expect(home(school.aunt, at: moment).contains(text)) }
+        try await expect(!home(school.mother, at: at(monday, 17)).contains(text))
+        try await expectEqual(told(at: at(monday - 1, 17)), [text])
+        try await expectEqual(told(at: at(monday, 6)), [])
         try await publish(monday, 2, from: 14)
         try await calendar(2)
-        #expect(try await told(at: at(monday, 7)) == ["Понедельник, 23 ноября: уроки с 14:00 до 16:45 (снова как обычно)"])
-        #expect(try await mailed() == 1)
-        #expect(try await told(at: at(monday, 17)) == [])
+        try await expectEqual(told(at: at(monday, 7)), ["Понедельник, 23 ноября: уроки с 14:00 до 16:45 (снова как обычно)"])
+        try await expectEqual(mailed(), 1)
+        try await expectEqual(told(at: at(monday, 17)), [])
     }
 
     @Test("a day off that is declared after its eve is told at once; a free Saturday is no news") func dayOff() async throws {
         try await school.open()
         try await calendar(1, dayOff: friday + 1)
-        #expect(try await told(at: at(friday, 18)) == [])
+        try await expectEqual(told(at: at(friday, 18)), [])
         try await calendar(2, dayOff: friday + 3)
-        #expect(try await told(at: at(friday + 2, 11)) == ["23 ноября уроков нет: Мороз"])
-        #expect(try await told(at: at(friday + 3, 8)) == [])
+        try await expectEqual(told(at: at(friday + 2, 11)), ["23 ноября уроков нет: Мороз"])
+        try await expectEqual(told(at: at(friday + 3, 8)), [])
     }
 
     @Test("BY-13: on Friday Monday is tomorrow, and Tuesday is not") func monday() async throws {
         try await school.open()
         for ahead in 3...4 { try await publish(friday + ahead) }
         try await publish(friday + 4, 2, cancelled: [1])
-        #expect(try await mailed() == 0)
+        try await expectEqual(mailed(), 0)
         try await publish(friday + 3, 2, cancelled: [1])
-        #expect(try await mailed() == 1)
+        try await expectEqual(mailed(), 1)
     }
 
     @Test("AC-06: in the evening home leads with the next school day; the pupil has times and rooms") func evening() async throws {
@@ -251,7 +251,7 @@ import Web
             insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
             values (\(UUID.v7()), \(school.schoolClass), \(friday), 1, 'Алгебра', '№ 231', 1)
             """)
-        #expect(try await !home(school.mother, at: at(friday, 16)).contains("home-next"))
+        try await expect(!home(school.mother, at: at(friday, 16)).contains("home-next"))
         let page: String = try await home(school.mother, at: at(friday, 19))
         let next: Substring = try #require(page.firstMatch(of: /(?s)home-next.*?<article/)).output
         let texts: [String] = [
@@ -269,8 +269,8 @@ import Web
         for text in ["№ 231", "Отменён", "контрольная", "meals-in-short"] { #expect(!aunt.contains(text), "\(text)") }
         // The second shift is still at school.
         try await publish(friday, 2, from: 17)
-        #expect(try await !home(school.mother, at: at(friday, 19)).contains("home-next"))
-        #expect(try await home(school.mother, at: at(friday, 20)).contains("home-next"))
+        try await expect(!home(school.mother, at: at(friday, 19)).contains("home-next"))
+        try await expect(home(school.mother, at: at(friday, 20)).contains("home-next"))
     }
 
     @Test("FM-3: a period at risk is news once, waits at home for the parents alone, and ends in silence") func risk() async throws {
@@ -291,13 +291,13 @@ import Web
         try await hear("Алгебра", 2, figure: 205)
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.contains("алгебра — пока выходит «2» <small>средний балл 2,05; 2"))
-        for reader in [school.masha, school.aunt] { #expect(try await !home(reader, at: at(friday, 12)).contains("пока выходит")) }
+        for reader in [school.masha, school.aunt] { try await expect(!home(reader, at: at(friday, 12)).contains("пока выходит")) }
         for subject in ["История", "Музыка"] { try await hear(subject, 1, isQuiet: true) }
-        #expect(try await home(school.mother, at: at(friday, 12)).contains("по 3 предметам <small>алгебра, история, музыка"))
+        try await expect(home(school.mother, at: at(friday, 12)).contains("по 3 предметам <small>алгебра, история, музыка"))
         try await hear("Алгебра", 3, ended: true)
-        #expect(try await !home(school.mother, at: at(friday, 12)).contains("алгебра — пока"))
+        try await expect(!home(school.mother, at: at(friday, 12)).contains("алгебра — пока"))
         try await hear("Алгебра", 4)
-        #expect(try await news() == first && first.count == 1)
+        try await expect(news() == first && first.count == 1)
     }
 
     @Test("«Написать учителю» ticks who teaches the child the subject, or else the class teacher") func teacher() async throws {
@@ -311,9 +311,9 @@ import Web
                     ($0["value"] as? String).map { String($0.suffix(36)) }
                 }
             }
-            #expect(try await ticked("Алгебра", of: town.pupil(0).id) == town.lessons[0].teachers.map(\.personID.text))
-            #expect(try await ticked("Химия", of: town.pupil(0).id) == [town.person(.classTeacher).id.text])
-            #expect(try await ticked("Алгебра", of: town.pupil(1).id) == [])
+            try await expectEqual(ticked("Алгебра", of: town.pupil(0).id), town.lessons[0].teachers.map(\.personID.text))
+            try await expectEqual(ticked("Химия", of: town.pupil(0).id), [town.person(.classTeacher).id.text])
+            try await expectEqual(ticked("Алгебра", of: town.pupil(1).id), [])
         }
     }
 }

@@ -67,7 +67,7 @@ import Testing
     private func sent(to addresses: [String]) async throws -> [QueuedLetter] {
         let letters = try await school.queue(to: addresses, at: now)
         let server = try await MailServer("plain")
-        #expect(try await school.delivery(server).sendWaiting { now }.sent == letters.count)
+        try await expectEqual(school.delivery(server).sendWaiting { now }.sent, letters.count)
         let heads = try await server.taken(letters.count).map(\.head)
         #expect(heads.contains { $0.contains("X-Zvonok-Mark: \(ReturnAddress.mark(letters[0].returnToken))") })
         return letters
@@ -84,11 +84,11 @@ import Testing
         ]
         let letters = try await sent(to: answers.indices.map { "a@d\($0).test" })
         for (letter, said) in zip(letters, answers) {
-            #expect(try await school.complaint(of: "bounces") == nil)
-            #expect(try await take(report(letter, said)))
+            try await expect(school.complaint(of: "bounces") == nil)
+            try await expect(take(report(letter, said)))
         }
-        #expect(try await school.database.rows("select count(*) from returned_address", as: Int.self) == [0])
-        #expect(try await school.complaint(of: "bounces")?.contains("5 letters came back") == true)
+        try await expectEqual(school.database.rows("select count(*) from returned_address", as: Int.self), [0])
+        try await expectEqual(school.complaint(of: "bounces")?.contains("5 letters came back"), true)
     }
 
     @Test("a dead address is known from plain text, in either spelling of its domain; what is not understood is kept and counted")
@@ -96,11 +96,11 @@ import Testing
         let letters = try await sent(to: [
             "a@one.test", "b@two.test", "ivan@пример.рф", "forwards@three.test", "odd@four.test", "e@five.test",
         ])
-        #expect(try await take(plain(letters[0], "550 Message was not accepted -- invalid mailbox")))
-        #expect(try await take(report(letters[1], "550 5.7.1 No such user!")))
-        #expect(try await take(plain(letters[2], "550 5.1.1 User unknown")))
-        #expect(try await take(plain(letters[3], "550 5.1.1 User unknown", failed: "elsewhere@example.org")))
-        #expect(try await take(plain(letters[4], "550 Not today")))
+        try await expect(take(plain(letters[0], "550 Message was not accepted -- invalid mailbox")))
+        try await expect(take(report(letters[1], "550 5.7.1 No such user!")))
+        try await expect(take(plain(letters[2], "550 5.1.1 User unknown")))
+        try await expect(take(plain(letters[3], "550 5.1.1 User unknown", failed: "elsewhere@example.org")))
+        try await expect(take(plain(letters[4], "550 Not today")))
         // Without the mark of a letter, anybody could have written it.
         var forged = letters[5]
         forged.returnToken = UUID()
@@ -108,8 +108,8 @@ import Testing
             plain(forged, "550 5.1.1 User unknown"), "From: olga@example.org\n\nСпасибо!\0\n> https://school.test/way/secret\n",
             "From: olga@example.org\nAuto-Submitted: auto-replied\n\nВ отпуске.",
         ]
-        for text in others + others { #expect(try await !take(text)) }
-        #expect(try await school.stoppedAddresses() == ["a@one.test", "b@two.test", "ivan@пример.рф"])
+        for text in others + others { try await expect(!take(text)) }
+        try await expectEqual(school.stoppedAddresses(), ["a@one.test", "b@two.test", "ivan@пример.рф"])
         let kept = try await school.database.read { try UnclearReturn.latest(10, in: $0) }
         #expect(kept.map(\.why).sorted() == [UnclearReturn.Why.unknownLetter, .noBounce, .unknownReason].map(\.rawValue).sorted())
         #expect(kept.contains { $0.excerpt.contains("550 Not today") } && kept.contains { $0.excerpt.contains("Спасибо!") })
@@ -118,10 +118,10 @@ import Testing
         let later = now + 36 * 86_400
         try await school.database.transaction { tx in
             try WhatIsKept.book.forget(person, in: tx)
-            #expect(try UnclearReturn.count(in: tx) == 0)
+            try expectEqual(UnclearReturn.count(in: tx), 0)
             _ = try CollectReturned.take(Data(others[1].utf8), at: now, in: tx)
             try ReturnedAddresses.sweep(at: later, in: tx)
-            #expect(try UnclearReturn.count(in: tx) == 0)
+            try expectEqual(UnclearReturn.count(in: tx), 0)
         }
     }
 
@@ -149,7 +149,7 @@ import Testing
     {
         let letters = try await sent(to: addresses(8, at: "wave.test") + addresses(8, at: "calm.test"))
         for letter in letters[..<6] + letters[8..<11] { try await take(plain(letter, "550 5.1.1 User unknown")) }
-        #expect(try await school.stoppedAddresses() == addresses(3, at: "calm.test"))
+        try await expectEqual(school.stoppedAddresses(), addresses(3, at: "calm.test"))
     }
 
     @Test("the secretary and the operator reopen addresses in bulk, of one domain or all, and only of that school") func reopening()
@@ -176,22 +176,22 @@ import Testing
             let office = try await browsers.of(city.person(.secretary))
             let page = try await office.get("/notifier/fates").body
             #expect(page.contains("Возобновить все (4)") && page.contains("value=\"xn--e1afmkfd.xn--p1ai\""))
-            #expect(try await browsers.of(city.mother(0)).post("/notifier/fates/again").status == .notFound)
-            #expect(
-                try await office.post("/notifier/fates/again", [("domain", String(repeating: "a", count: 300))]).status
-                    == .unprocessableContent)
-            #expect(
-                try await office.post("/notifier/fates/again", [("domain", "xn--e1afmkfd.xn--p1ai")]).location == "/notifier/fates?done=1")
-            #expect(try await school.stoppedAddresses() == Array(written[2...]))
+            try await expectEqual(browsers.of(city.mother(0)).post("/notifier/fates/again").status, .notFound)
+            try await expectEqual(
+                office.post("/notifier/fates/again", [("domain", String(repeating: "a", count: 300))]).status,
+                .unprocessableContent)
+            try await expectEqual(
+                office.post("/notifier/fates/again", [("domain", "xn--e1afmkfd.xn--p1ai")]).location, "/notifier/fates?done=1")
+            try await expectEqual(school.stoppedAddresses(), Array(written[2...]))
             _ = try await office.post("/notifier/fates/again", [("domain", "")])
-            #expect(try await school.stoppedAddresses() == Array(written[4...]))
+            try await expectEqual(school.stoppedAddresses(), Array(written[4...]))
         }
         func reopen(_ name: String?, _ domain: String? = nil) async throws -> Int {
             try await city.database.transaction { try ReopenAddressesCommand.reopen(at: name, domain: domain, now: now, in: $0) }
         }
         for name in [nil, "Школа 3"] { await #expect(throws: (any Error).self) { try await reopen(name) } }
-        #expect(try await reopen("Школа 1") == 0)
-        #expect(try await reopen("Школа 2", "ПРИМЕР.РФ") == 1)
-        #expect(try await school.stoppedAddresses() == ["f@one.test"])
+        try await expectEqual(reopen("Школа 1"), 0)
+        try await expectEqual(reopen("Школа 2", "ПРИМЕР.РФ"), 1)
+        try await expectEqual(school.stoppedAddresses(), ["f@one.test"])
     }
 }

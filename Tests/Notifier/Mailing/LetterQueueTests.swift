@@ -71,13 +71,13 @@ private final class TestClock: Sendable {
             try? await eventually { try await database.rows("select count(*) from letter where state = 'sent'", as: Int.self) == [ended] }
             // A minute and a half for every letter: twelve take far longer than one claim.
             clock.advance(90)
-            #expect((try? await claim(clock.now, other))?.isEmpty == true)
+            expectEqual((try? await claim(clock.now, other))?.isEmpty, true)
             sent.withLock { $0.append(letter.id) }
             return .sent
         }
-        #expect(await round.run(claimed, claimedUntil: start.addingTimeInterval(LetterQueue.term)) == .init(sent: 12))
+        await expectEqual(round.run(claimed, claimedUntil: start.addingTimeInterval(LetterQueue.term)), .init(sent: 12))
         #expect(Set(sent.withLock { $0 }).count == 12)
-        #expect(try await states() == ["sent": 12])
+        try await expectEqual(states(), ["sent": 12])
     }
 
     @Test("RFC 5321: a server that thinks about one letter for ten minutes gets it once") func thinks() async throws {
@@ -95,7 +95,7 @@ private final class TestClock: Sendable {
                 clock.advance(60)
                 beat.yield()
                 try? await eventually { renewed.withLock { $0 } > number }
-                #expect((try? await claim(clock.now, other))?.isEmpty == true)
+                expectEqual((try? await claim(clock.now, other))?.isEmpty, true)
             }
             return .sent
         }
@@ -105,7 +105,7 @@ private final class TestClock: Sendable {
             var next = beats.makeAsyncIterator()
             if await next.next() == nil { throw CancellationError() }
         }
-        #expect(await round.run(claimed, claimedUntil: start.addingTimeInterval(LetterQueue.term)) == .init(sent: 1))
+        await expectEqual(round.run(claimed, claimedUntil: start.addingTimeInterval(LetterQueue.term)), .init(sent: 1))
     }
 
     @Test("what another copy has taken is left to it, and what was not sent is given back") func taken() async throws {
@@ -125,7 +125,7 @@ private final class TestClock: Sendable {
             return .sent
         }
         // The claim is nearly over: it is renewed first, and the stolen letter is not among those that are still ours.
-        #expect(await Task { await round.run(claimed, claimedUntil: start.addingTimeInterval(10)) }.value.sent == 2)
+        await expectEqual(Task { await round.run(claimed, claimedUntil: start.addingTimeInterval(10)) }.value.sent, 2)
         #expect(sent.withLock { $0 } == claimed.dropFirst().map(\.id))
         try await queue((0..<3).map { _ in letter() }, at: start)
         let more = try await claim(at: start, by: mine)
@@ -133,8 +133,8 @@ private final class TestClock: Sendable {
             withUnsafeCurrentTask { $0?.cancel() }
             return await round.run(more, claimedUntil: start.addingTimeInterval(300))
         }
-        #expect(await ending.value == .init())
-        #expect(try await states() == ["sent": 2, "sending": 1, "waiting": 3])
+        await expectEqual(ending.value, .init())
+        try await expectEqual(states(), ["sent": 2, "sending": 1, "waiting": 3])
     }
 
     @Test("ID-17: a way into the cabinet goes before the evening's letters") func first() async throws {
@@ -142,9 +142,9 @@ private final class TestClock: Sendable {
         try await queue(digests)
         try await queue([letter(.access)])
         let server = try await MailServer("plain")
-        #expect(try await school.delivery(server).sendWaiting { Date() }.sent == 10)
+        try await expectEqual(school.delivery(server).sendWaiting { Date() }.sent, 10)
         // Four leave together, and which of them arrives first is the network's.
-        #expect(try await server.taken(10).prefix(4).contains { $0.id.hasPrefix("<access.") })
+        try await expect(server.taken(10).prefix(4).contains { $0.id.hasPrefix("<access.") })
     }
 
     @Test(
@@ -156,7 +156,7 @@ private final class TestClock: Sendable {
         let now = Date()
         let result = try await school.delivery(refusing).sendWaiting { now }
         #expect(result.isShut && result.sent == 0)
-        #expect(try await states() == ["waiting": 41])
+        try await expectEqual(states(), ["waiting": 41])
         let tried = try await database.rows("select count(*) from letter where attempts > 0", as: Int.self)[0]
         #expect((3...8).contains(tried))
         let parts = try await NotifierService.parts(database: database, settings: ["mail.url": "smtp://relay"])
@@ -164,8 +164,8 @@ private final class TestClock: Sendable {
         await #expect { try await check.examine() } throws: { "\($0)".contains("5.7.") && "\($0)".contains("\(tried) wait") }
         // The operator has mended it.
         let taking = try await MailServer("plain")
-        #expect(try await school.delivery(taking).sendWaiting { now.addingTimeInterval(120) }.sent == 41)
-        #expect(try await check.examine() == "the mail server takes them")
+        try await expectEqual(school.delivery(taking).sendWaiting { now.addingTimeInterval(120) }.sent, 41)
+        try await expectEqual(check.examine(), "the mail server takes them")
     }
 
     @Test("what a copy of the version before has left is sent, under its own Message-ID and once") func before() async throws {
@@ -204,16 +204,16 @@ private final class TestClock: Sendable {
         }
         let before = LettersOfBefore(
             database: database, access: AccessLetters(pages: try await school.parts.pages, zone: .moscow), logger: Logger(label: "test"))
-        #expect(try await before.takeOver(at: now) == 3)
-        #expect(try await before.takeOver(at: now) == 0)
+        try await expectEqual(before.takeOver(at: now), 3)
+        try await expectEqual(before.takeOver(at: now), 0)
         let server = try await MailServer("plain")
-        #expect(try await school.delivery(server).sendWaiting { now }.sent == 2)
+        try await expectEqual(school.delivery(server).sendWaiting { now }.sent, 2)
         let taken = try await server.taken(2).sorted { $0.id < $1.id }
         #expect(taken.map(\.id) == ["<access.\(access.text)@school.test>", "<digest.2026-11-20.daily.\(person.text)@school.test>"])
         #expect(taken[0].parts["text/plain"]?.contains("https://school.test/way") == true)
         #expect(taken[1].unsubscribe == "<https://school.test/notifier/unsubscribe/\(token.text)>")
         // The copy of before is at one still; when it has died, that one is taken over too.
-        #expect(try await before.takeOver(at: now.addingTimeInterval(61)) == 1)
-        #expect(try await database.rows("select state from digest order by day", as: String.self) == ["sent", "sent", "queued"])
+        try await expectEqual(before.takeOver(at: now.addingTimeInterval(61)), 1)
+        try await expectEqual(database.rows("select state from digest order by day", as: String.self), ["sent", "sent", "queued"])
     }
 }

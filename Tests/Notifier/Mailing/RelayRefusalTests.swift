@@ -31,11 +31,11 @@ import Testing
         let server = try await MailServer(answering: answer, at: step, after: 3)
         var delivery = school.delivery(server)
         delivery.width = 1
-        #expect(try await delivery.sendWaiting { now } == .init(sent: 3, isShut: true))
+        try await expectEqual(delivery.sendWaiting { now }, .init(sent: 3, isShut: true))
         try await school.queue(.access, to: ["new@example.org"], at: now)
-        #expect(try await delivery.sendWaiting { now }.sent == 0)
-        #expect(try await school.letterStates() == ["sent": 3, "waiting": 28])
-        #expect(try await school.stoppedAddresses().isEmpty)
+        try await expectEqual(delivery.sendWaiting { now }.sent, 0)
+        try await expectEqual(school.letterStates(), ["sent": 3, "waiting": 28])
+        try await expect(school.stoppedAddresses().isEmpty)
         let complaint = try #require(try await school.complaint(of: "letters"))
         #expect(complaint.contains("28 wait, paused until") && complaint.contains(answer.prefix(20)), "\(complaint)")
         let metrics = NotedMetrics()
@@ -47,13 +47,13 @@ import Testing
         // Nobody asks the relay during the pause, and the way into the cabinet is the first to try again.
         server.relent()
         let asked = try await attempts()
-        #expect(try await delivery.sendWaiting { now + 590 }.sent == 0)
-        #expect(try await attempts() == asked)
-        #expect(try await delivery.sendWaiting { now + 3590 }.sent == 1)
-        #expect(try await delivery.sendWaiting { now + 3610 }.sent == 27)
+        try await expectEqual(delivery.sendWaiting { now + 590 }.sent, 0)
+        try await expectEqual(attempts(), asked)
+        try await expectEqual(delivery.sendWaiting { now + 3590 }.sent, 1)
+        try await expectEqual(delivery.sendWaiting { now + 3610 }.sent, 27)
         let taken = try await server.taken(31)
         #expect(taken.count == 31 && Set(taken.map(\.id)).count == 31)
-        #expect(try await school.complaint(of: "letters") == nil)
+        try await expect(school.complaint(of: "letters") == nil)
     }
 
     @Test("a block of days pauses longer each time and loses nothing, and the operator can end the pause") func lasts() async throws {
@@ -63,7 +63,7 @@ import Testing
         var moment = now
         for hours in [1.0, 2, 4, 8, 16, 24] {
             let start = moment
-            #expect(try await delivery.sendWaiting { start }.isShut)
+            try await expect(delivery.sendWaiting { start }.isShut)
             let pause = try #require(try await school.database.read { try LetterPause.all(at: start, in: $0) }.first)
             #expect(abs(pause.until.timeIntervalSince(start) - hours * 3600) < 1)
             if hours < 24 { moment = pause.until + 1 }
@@ -71,7 +71,7 @@ import Testing
         server.relent()
         let end = moment + 60
         _ = try await school.database.transaction { try LetterPause.endAll(at: end, in: $0) }
-        #expect(try await delivery.sendWaiting { end }.sent == 60)
+        try await expectEqual(delivery.sendWaiting { end }.sent, 60)
     }
 
     @Test("the evening's letters that are built during a pause wait, and are not offered to the relay") func built() async throws {
@@ -81,11 +81,11 @@ import Testing
         try await school.queue(to: ["first@example.org"], at: evening)
         let server = try await MailServer(answering: "550 5.4.5 Daily user sending limit exceeded", at: "DATA")
         let delivery = school.delivery(server)
-        #expect(try await delivery.sendWaiting { evening }.isShut)
+        try await expect(delivery.sendWaiting { evening }.isShut)
         server.relent()
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
-        #expect(try await DigestWorker(digests: digests, delivery: delivery).sendDue { evening } == 0)
-        #expect(try await delivery.sendWaiting { evening + 3601 }.sent == 2)
+        try await expectEqual(DigestWorker(digests: digests, delivery: delivery).sendDue { evening }, 0)
+        try await expectEqual(delivery.sendWaiting { evening + 3601 }.sent, 2)
     }
 
     @Test("a refusal ends a letter as far as the relay takes others: dead addresses at the second, no reason at the third, spam never")
@@ -107,7 +107,7 @@ import Testing
                 }
                 let judged = try RelayRefusals.judge(refused + [TriedLetter(letter: good, outcome: .sent)], at: moment, in: tx)
                 _ = try LetterQueue.settle(judged, at: moment, in: tx)
-                #expect(try LetterPause.all(at: moment, in: tx).isEmpty)
+                try expect(LetterPause.all(at: moment, in: tx).isEmpty)
             }
             ended.append(try await school.letterStates()["refused"] ?? 0)
         }
@@ -119,9 +119,9 @@ import Testing
         let server = try await MailServer(answering: "550 5.7.1 No such user!", at: "RCPT")
         _ = try await school.delivery(server).sendWaiting { now }
         server.stop()
-        #expect(try await school.letterStates() == ["refused": 1])
-        #expect(try await school.stoppedAddresses() == ["gone@example.org"])
-        #expect(try await school.complaint(of: "letters") == nil)
+        try await expectEqual(school.letterStates(), ["refused": 1])
+        try await expectEqual(school.stoppedAddresses(), ["gone@example.org"])
+        try await expect(school.complaint(of: "letters") == nil)
     }
 
     @Test("the daily quota holds for two copies at once, keeps a share for signing in, and loses nothing") func quota() async throws {
@@ -134,14 +134,14 @@ import Testing
         }
         async let first = copies[0].sendWaiting(portion: 7) { now }
         async let second = copies[1].sendWaiting(portion: 7) { now }
-        #expect(try await first.sent + second.sent == 18)
+        try await expectEqual(first.sent + second.sent, 18)
         let complaint = try await school.complaint(of: "letters", ["mail.dailyQuota": "20"])
         #expect(complaint?.contains("7 wait, mail.dailyQuota has no room: 18 of 20") == true, "\(complaint ?? "")")
         try await school.queue(.access, to: addresses(3), at: now)
-        #expect(try await copies[0].sendWaiting { now }.sent == 2)
-        #expect(try await copies[1].sendWaiting { now + 86_000 }.sent == 0)
-        #expect(try await copies[1].sendWaiting { now + 86_401 }.sent == 8)
-        #expect(try await server.taken(28).count == 28)
+        try await expectEqual(copies[0].sendWaiting { now }.sent, 2)
+        try await expectEqual(copies[1].sendWaiting { now + 86_000 }.sent, 0)
+        try await expectEqual(copies[1].sendWaiting { now + 86_401 }.sent, 8)
+        try await expectEqual(server.taken(28).count, 28)
     }
 
     @Test("send-test shows the envelope and the relay's answer; Cyrillic domains are punycode in envelope, headers and signature")

@@ -97,7 +97,7 @@ import Web
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
         let worker = DigestWorker(digests: digests, delivery: delivery)
         let evening = school.evening
-        #expect(try await worker.sendDue { evening } == 1)
+        try await expectEqual(worker.sendDue { evening }, 1)
         let way = try await server.taken(1)[0].from
         #expect(way.wholeMatch(of: /returned\+[0-9a-f]{32}@school\.test/) != nil, "\(way)")
 
@@ -116,17 +116,17 @@ import Web
             url: "pop3://127.0.0.1:\(mailbox.port)", user: "returned@school.test", password: "right horse", requiresTLS: false)
         let returned = CollectReturned(database: school.database, mailbox: collector, logger: Logger(label: "test"))
         defer { withExtendedLifetime((mailbox, server)) {} }
-        #expect(try await returned.collect() == 1)
+        try await expectEqual(returned.collect(), 1)
         try await eventually { try FileManager.default.contentsOfDirectory(atPath: folder.path).isEmpty }
-        #expect(try await returned.collect() == 0)
-        #expect(try await states() == ["returned": 1])
+        try await expectEqual(returned.collect(), 0)
+        try await expectEqual(states(), ["returned": 1])
         // The thank-you and the letter of nobody's.
-        #expect(try await school.database.read { try UnclearReturn.count(in: $0) } == 2)
+        try await expectEqual(school.database.read { try UnclearReturn.count(in: $0) }, 2)
 
         // The next day there is news, and no letter; the page says why, and that is mended there.
         try await school.tell(school.mark("4"))
         let tomorrow = evening.addingTimeInterval(86_400)
-        #expect(try await worker.sendDue { tomorrow } == 0)
+        try await expectEqual(worker.sendDue { tomorrow }, 0)
         let mother = school.mother
         let reached = try await school.database.read { try AlertChannel.email.reached([mother], in: $0) }
         #expect(reached.isEmpty)
@@ -140,7 +140,7 @@ import Web
         try await school.database.transaction { try ReturnedAddresses.forget(mother, in: $0) }
         // The first letter told all up to a moment that has not come yet.
         try await school.database.execute("update digest set until = until - interval '1 minute'")
-        #expect(try await worker.sendDue { tomorrow } == 1)
+        try await expectEqual(worker.sendDue { tomorrow }, 1)
     }
 
     @Test(
@@ -181,7 +181,7 @@ import Web
             _ = try await delivery.sendWaiting { moment }
             now += 3600
         }
-        #expect(try await states() == ["sent": 14, "refused": 6])
+        try await expectEqual(states(), ["sent": 14, "refused": 6])
         let taken = try server.taken
         // Mail programs show one letter for one Message-ID, however often it comes.
         #expect(Set(taken.map(\.id)).count == 14 && Set(taken.flatMap(\.to)).count == 14)
@@ -207,9 +207,9 @@ import Web
         }
         let first = try await go(workers[0], at: start)
         #expect(first.count == 15 && first.count { $0.email.hasSuffix("@other.test") } == 5)
-        #expect(try await go(workers[1], at: start).isEmpty)
+        try await expect(go(workers[1], at: start).isEmpty)
         try await queue([letter(.access, to: "late@example.org")], at: start)
-        #expect(try await go(workers[1], at: start).map(\.kind) == [.access])
+        try await expectEqual(go(workers[1], at: start).map(\.kind), [.access])
         var sent = Set(first.map(\.id))
         for minute in 1...4 {
             var ofMinute = 0
@@ -222,6 +222,6 @@ import Web
             #expect(ofMinute <= 20)
         }
         #expect(sent.count == 30)
-        #expect(try await states() == ["sent": 31])
+        try await expectEqual(states(), ["sent": 31])
     }
 }

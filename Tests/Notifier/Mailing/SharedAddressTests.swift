@@ -48,7 +48,7 @@ import Testing
     func once() async throws {
         try await open()
         try await school.tell(school.mark("5"))
-        #expect(try await letters().count == 1)
+        try await expectEqual(letters().count, 1)
         let digests: [(UUID, Date)] = try await school.database.rows(
             "select person_id, until from digest where content is not null", as: UUID.self, Date.self)
         #expect(Set(digests.map(\.0)) == [school.mother, father] && Set(digests.map(\.1)).count == 1)
@@ -58,7 +58,7 @@ import Testing
     func apart(isByRights: Bool) async throws {
         try await isByRights ? open(fathers: [.diary]) : open(at: "mikhail@example.org")
         try await school.tell(school.mark("5"))
-        #expect(try await Set(letters().map(\.personID)) == [school.mother, father])
+        try await expectEqual(Set(letters().map(\.personID)), [school.mother, father])
     }
 
     @Test("BY-13: an alert comes once, and says how long the money lasts") func alert() async throws {
@@ -93,6 +93,6 @@ import Testing
             id: .v7(), kind: .announcement, title: "Собрание", text: "В среду", from: "Школа", school: school.school)
         let parents: [UUID] = [school.mother, father]
         try await school.database.transaction { try copies.send(said, to: parents, at: Date(), in: $0) }
-        #expect(try await school.letterStates() == ["waiting": 1])
+        try await expectEqual(school.letterStates(), ["waiting": 1])
     }
 }

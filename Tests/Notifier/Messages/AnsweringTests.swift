@@ -42,17 +42,17 @@ import Web
             let id = String(try #require(address.split(separator: "/").last))
             let first = try await other.post("/notifier/messages", [("answers", id), ("text", "Пока своя")])
             #expect(first.status == .seeOther)
-            #expect(try await !mother.get("/notifier/messages").body.contains("Пока своя"))
+            try await expect(!mother.get("/notifier/messages").body.contains("Пока своя"))
 
             try await give([own.id], version: 3)
             let isClassmate = place == 0
-            #expect(try await (other.json(address)["answer"] != nil) == isClassmate)
+            try await expectEqual(other.json(address)["answer"] != nil, isClassmate)
             let form = try await other.get("/notifier/messages/new?answers=\(id)")
             #expect(isClassmate ? form.body.contains("прочитают и его родители") : form.status == .notFound)
             let second = try await other.post("/notifier/messages", [("answers", id), ("text", "Не говори маме")])
             #expect(second.status == (isClassmate ? .seeOther : .notFound))
             for reader in [pupil, mother] {
-                #expect(try await reader.get("/notifier/messages").body.contains("Не говори маме") == isClassmate)
+                try await expectEqual(reader.get("/notifier/messages").body.contains("Не говори маме"), isClassmate)
             }
             // The child is told that his parents have a message only where they have it.
             for (answer, isCopied) in [(first, false)] + (isClassmate ? [(second, true)] : []) {
@@ -75,7 +75,7 @@ import Web
                     form = [("answers", String(sent.location.prefix { $0 != "?" }.split(separator: "/").last ?? ""))]
                 }
             }
-            #expect(try await !browsers.of(school.mother(0)).get("/notifier/messages").body.contains("Слово"))
+            try await expect(!browsers.of(school.mother(0)).get("/notifier/messages").body.contains("Слово"))
         }
     }
 }

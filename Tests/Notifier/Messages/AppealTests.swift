@@ -26,7 +26,7 @@ import Web
                 #expect(answer.status == .ok && !page.contains("[["))
                 for word in words { #expect(page.contains(word), "\(word)") }
             }
-            #expect(try await browsers.of(school.mother(0)).get("/notifier/appeals").body.contains("href=\"/notifier/rules\""))
+            try await expect(browsers.of(school.mother(0)).get("/notifier/appeals").body.contains("href=\"/notifier/rules\""))
         }
     }
 
@@ -43,8 +43,8 @@ import Web
             #expect(address.hasPrefix("/notifier/appeals/"))
 
             let director = try await browsers.of(school.person(.director))
-            #expect(try await director.get("/notifier/messages").body.contains("Обращения, ждут: 1"))
-            #expect(try await director.get("/notifier/appeals").body.contains("Холодно в раздевалке"))
+            try await expect(director.get("/notifier/messages").body.contains("Обращения, ждут: 1"))
+            try await expect(director.get("/notifier/appeals").body.contains("Холодно в раздевалке"))
             let others = [
                 school.person(.accountant), school.person(.director, of: 1), school.mother(1), school.person(.classTeacher),
                 school.pupil(0),
@@ -53,17 +53,17 @@ import Web
                 let browser = try await browsers.of(other)
                 let found = try await browser.get(address)
                 #expect(found.status == .notFound, "\(other.roles.map(\.role))")
-                #expect(try await browser.post(address, [("text", "Чужое")]).status == .notFound)
+                try await expectEqual(browser.post(address, [("text", "Чужое")]).status, .notFound)
             }
 
-            #expect(try await director.post(address + "/state", [("state", "taken")]).status == .seeOther)
-            #expect(try await asker.get("/notifier/appeals").body.contains("в работе, ответ до"))
-            #expect(try await director.post(address, [("text", "Батарею заменили.")]).status == .seeOther)
-            #expect(try await asker.get("/notifier/home").body.contains(address))
-            #expect(try await asker.get(address).body.contains("Батарею заменили."))
-            #expect(try await !asker.get("/notifier/home").body.contains(address))
-            #expect(try await !director.get("/notifier/messages").body.contains("Обращения, ждут"))
-            #expect(try await asker.post(address + "/state", [("state", "closed")]).status == .seeOther)
+            try await expectEqual(director.post(address + "/state", [("state", "taken")]).status, .seeOther)
+            try await expect(asker.get("/notifier/appeals").body.contains("в работе, ответ до"))
+            try await expectEqual(director.post(address, [("text", "Батарею заменили.")]).status, .seeOther)
+            try await expect(asker.get("/notifier/home").body.contains(address))
+            try await expect(asker.get(address).body.contains("Батарею заменили."))
+            try await expect(!asker.get("/notifier/home").body.contains(address))
+            try await expect(!director.get("/notifier/messages").body.contains("Обращения, ждут"))
+            try await expectEqual(asker.post(address + "/state", [("state", "closed")]).status, .seeOther)
         }
     }
 
@@ -76,9 +76,9 @@ import Web
             let address = String(try await asker.post("/notifier/appeals", form).location.prefix { $0 != "?" })
             let accountant = try await browsers.of(school.person(.accountant))
             let director = try await browsers.of(school.person(.director))
-            #expect(try await director.get(address).status == .notFound)
+            try await expectEqual(director.get(address).status, .notFound)
             try await school.database.execute("update appeal set due_on = due_on - 31")
-            #expect(try await accountant.get("/notifier/appeals").body.contains("tag--alarm"))
+            try await expect(accountant.get("/notifier/appeals").body.contains("tag--alarm"))
         }
     }
 }

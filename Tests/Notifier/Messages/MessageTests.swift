@@ -43,14 +43,14 @@ import Web
                     ("text", "Когда будет контрольная?\nСпасибо"),
                 ])
             #expect(question.status == .seeOther)
-            #expect(
-                try await asked.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1,\"section\":\"messages\""))
+            try await expect(
+                asked.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1,\"section\":\"messages\""))
             let received = try await asked.json("/notifier/messages")
             let id = try #require((received["rows"] as? [[String: Any]])?.first?["id"] as? String)
             let opened = try await asked.get("/notifier/messages/\(id)")
             #expect(opened.body.contains("Когда будет контрольная?") && opened.body.contains(school.mother(0).name.full))
-            #expect(
-                try await asked.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0,\"section\":\"messages\""))
+            try await expect(
+                asked.get("/notifier/unread", accept: "application/json").body.contains("\"count\":0,\"section\":\"messages\""))
             let answer = Self.form(
                 [("answers", id), ("subject", "Контрольная"), ("text", "В пятницу, темы в файле.")], [("Ёлочные_задачи.docx", "темы")])
             let sent = try await asked.send("/notifier/messages", type: "multipart/form-data; boundary=zvonok", answer)
@@ -66,8 +66,8 @@ import Web
             let read = try await mother.get(address)
             #expect(read.body.contains("Ёлочные_задачи.docx") && read.body.contains("Когда будет контрольная?"))
             let file = try #require(read.body.firstMatch(of: /href="([^"]+\/files\/[^"]+)"/)?.output.1)
-            #expect(try await mother.get(String(file)).body == "темы")
-            #expect(try await browsers.of(school.mother(1)).get(String(file)).status == .notFound)
+            try await expectEqual(mother.get(String(file)).body, "темы")
+            try await expectEqual(browsers.of(school.mother(1)).get(String(file)).status, .notFound)
         }
     }
 
@@ -84,20 +84,20 @@ import Web
             let pupil = try await browsers.of(school.pupil(0))
             let sent = try await writer.post("/notifier/messages", [key(.guardians, own), ("text", "Секретное собрание")])
             let address = String(sent.location.prefix { $0 != "?" })
-            #expect(try await mother.get(address).body.contains("Секретное собрание"))
-            #expect(try await pupil.get(address).status == .notFound)
-            #expect(try await writer.get(address).body.contains("Родители, 7\u{a0}«А»"))
+            try await expect(mother.get(address).body.contains("Секретное собрание"))
+            try await expectEqual(pupil.get(address).status, .notFound)
+            try await expect(writer.get(address).body.contains("Родители, 7\u{a0}«А»"))
             // A family writes to people, not to everybody at once.
-            #expect(try await mother.post("/notifier/messages", [key(.guardians, own), ("text", "Всем")]).status == .notFound)
+            try await expectEqual(mother.post("/notifier/messages", [key(.guardians, own), ("text", "Всем")]).status, .notFound)
 
             let id = try #require(address.split(separator: "/").last.map(String.init))
             for mark in ["unread", "read", "delete"] {
-                #expect(try await mother.post("/notifier/messages/marked", [("message", id), ("act", mark)]).status == .seeOther)
+                try await expectEqual(mother.post("/notifier/messages/marked", [("message", id), ("act", mark)]).status, .seeOther)
                 let rows = try await mother.json("/notifier/messages")["rows"] as? [[String: Any]]
                 #expect(rows?.first?["isNew"] as? Bool == (mark == "delete" ? nil : mark == "unread"))
             }
             // Others still have theirs.
-            #expect(try await writer.get(address).status == .ok)
+            try await expectEqual(writer.get(address).status, .ok)
             for person in school.people {
                 _ = try await browsers.of(person).post("/notifier/messages/marked", [("message", id), ("act", "delete")])
             }
@@ -106,8 +106,8 @@ import Web
             let log = try await browsers.of(school.person(.director)).get("/notifier/messages/log")
             #expect(log.status == .ok && log.body.contains(teacher.name.full) && log.body.contains("Родители, 7\u{a0}«А»"))
             #expect(!log.body.contains("Секретное"))
-            #expect(try await !browsers.of(school.person(.director, of: 1)).get("/notifier/messages/log").body.contains(teacher.name.full))
-            #expect(try await writer.get("/notifier/messages/log").status == .notFound)
+            try await expect(!browsers.of(school.person(.director, of: 1)).get("/notifier/messages/log").body.contains(teacher.name.full))
+            try await expectEqual(writer.get("/notifier/messages/log").status, .notFound)
         }
     }
 
@@ -127,7 +127,7 @@ import Web
             #expect(empty.body.contains("value=\"\(chosen.1)\" checked"))
             // Without a subject the first words stand for it.
             let sent = try await mother.post("/notifier/messages", [chosen, ("text", "Добрый день!\nКогда приём?")])
-            #expect(try await mother.json(String(sent.location.prefix { $0 != "?" }))["title"] as? String == "Добрый день!")
+            try await expectEqual(mother.json(String(sent.location.prefix { $0 != "?" }))["title"] as? String, "Добрый день!")
         }
     }
 
@@ -149,7 +149,7 @@ import Web
             #expect(page.contains("<a href=\"\(shown)\" \(rel)>\(shown)</a>. А &lt;b&gt;"))
             #expect(!page.contains("href=\"javascript") && !page.contains("<b>это"))
             // An address alone is a message, too.
-            #expect(try await mother.post("/notifier/messages", [chosen, ("link", "https://example.org/")]).status == .seeOther)
+            try await expectEqual(mother.post("/notifier/messages", [chosen, ("link", "https://example.org/")]).status, .seeOther)
             for wrong in ["javascript:alert(1)", "ftp://example.org/", "просто слова", "https://example.org@example.net/"] {
                 let refused = try await mother.post("/notifier/messages", [chosen, ("text", "Вот"), ("link", wrong)])
                 #expect(refused.status == .unprocessableContent && refused.body.contains("id=\"link-wrong\""), "\(wrong)")
@@ -224,18 +224,18 @@ import Web
                 #expect(first.ids.count == 50 && second.count > 5 && Set(first.ids).isDisjoint(with: second), "\(order)")
                 _ = try await reader.get("/notifier/messages/\(first.ids[0])")
                 _ = try await reader.post("/notifier/messages/marked", [("box", "received"), ("act", "delete"), ("message", first.ids[1])])
-                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 for _ in 1...3 { try await send("Ещё") }
-                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 // The page's own first message is read, and then deleted by the page's form.
                 _ = try await reader.get("/notifier/messages/\(second[0])")
-                #expect(try await page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
+                try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 let back = try await delete([second[0]], at: first.next)
                 #expect(back == first.next)
-                #expect(try await page(back).ids.starts(with: second.dropFirst().prefix(4)), "\(order)")
+                try await expect(page(back).ids.starts(with: second.dropFirst().prefix(4)), "\(order)")
             }
             let first = try await page("/notifier/messages")
-            #expect(try await page(delete(page(first.next).ids, at: first.next)).ids == first.ids, "no empty last page")
+            try await expectEqual(page(delete(page(first.next).ids, at: first.next)).ids, first.ids, "no empty last page")
         }
     }
 
@@ -254,7 +254,7 @@ import Web
             }
             let sent = try await browsers.of(mother).post(
                 "/notifier/messages", [key(.administration, school.schools[0], director.id), ("text", "Здравствуйте")])
-            #expect(try await browsers.of(director).get(String(sent.location.prefix { $0 != "?" })).body.contains("Мама Маши"))
+            try await expect(browsers.of(director).get(String(sent.location.prefix { $0 != "?" })).body.contains("Мама Маши"))
         }
     }
 

@@ -37,8 +37,8 @@ import Web
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))
             let database = school.database
-            #expect(try await Self.taken(inHour + 3, "/notifier/messages", form, by: mother) == inHour)
-            #expect(try await Self.taken(1, "/notifier/messages", form, by: browsers.of(school.mother(1))) == 1)
+            try await expectEqual(Self.taken(inHour + 3, "/notifier/messages", form, by: mother), inHour)
+            try await expectEqual(Self.taken(1, "/notifier/messages", form, by: browsers.of(school.mother(1))), 1)
             try await database.execute("update message set sent_at = sent_at - interval '61 minutes'")
             try await database.execute(
                 """
@@ -46,9 +46,9 @@ import Web
                 select gen_random_uuid(), \(school.mother(0).id), '', '', '{}', '{}', 0, now() - interval '5 hours', ''
                 from generate_series(1, \(inDay - inHour - 2))
                 """)
-            #expect(try await Self.taken(4, "/notifier/messages", form, by: mother) == 2)
+            try await expectEqual(Self.taken(4, "/notifier/messages", form, by: mother), 2)
             try await database.execute("update message set sent_at = sent_at - interval '1 day'")
-            #expect(try await Self.taken(1, "/notifier/messages", form, by: mother) == 1)
+            try await expectEqual(Self.taken(1, "/notifier/messages", form, by: mother), 1)
         }
     }
 
@@ -59,11 +59,11 @@ import Web
         let form = [("addressee", "school"), ("subject", "Вопрос"), ("text", "Не теряется")]
         try await school.story { browsers in
             let mother = try await browsers.of(school.mother(0))
-            #expect(try await Self.taken(appeals + 2, "/notifier/appeals", form, by: mother) == appeals)
+            try await expectEqual(Self.taken(appeals + 2, "/notifier/appeals", form, by: mother), appeals)
             let first = try await school.database.rows("select id from appeal limit 1", as: UUID.self)[0]
             let path = "/notifier/appeals/\(first.text)"
-            #expect(try await Self.taken(words, path, form, by: mother) == words - appeals)
-            #expect(try await Self.taken(1, path, form, by: browsers.of(school.person(.director))) == 1)
+            try await expectEqual(Self.taken(words, path, form, by: mother), words - appeals)
+            try await expectEqual(Self.taken(1, path, form, by: browsers.of(school.person(.director))), 1)
         }
     }
 
@@ -80,7 +80,7 @@ import Web
             let page = try await browsers.of(school.person(.director)).json("/notifier/appeals")
             let titles = (page["waiting"] as? [[String: Any]] ?? []).compactMap { $0["title"] as? String }
             #expect(Array(titles.prefix(321)) == (1...320).map { "asked \($0)" } + ["closed 320"])
-            #expect(try await school.database.read { try Appeal.waiting(for: school.person(.director).id, in: $0) } == 320)
+            try await expectEqual(school.database.read { try Appeal.waiting(for: school.person(.director).id, in: $0) }, 320)
         }
     }
 }

@@ -77,13 +77,13 @@ import Testing
         let (_, wish) = try await page("/notifier/home", school.masha)
         #expect(!wish.contains("заявление о переводе") && !wish.contains("Гимназия"))
         // An aunt who sees attendance alone learns nothing of it.
-        #expect(try await !page("/notifier/home", school.aunt).1.contains("Гимназия"))
+        try await expect(!page("/notifier/home", school.aunt).1.contains("Гимназия"))
         try await hear(event(.confirmed, version: 2))
-        #expect(try await page("/notifier/home", school.mother).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
-        #expect(try await page("/notifier/home", school.masha).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
+        try await expect(page("/notifier/home", school.mother).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
+        try await expect(page("/notifier/home", school.masha).1.contains("Новый класс: 7\u{a0}«А», Гимназия, с 20"))
         try await hear(event(.done, version: 3))
-        #expect(try await page("/notifier/home", school.mother).1.contains("Счёт, карты, питание и дневник на новом месте"))
-        #expect(try await !page("/notifier/home", school.aunt).1.contains("Гимназия"))
+        try await expect(page("/notifier/home", school.mother).1.contains("Счёт, карты, питание и дневник на новом месте"))
+        try await expect(!page("/notifier/home", school.aunt).1.contains("Гимназия"))
     }
 
     @Test("SC-02, D-09: the receiving staff read the wish, the class that is left reads of it when it has happened, and not where to")
@@ -101,7 +101,7 @@ import Testing
         let (_, left) = try await page(path, teacher)
         #expect(left.contains("Ким Маша: выбывает, 7\u{a0}«Б», с 20") && !left.contains("Гимназия") && !left.contains("7\u{a0}«А»"))
         #expect(!left.contains("/identity/transfers/"))
-        #expect(try await page(path, curator).1.contains("выбывает"))
+        try await expect(page(path, curator).1.contains("выбывает"))
         let (_, comes) = try await page(path, newTeacher)
         #expect(comes.contains("Ким Маша: прибывает, 7\u{a0}«А», с 20") && !comes.contains("выбывает"))
         let (_, json) = try await page(path, newTeacher, accept: "application/json")
@@ -158,7 +158,7 @@ import Testing
         #expect(!own.html.contains("[[") && !own.text.contains("[["))
         #expect(built.first { $0.personID == mother }?.text.contains("Новый класс: 7\u{a0}«А», Гимназия") == true)
         let server = try await MailServer("plain")
-        #expect(try await school.delivery(server).sendWaiting { evening }.sent == 2)
+        try await expectEqual(school.delivery(server).sendWaiting { evening }.sent, 2)
         // The next evening nothing is new, also when a service was asked again or everything was said again.
         try await hear(event(.confirmed, version: 3))
         try await hear(event(.confirmed, version: 4), isRepublished: true)
@@ -169,9 +169,9 @@ import Testing
         let naming: SQL = """
             select (select count(*) from digest d where d::text like '%Маша%') + (select count(*) from letter l where l::text like '%Маша%')
             """
-        #expect(try await database.rows(naming, as: Int.self) == [2])
+        try await expectEqual(database.rows(naming, as: Int.self), [2])
         try await database.transaction { try WhatIsKept.book.forget(masha, in: $0) }
-        #expect(try await database.rows(naming, as: Int.self) == [0])
+        try await expectEqual(database.rows(naming, as: Int.self), [0])
     }
 
     @Test("ID-38: no letter tells the staff of a child whose consent was taken back", arguments: [true, false])

@@ -50,8 +50,9 @@ import Web
         try await hear(school.masha, 2, declined: "нет документов")
         for version in Int64(3)...5 { try await hear(school.masha, version, activatedOn: today) }
         try await hear(school.masha, 1, declined: "поздно")
-        #expect(
-            try await alerts() == [
+        try await expectEqual(
+            alerts(),
+            [
                 "Запрос на активацию сертификата отклонён: нет документов", "Сертификат дополнительного образования активирован",
             ])
     }
@@ -63,8 +64,9 @@ import Web
         for _ in 1...2 { try await fund(3, .needsConsent) }
         for version in Int64(4)...6 { try await fund(version, .reserved) }
         try await fund(1, .refused, refusal: .notActive)
-        #expect(
-            try await alerts() == [
+        try await expectEqual(
+            alerts(),
+            [
                 "Сертификат не может оплатить программу «Плавание»: муниципалитет уже распределил деньги этого года",
                 "Договор по программе «Плавание» ждёт вашего согласия: доплата составит 100 ₽",
                 "Программа «Плавание»: сертификат оплатит 400 ₽, ваша доплата — 100 ₽",
@@ -93,6 +95,6 @@ import Web
             #expect(!other.contains("Плавание") && !other.contains("Шахматы"))
         }
         try await fund(2, .reserved, at: school.at(10) - 86_400)
-        #expect(try await !page(school.mother).contains("ждёт вашего согласия"))
+        try await expect(!page(school.mother).contains("ждёт вашего согласия"))
     }
 }

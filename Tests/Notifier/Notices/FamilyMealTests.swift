@@ -29,14 +29,14 @@ import Testing
     func changedByPupil() async throws {
         try await school.open()
         for _ in 1...2 { try await hear(isWanted: false, atMinute: 1) }
-        #expect(try await home(of: school.mother).contains(/Сама отменила обед на все дни с 23\sноября/))
-        for reader in [school.masha, school.aunt] { #expect(try await !home(of: reader).contains("Сама отменила")) }
-        #expect(try await school.notices().map { AlertKind($0) } == [.money])
+        try await expect(home(of: school.mother).contains(/Сама отменила обед на все дни с 23\sноября/))
+        for reader in [school.masha, school.aunt] { try await expect(!home(of: reader).contains("Сама отменила")) }
+        try await expectEqual(school.notices().map { AlertKind($0) }, [.money])
         try await hear(isWanted: true, atMinute: 2)
         try await hear(isWanted: false, atMinute: 1)
-        #expect(try await school.notices().isEmpty)
+        try await expect(school.notices().isEmpty)
         try await hear(isWanted: false, atMinute: 3)
-        #expect(try await school.notices().count == 1)
+        try await expectEqual(school.notices().count, 1)
     }
 
     @Test("a sum is the family's share, without the budget's part and subsidies") func share() {

@@ -30,7 +30,7 @@ import Testing
         let child = school.masha
         try await school.tell(school.mark("5"), isRepublished: true)
         let changed = try await school.database.read { try Notice.changes(of: [child], after: Date(timeIntervalSinceNow: -60), upTo: .distantFuture, in: $0) }
-        #expect(try await school.notices().count == 1 && changed.isEmpty)
+        try await expect(school.notices().count == 1 && changed.isEmpty)
     }
 
     @Test("BY-05, AC-06: what the parents have banned is told to them when it was refused, by name, and never to the pupil") func banned() async throws {
@@ -61,7 +61,7 @@ import Testing
             try await school.database.transaction { try NotifierHearings.tell(loans: [Received(loan)], in: $0) }
         }
         try await tell(1, nil)
-        #expect(try await school.notices().isEmpty)
+        try await expect(school.notices().isEmpty)
         try await tell(2, .soon)
         try await school.withClient { client in
             let (_, parents) = try await school.get(client, "/notifier/home", school.mother)
@@ -69,19 +69,19 @@ import Testing
         }
         // With more time the reminder goes; an older message that comes again brings it back no more.
         try await tell(3, nil, in: 17)
-        #expect(try await school.notices().isEmpty)
+        try await expect(school.notices().isEmpty)
         try await tell(2, .soon)
-        #expect(try await school.notices().isEmpty)
+        try await expect(school.notices().isEmpty)
         try await tell(4, .soon, in: 17)
-        #expect(try await school.notices().count == 1)
+        try await expectEqual(school.notices().count, 1)
         try await tell(3, nil, in: 17)
-        #expect(try await school.notices().count == 1, "it is of the day that holds")
+        try await expectEqual(school.notices().count, 1, "it is of the day that holds")
         try await tell(5, .overdue, in: 17)
         let told = Date()
         try await tell(6, .overdue, in: 17, ended: true)
         let child = school.masha
         let news = try await school.database.read { try Notice.changes(of: [child], after: told, upTo: .distantFuture, in: $0) }
-        #expect(try await school.notices().isEmpty && news.isEmpty)
+        try await expect(school.notices().isEmpty && news.isEmpty)
     }
 
     @Test("BY-05: a lunch that was refused is told with its dish, its sum and the way to top up") func refusedLunch() async throws {
@@ -121,12 +121,12 @@ import Testing
                 WhenSomethingHappens.notice(of: $0.event, version: $0.version)
             }
         }
-        #expect(try await school.database.rows("select kind from notice", as: String.self) == ["movement"])
+        try await expectEqual(school.database.rows("select kind from notice", as: String.self), ["movement"])
         try await school.withClient { client in
             let (_, page) = try await school.get(client, "/notifier/home", school.mother)
             #expect(page.contains("дополнительно списано 176\u{a0}₽: льгота не действовала"))
             for other in [school.masha, school.aunt] {
-                #expect(try await !school.get(client, "/notifier/home", other).1.contains("Перерасчёт"))
+                try await expect(!school.get(client, "/notifier/home", other).1.contains("Перерасчёт"))
             }
         }
     }
@@ -183,8 +183,8 @@ import Testing
                 try await school.get(client, "/notifier/parts", school.mother).1.write(toFile: folder + "/parts.html", atomically: true, encoding: .utf8)
                 try await school.get(client, "/notifier/letters", school.mother).1.write(toFile: folder + "/letters.html", atomically: true, encoding: .utf8)
             }
-            #expect(try await school.get(client, "/notifier/parts", school.mother).0 == .ok)
-            #expect(try await school.get(client, "/notifier/letters", school.mother).0 == .ok)
+            try await expectEqual(school.get(client, "/notifier/parts", school.mother).0, .ok)
+            try await expectEqual(school.get(client, "/notifier/letters", school.mother).0, .ok)
         }
     }
 
@@ -227,15 +227,15 @@ import Testing
                 for accept in ["text/html", "application/json"] {
                     let (status, text) = try await school.get(client, path, school.masha, accept: accept)
                     #expect(status == .ok && text.contains("8:09") && !text.contains(secret) && !text.contains(">412<") && !text.contains("\"412\""))
-                    #expect(try await school.get(client, path, school.mother, accept: accept).1.contains(secret))
+                    try await expect(school.get(client, path, school.mother, accept: accept).1.contains(secret))
                 }
             }
-            #expect(try await school.get(client, "/notifier/children/\(school.egor.text)/day", school.masha).0 == .notFound)
+            try await expectEqual(school.get(client, "/notifier/children/\(school.egor.text)/day", school.masha).0, .notFound)
             let (_, aunt) = try await school.get(client, "/notifier/home", school.aunt)
             #expect(aunt.contains("8:09") && !aunt.contains(secret) && !aunt.contains(">412<") && !aunt.contains("контрольная"))
         }
         let sharing = { () -> Sharing in var all = Sharing(guardianWith: Set(Topic.allCases)); all.isPupil = true; return all }()
-        #expect(try await school.notices().filter { sharing.shows($0) }.allSatisfy { $0.kind != .remark })
+        try await expect(school.notices().filter { sharing.shows($0) }.allSatisfy { $0.kind != .remark })
         #expect(pages.catalogue.hasText("Home"))
     }
 
@@ -256,7 +256,7 @@ import Testing
         try await school.withClient { client in
             let (_, own) = try await school.get(client, "/notifier/home", school.masha)
             #expect(own.contains("На курсе «Астрономия» для вас есть место") && own.contains("/journal/courses"))
-            #expect(try await !school.get(client, "/notifier/home", school.mother).1.contains("Астрономия"))
+            try await expect(!school.get(client, "/notifier/home", school.mother).1.contains("Астрономия"))
         }
         try await tell(3, .signedUp)
         try await school.withClient { client in
@@ -282,7 +282,7 @@ import Testing
         try await school.withClient { client in
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
             #expect(home.contains("Договор по программе «Плавание» продлевается") && home.contains("/journal/contracts"))
-            #expect(try await !school.get(client, "/notifier/home", school.masha).1.contains("Плавание"))
+            try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("Плавание"))
         }
         try await tell(2, .left)
         try await school.withClient { client in
@@ -293,6 +293,6 @@ import Testing
 
     @Test("every text has its Russian") func catalogue() throws {
         let folder = Repository.file("Services/Notifier").path
-        #expect(try CatalogueCheck.missing(in: folder) == [])
+        try expectEqual(CatalogueCheck.missing(in: folder), [])
     }
 }

@@ -99,7 +99,7 @@ import Web
             try await insert("purchase", #"{"items": [], "place": "", "amount": \#(amount), "purchaseKind": "collective"}"#)
         }
         try await insert("entered", #"{"place": "Главный вход"}"#, topic: "health")
-        #expect(try await school.notices().map(\.mark?.value) == ["5"])
+        try await expectEqual(school.notices().map(\.mark?.value), ["5"])
 
         let school = school
         let (status, body) = try await school.withClient { try await school.get($0, "/notifier/home", school.mother) }

@@ -50,17 +50,17 @@ import Web
             try await tell(of: school)
             let director = try await browsers.of(school.person(.director))
             let anybody = Browser(client: browsers.client, token: "")
-            #expect(try await anybody.get(page).status == .notFound)
-            #expect(try await anybody.get("/notifier/schools").body.contains("Пока ни одна школа"))
+            try await expectEqual(anybody.get(page).status, .notFound)
+            try await expect(anybody.get("/notifier/schools").body.contains("Пока ни одна школа"))
             let story = [("text", "Текст новости")]
-            #expect(try await director.post("/notifier/news", story + [("headline", "Только для своих")]).status == .seeOther)
+            try await expectEqual(director.post("/notifier/news", story + [("headline", "Только для своих")]).status, .seeOther)
             let told = try await director.post("/notifier/news", story + [("headline", "Для всех"), ("public", "yes")])
 
             let refused = try await director.post(page + "/page", [("open", "yes"), ("about", "Не теряется")] + Self.parts)
             #expect(refused.status == .unprocessableContent && refused.body.contains("Напишите, где находится школа."))
             #expect(refused.body.contains("Не теряется"))
             let form = [("open", "yes"), ("address", "Набережная, 12"), ("about", "Канцелярия открыта с 9:00.")]
-            #expect(try await director.post(page + "/page", form + Self.parts).status == .seeOther)
+            try await expectEqual(director.post(page + "/page", form + Self.parts).status, .seeOther)
 
             let seen = try await anybody.get(page)
             #expect(seen.status == .ok)
@@ -73,16 +73,16 @@ import Web
             #expect(!seen.body.contains("Только для своих"))
             // Nobody else of the school is named.
             for person in school.people { #expect(!seen.body.contains(person.name.surname), "\(person.name.full)") }
-            #expect(try await anybody.get("/notifier/schools").body.contains("Школа 1"))
+            try await expect(anybody.get("/notifier/schools").body.contains("Школа 1"))
 
             // What is taken back or not ticked is gone at once.
-            #expect(try await director.post(String(told.location.prefix { $0 != "?" }) + "/end").status == .seeOther)
-            #expect(try await director.post(page + "/page", form + [("shows", "bells")]).status == .seeOther)
+            try await expectEqual(director.post(String(told.location.prefix { $0 != "?" }) + "/end").status, .seeOther)
+            try await expectEqual(director.post(page + "/page", form + [("shows", "bells")]).status, .seeOther)
             let less = try await anybody.get(page).body
             #expect(less.contains("8:30–9:15"))
             for words in ["Для всех", "Ольга Повар", "День школы", "Обед № 2"] { #expect(!less.contains(words), "\(words)") }
-            #expect(try await director.post(page + "/page", [("address", "Набережная, 12")]).status == .seeOther)
-            #expect(try await anybody.get(page).status == .notFound)
+            try await expectEqual(director.post(page + "/page", [("address", "Набережная, 12")]).status, .seeOther)
+            try await expectEqual(anybody.get(page).status, .notFound)
         }
     }
 
@@ -94,16 +94,16 @@ import Web
         try await school.story { browsers in
             let director = try await browsers.of(school.person(.director))
             let anybody = Browser(client: browsers.client, token: "")
-            #expect(try await director.post(page + "/page", [("open", "yes"), ("address", "Набережная, 12")]).status == .seeOther)
+            try await expectEqual(director.post(page + "/page", [("open", "yes"), ("address", "Набережная, 12")]).status, .seeOther)
             let steps = [(["canteen"], true), (["canteen", "no-informer"], false), (["canteen", "informer"], true)]
             for (step, (modules, isOn)) in steps.enumerated() {
                 let changed = SchoolChanged(
                     schoolID: id, version: Int64(step + 2), name: "Школа 1", timeZone: "Europe/Moscow", modules: modules, contacts: [])
                 _ = try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }
                 RecentSchools.shared.forget(id)
-                #expect(try await anybody.get(page).status == (isOn ? .ok : .notFound))
-                #expect(try await anybody.get("/notifier/schools").body.contains("Школа 1") == isOn)
-                #expect(try await director.get(page + "/page").body.contains("«Информер» отключён") != isOn)
+                try await expectEqual(anybody.get(page).status, isOn ? .ok : .notFound)
+                try await expectEqual(anybody.get("/notifier/schools").body.contains("Школа 1"), isOn)
+                try await expect(director.get(page + "/page").body.contains("«Информер» отключён") != isOn)
             }
         }
     }
@@ -114,11 +114,11 @@ import Web
         try await school.story { browsers in
             for person in [school.mother(0), school.pupil(0), school.person(.nurse), school.person(.director, of: 1)] {
                 let stranger = try await browsers.of(person)
-                #expect(try await stranger.get(page).status == .notFound)
-                #expect(try await stranger.post(page, [("open", "yes"), ("address", "Чужая")]).status == .notFound)
+                try await expectEqual(stranger.get(page).status, .notFound)
+                try await expectEqual(stranger.post(page, [("open", "yes"), ("address", "Чужая")]).status, .notFound)
             }
-            #expect(try await browsers.of(school.person(.secretary)).get(page).status == .ok)
-            #expect(try await browsers.of(school.person(.secretary)).get("/notifier/news").body.contains("href=\"\(page)\""))
+            try await expectEqual(browsers.of(school.person(.secretary)).get(page).status, .ok)
+            try await expect(browsers.of(school.person(.secretary)).get("/notifier/news").body.contains("href=\"\(page)\""))
         }
     }
 }

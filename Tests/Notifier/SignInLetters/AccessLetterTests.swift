@@ -78,10 +78,10 @@ import Web
         try await take([letter])
         try await take([letter, letter].prefix(1).map { $0 })
         let server = try await MailServer("plain")
-        #expect(try await send(server) == 1)
-        #expect(try await send(server) == 0)
+        try await expectEqual(send(server), 1)
+        try await expectEqual(send(server), 0)
         try await take([letter])
-        #expect(try await send(server) == 0)
+        try await expectEqual(send(server), 0)
         try await eventually { try server.taken.count == 1 }
         let taken = try #require(try server.taken.first)
         #expect(taken.id == "<access.\(letter.letterID.text)@school.test>" && taken.unsubscribe == nil)
@@ -122,11 +122,11 @@ import Web
     @Test("what has come too late is not sent, and a server that is away is tried again") func late() async throws {
         try await take([command(until: Date(timeIntervalSinceNow: -1))])
         let server = try await MailServer("later")
-        #expect(try await send(server) == 0)
-        #expect(try await school.database.rows("select state from letter", as: String.self) == ["late"])
+        try await expectEqual(send(server), 0)
+        try await expectEqual(school.database.rows("select state from letter", as: String.self), ["late"])
         try await take([command()])
-        #expect(try await send(server) == 0)
-        #expect(try await school.database.rows("select state from letter where attempts = 1 and try_after > now() + interval '20 seconds'", as: String.self) == ["waiting"])
+        try await expectEqual(send(server), 0)
+        try await expectEqual(school.database.rows("select state from letter where attempts = 1 and try_after > now() + interval '20 seconds'", as: String.self), ["waiting"])
     }
 
     @Test("the hour until which a link is good is told by the reader's own clock") func clock() async throws {
@@ -137,7 +137,7 @@ import Web
         }
         let until = SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()) + 1, TimeOfDay(hour: 10, minute: 30) ?? .midnight)
         try await take([command(until: until)])
-        #expect(try await school.database.rows("select body_text from letter", as: String.self)[0].contains("19:30"))
+        try await expect(school.database.rows("select body_text from letter", as: String.self)[0].contains("19:30"))
     }
 
     @Test("a lesson that is entered or moved wakes the open pages of its class", .timeLimit(.minutes(1))) func wakes() async throws {

@@ -129,9 +129,9 @@ import Testing
         await #expect(throws: NotYet.self) { try await summer.hear(2) }
         try await summer.place(last)
         for version in (Array(2...last) + Array(2...last)).shuffled(using: &dice) { try await summer.hear(version) }
-        #expect(try await summer.readers(of: id) == (last.isMultiple(of: 2) ? summer.stayers(among: before) : before))
+        try await expectEqual(summer.readers(of: id), last.isMultiple(of: 2) ? summer.stayers(among: before) : before)
         let database = summer.town.database
-        #expect(try await database.rows("select distinct type from outbox", as: String.self) == [NotifierFollowedYear.name])
+        try await expectEqual(database.rows("select distinct type from outbox", as: String.self), [NotifierFollowedYear.name])
         let told = try await database.rows(
             "select (select count(*) from notice) + (select count(*) from staff_errand) + (select count(*) from letter)", as: Int.self)
         #expect(told == [0])
@@ -149,19 +149,19 @@ import Testing
             let ofNew = try await summer.readers(of: new)
             #expect(ofNew[0].contains(summer.town.mother(0).id) && !ofNew[0].contains(summer.town.mother(1).id))
             let director = try await browsers.of(summer.town.person(.director))
-            #expect(try await director.get("/notifier/announcements/\(old.text)").body.contains("7\u{a0}«Б»"))
+            try await expect(director.get("/notifier/announcements/\(old.text)").body.contains("7\u{a0}«Б»"))
             let parts = try await director.json("/notifier/announcements/\(old.text)/readers")["parts"] as? [[String: Any]] ?? []
             #expect(parts.count == 5 && parts.contains { $0["title"] as? String == "Родители, 8\u{a0}«Б»" })
             let line = "/notifier/schools/\(summer.school.text)/year-change/line"
-            #expect(try await director.get(line).body.contains("у прежних семей класса: 1."))
+            try await expect(director.get(line).body.contains("у прежних семей класса: 1."))
             let said: String = try await director.get(line).body
             #expect(said.contains("есть адрес для писем") || said.contains("нет адреса для писем"))
-            #expect(try await browsers.of(summer.town.person(.director, of: 1)).get(line).status == .notFound)
+            try await expectEqual(browsers.of(summer.town.person(.director, of: 1)).get(line).status, .notFound)
             for version: Int64 in [3, 4] {
                 try await summer.place(version)
                 try await summer.hear(version)
-                #expect(try await summer.readers(of: new) == ofNew, "\(version)")
-                #expect(summer.stayers(among: try await summer.readers(of: old)) == ofOld, "\(version)")
+                try await expectEqual(summer.readers(of: new), ofNew, "\(version)")
+                expectEqual(summer.stayers(among: try await summer.readers(of: old)), ofOld, "\(version)")
             }
         }
     }
@@ -193,11 +193,11 @@ import Testing
         }
         let newcomer = pupil(school.egor, since: school.day + 5, past: [])
         try await school.database.transaction { try Directory.apply([newcomer], in: $0) }
-        #expect(try await lessons(of: school.masha) == 4)
-        #expect(try await lessons(of: school.egor) == 0)
-        #expect(try await due() == 1)
+        try await expectEqual(lessons(of: school.masha), 4)
+        try await expectEqual(lessons(of: school.egor), 0)
+        try await expectEqual(due(), 1)
         let gone = [school.masha, school.egor].map { pupil($0, since: nil, past: [], ended: true) }
         try await school.database.transaction { try Directory.apply(gone, in: $0) }
-        #expect(try await due() == 0)
+        try await expectEqual(due(), 0)
     }
 }

@@ -109,7 +109,7 @@ import Testing
             #expect(shown.lines().dropFirst() == ["Белова Маша | 85,19 | \(missed)", "Класс | 92,59 | \(missed)"])
             #expect(shown.lines(1) == ["ноябрь | 92,59 | \(missed)"])
             #expect(shown.chart?.groups.flatMap(\.values) == ["0,00\u{a0}%", "0,00\u{a0}%", "22,22\u{a0}%"])
-            #expect(try await report(teacher, shown.chart?.groups.last?.address).lines().last == "Класс | 77,78 | \(missed)")
+            try await expectEqual(report(teacher, shown.chart?.groups.last?.address).lines().last, "Класс | 77,78 | \(missed)")
 
             let pupils = try await report(teacher, shown.rows().last?.cells[3].address)
             #expect(pupils.lines().first == "Белова Маша | 7 «Б» | 8 | 85,19")
@@ -120,10 +120,10 @@ import Testing
             #expect(page.contains("Период не") && page.contains("<svg") && page.contains("Пропуски по неделям"))
             let printed = try await PrintedText.pages(of: try await teacher.bytes(ofClass + ".pdf?kind=attendance")).joined()
             #expect(printed.contains(/Белова Маша +85,19 +1 +1 +8 +6 +0 +0 +2 +1/))
-            #expect(try await teacher.get(address + "&list=other").status == .notFound)
+            try await expectEqual(teacher.get(address + "&list=other").status, .notFound)
             let head = try await school.reader(school.director, client)
             let elsewhere = "/journal/classes/\(otherClass.text)/reports/view?kind=attendance&pupil=\(school.masha.text)"
-            #expect(try await report(head, elsewhere).parts.isEmpty)
+            try await expect(report(head, elsewhere).parts.isEmpty)
         }
     }
 
@@ -146,14 +146,14 @@ import Testing
             let head = try await school.reader(school.director, client)
             let lesson = LessonKey(classID: school.schoolClass, day: try day(16), number: 6).lessonID
             let cancelling = "/journal/schools/\(school.school.text)/substitutions/2026-11-16/\(lesson.text)/cancellation"
-            #expect(try await head.post(cancelling).status == .seeOther)
+            try await expectEqual(head.post(cancelling).status, .seeOther)
             // 6 of 56.
-            #expect(
-                try await report(head, ofClass + "?kind=attendance").lines().contains("Белова Маша | 89,29 | 1 | 0 | 6 | 0 | 0 | 6 | 0 | 0")
+            try await expect(
+                report(head, ofClass + "?kind=attendance").lines().contains("Белова Маша | 89,29 | 1 | 0 | 6 | 0 | 0 | 6 | 0 | 0")
             )
-            #expect(try await head.get("/journal/classes/\(school.schoolClass.text)/missed.json").body.contains(/"days": ?"1"/))
+            try await expect(head.get("/journal/classes/\(school.schoolClass.text)/missed.json").body.contains(/"days": ?"1"/))
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
-            #expect(try await mother.get("/journal/children/\(school.masha.text)/results/missed.json").body.contains(/"isWhole": ?true/))
+            try await expect(mother.get("/journal/children/\(school.masha.text)/results/missed.json").body.contains(/"isWhole": ?true/))
         }
     }
 
@@ -182,7 +182,7 @@ import Testing
             #expect(movement.lines(2) == ["Белова Маша | 12.11 | 7 «Б» | 7 «А»"])
             let leavers = try await report(head, movement.rows().dropFirst().first?.cells[2].address)
             #expect(leavers.lines() == ["Белова Маша | 7 «Б» | 12.11 | 7 «А»", "Агапов Егор | 7 «Б» | 16.11 | Лицей"])
-            #expect(try await report(head, movement.rows().last?.cells[3].address).lines() == ["Белова Маша | 7 «А»"])
+            try await expectEqual(report(head, movement.rows().last?.cells[3].address).lines(), ["Белова Маша | 7 «А»"])
 
             let log = StatementLog()
             let attendance = try await log.noting { try await report(head, ofSchool + "?kind=attendance") }

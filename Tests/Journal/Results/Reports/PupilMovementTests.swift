@@ -54,8 +54,8 @@ import Testing
 
     @Test("Pupils of a first list have not arrived, and a move in the holidays belongs to the next quarter") func edges() throws {
         let stays = [stay(in: 0), stay(in: 0, from: 0), stay(in: 0, from: 60), stay(in: 0, until: 49), stay(in: 0, from: 75)]
-        #expect(try movement(stays, in: "2026-1").count(of: classes) == MovementCount(atStart: 3, arrived: 0, left: 0, atEnd: 3))
-        #expect(try movement(stays, in: "2026-2").count(of: classes) == MovementCount(atStart: 3, arrived: 2, left: 1, atEnd: 4))
+        try expectEqual(movement(stays, in: "2026-1").count(of: classes), MovementCount(atStart: 3, arrived: 0, left: 0, atEnd: 3))
+        try expectEqual(movement(stays, in: "2026-2").count(of: classes), MovementCount(atStart: 3, arrived: 2, left: 1, atEnd: 4))
         let unfinished = try movement(stays, in: "2026-2", today: 70)
         #expect(unfinished.count(of: classes) == MovementCount(atStart: 3, arrived: 1, left: 1, atEnd: 3))
     }
@@ -80,7 +80,7 @@ import Testing
             let sum = MovementCount(
                 atStart: quarters[0].atStart, arrived: quarters.map(\.arrived).reduce(0, +), left: quarters.map(\.left).reduce(0, +),
                 atEnd: quarters[3].atEnd)
-            #expect(try movement(stays, in: "2026").count(of: some) == sum)
+            try expectEqual(movement(stays, in: "2026").count(of: some), sum)
         }
     }
 }

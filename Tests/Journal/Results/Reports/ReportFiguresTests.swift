@@ -36,8 +36,8 @@ import Web
             let failing = ["Агапов Егор | Биология — 2 | 2,00", "Белова Маша | Биология — н/а"]
             #expect(report.lines("Неуспевающие и не аттестованные") == failing)
             #expect(!report.notices.contains("Период не окончен"))
-            #expect(try await ShownReport.read(by: classTeacher, at: report.figure("Качество знаний")?.address).lines().count == 27)
-            #expect(try await ShownReport.read(by: classTeacher, at: reported.ofClass + "/view").notices.contains("Период не окончен"))
+            try await expectEqual(ShownReport.read(by: classTeacher, at: report.figure("Качество знаний")?.address).lines().count, 27)
+            try await expect(ShownReport.read(by: classTeacher, at: reported.ofClass + "/view").notices.contains("Период не окончен"))
 
             let teacher = try await school.reader(school.biologist, client)
             let own = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?kind=teacher&part=1")
@@ -163,7 +163,8 @@ import Web
                 let stage = try #require(table.rows.first { $0.name.text == "5–9-е классы" })
                 let totals = [stage.cells, table.rows.last?.cells ?? []].flatMap { $0.dropFirst(3).prefix(11) }
                 for cell in totals where cell.text != "0" {
-                    #expect("\(try await ShownReport.read(by: head, at: cell.address).lines().count)" == cell.text, "\(cell.address ?? "")")
+                    expectEqual(
+                        "\(try await ShownReport.read(by: head, at: cell.address).lines().count)", cell.text, "\(cell.address ?? "")")
                 }
                 let teachers = try await ShownReport.read(by: head, at: address.replacing("class-teacher", with: "teacher"))
                 for subject in ["Алгебра", "Биология"] {

@@ -46,29 +46,29 @@ import Testing
         try await school.serve { [school, reported] client in
             let (teacher, classTeacher) = try await (school.reader(school.biologist, client), school.reader(school.classTeacher, client))
             let head = try await school.reader(school.director, client)
-            #expect(try await teacher.get("/journal/reports").location?.hasPrefix("/journal/reports/own") == true)
-            #expect(try await classTeacher.get("/journal/reports").location == reported.ofClass)
-            #expect(try await head.get("/journal/reports").location == reported.ofSchool)
-            #expect(try await head.get("/journal/periods?part=1").body.contains(reported.ofSchool + "?year=2026&amp;part=1"))
+            try await expectEqual(teacher.get("/journal/reports").location?.hasPrefix("/journal/reports/own"), true)
+            try await expectEqual(classTeacher.get("/journal/reports").location, reported.ofClass)
+            try await expectEqual(head.get("/journal/reports").location, reported.ofSchool)
+            try await expect(head.get("/journal/periods?part=1").body.contains(reported.ofSchool + "?year=2026&amp;part=1"))
 
             let own = "/journal/reports/own/view?kind=teacher&part=1"
             let report = try await ShownReport.read(by: teacher, at: own)
             #expect(report.table()?.rows.map(\.name.text) == ["7 «Б», 1 группа Английский язык", "7 «Б» Биология", "Итого"])
             #expect(report.cell("Итого", "3")?.text == "1" && report.cell("Итого", "5")?.text == "0")
             for address in Set((report.table()?.rows ?? []).flatMap { [$0.name] + $0.cells }.compactMap(\.address)) {
-                #expect(try await teacher.get(address).status == .ok, "\(address)")
+                try await expectEqual(teacher.get(address).status, .ok, "\(address)")
             }
             let colleague = try await ShownReport.read(by: school.reader(school.stranger, client), at: own)
             #expect(colleague.table()?.rows.map(\.name.text) == ["7 «Б» Информатика"])
             for address in ["/journal/reports/own/view?kind=sheet", "/journal/reports/own/view.pdf?kind=class-teacher", reported.ofClass] {
-                #expect(try await teacher.get(address).status == .notFound, "\(address)")
+                try await expectEqual(teacher.get(address).status, .notFound, "\(address)")
             }
             for address in [reported.ofSchool, reported.ofSchool + "/view?grade=7", "/journal/classes/\(other.text)/reports/view"] {
-                #expect(try await classTeacher.get(address).status == .notFound, "\(address)")
+                try await expectEqual(classTeacher.get(address).status, .notFound, "\(address)")
             }
             let listed = "/view?kind=class-teacher&list=end&class=\(other.text)"
-            #expect(try await !classTeacher.get(reported.ofClass + listed).body.contains("Ученик100"))
-            #expect(try await head.get(reported.ofSchool + listed).body.contains("Ученик100"))
+            try await expect(!classTeacher.get(reported.ofClass + listed).body.contains("Ученик100"))
+            try await expect(head.get(reported.ofSchool + listed).body.contains("Ученик100"))
         }
     }
 
@@ -102,9 +102,9 @@ import Testing
             let plan = "/journal/groups/\(school.schoolClass.text)/plan"
             let text = (["№\tТема"] + (1...20).map { "\($0)\tТема \($0)" }).joined(separator: "\n")
             let preview = try #require(try await teacher.post(plan + "/new" + School.biology, ["text": text]).location)
-            #expect(try await teacher.post(plan + "/preview" + School.biology, ["plan": String(preview.suffix(36))]).status == .seeOther)
+            try await expectEqual(teacher.post(plan + "/preview" + School.biology, ["plan": String(preview.suffix(36))]).status, .seeOther)
             let lesson = "/journal/classes/\(school.schoolClass.text)/lessons/2026-09-02/2"
-            #expect(try await teacher.post(lesson, ["topic": "Тема 1"]).status == .seeOther)
+            try await expectEqual(teacher.post(lesson, ["topic": "Тема 1"]).status, .seeOther)
             let report = try await ShownReport.read(by: teacher, at: "/journal/reports/own/view?kind=teacher&part=1")
             let columns = ["Уроков по плану", "Проведено уроков", "Отставание от плана", "Уроков по расписанию"]
             // The quarter has eight Tuesdays, Wednesdays and Fridays.
@@ -138,11 +138,11 @@ import Testing
             }
             let head = try await school.reader(school.director, client)
             for kind in ["class-teacher", "sheet", "summary", "teacher", "averages"] {
-                #expect(try await head.bytes(reported.ofSchool + "/view.xlsx?kind=\(kind)").starts(with: Data("PK".utf8)))
+                try await expect(head.bytes(reported.ofSchool + "/view.xlsx?kind=\(kind)").starts(with: Data("PK".utf8)))
                 for query in ["grade=3", "grade=10&part=4", "year=2100&part=exam", "grade=99&year=x&parallel=0&class=1"] {
-                    #expect(try await head.get(reported.ofSchool + "/view?kind=\(kind)&\(query)").status == .ok, "\(kind) \(query)")
+                    try await expectEqual(head.get(reported.ofSchool + "/view?kind=\(kind)&\(query)").status, .ok, "\(kind) \(query)")
                 }
-                #expect(try await head.get(reported.ofSchool + "/view?kind=\(kind)&list=marks-7").status == .notFound)
+                try await expectEqual(head.get(reported.ofSchool + "/view?kind=\(kind)&list=marks-7").status, .notFound)
             }
         }
     }
@@ -161,22 +161,22 @@ import Testing
                 #expect(sheet.parts.flatMap(\.tables).flatMap(\.rows).flatMap(\.cells).allSatisfy { $0.address == nil })
                 return sheet.parts.last?.tables.first?.rows.first?.line
             }
-            for _ in 0..<2 { #expect(try await head.post(closing).status == .seeOther) }
+            for _ in 0..<2 { try await expectEqual(head.post(closing).status, .seeOther) }
             let first = try #require(try await copies().first)
-            #expect(try await copies() == [first])
+            try await expectEqual(copies(), [first])
             let live = try await head.get(reported.ofClass + "/view?kind=sheet&part=1").body
             #expect(live.contains("Период закрыт") && live.contains(first + "?kind=sheet"))
             try await reported.set([Result(pupil: school.egor, subject: DividedClass.english, value: "4")])
-            #expect(try await head.post(first).location == first)
+            try await expectEqual(head.post(first).location, first)
             let withdrawal = closing.replacing("closings", with: "closings/withdrawal")
-            #expect(try await head.post(withdrawal, ["reason": "рано"]).status == .seeOther)
-            #expect(try await head.post(closing).status == .seeOther)
+            try await expectEqual(head.post(withdrawal, ["reason": "рано"]).status, .seeOther)
+            try await expectEqual(head.post(closing).status, .seeOther)
             let second = try #require(try await copies().first { $0 != first })
-            #expect(try await egor(in: first) == "Агапов Егор | 3 | 3,00 | 0 | 0")
-            #expect(try await egor(in: second) == "Агапов Егор | 4 | 4,00 | 0 | 0")
+            try await expectEqual(egor(in: first), "Агапов Егор | 3 | 3,00 | 0 | 0")
+            try await expectEqual(egor(in: second), "Агапов Егор | 4 | 4,00 | 0 | 0")
             let printed = try await PrintedText.pages(of: try await head.bytes(first + "/report.pdf?kind=summary")).joined()
             #expect(printed.contains("Сохранённая копия") && printed.contains(/Агапов Егор +1-я четверть +3/))
-            #expect(try await school.reader(school.classTeacher, client).get(first).status == .notFound)
+            try await expectEqual(school.reader(school.classTeacher, client).get(first).status, .notFound)
 
             let stored = try await school.database.rows("select content::text from report_copy", as: String.self)
             #expect(stored.count == 2 && !stored.contains { copy in ["Агапов", "Ветрова", "Громова"].contains { copy.contains($0) } })
@@ -184,8 +184,8 @@ import Testing
                 personID: school.egor, version: 2, name: PersonName(surname: "", given: ""), gender: .male, accent: .sea, rosterNumber: nil,
                 schoolID: school.school, isPupil: true, ended: true)
             try await school.database.transaction { try Directory.apply([Told(erased)], in: $0) }
-            #expect(try await egor(in: first)?.hasSuffix("| 3 | 3,00 | 0 | 0") == true)
-            #expect(try await !head.get(first + "?kind=sheet").body.contains("Агапов"))
+            try await expectEqual(egor(in: first)?.hasSuffix("| 3 | 3,00 | 0 | 0"), true)
+            try await expect(!head.get(first + "?kind=sheet").body.contains("Агапов"))
         }
     }
 
@@ -194,13 +194,13 @@ import Testing
         try await school.database.execute("alter table report_copy add constraint refused check (content is null)")
         try await school.serve { [school, reported, closing] client in
             let head = try await school.reader(school.director, client)
-            #expect(try await head.post(closing).status == .seeOther)
-            #expect(try await school.database.rows("select grade from closed_period", as: Int.self) == [7])
+            try await expectEqual(head.post(closing).status, .seeOther)
+            try await expectEqual(school.database.rows("select grade from closed_period", as: Int.self), [7])
             let copy = try #require(try await ShownReport.decoded(Hub.self, by: head, at: reported.ofSchool + "?part=1").copies.first)
-            #expect(try await head.get(copy.address).status == .notFound && copy.isMissing == true)
+            try await expect(head.get(copy.address).status == .notFound && copy.isMissing == true)
             try await school.database.execute("alter table report_copy drop constraint refused")
-            #expect(try await head.post(copy.address).status == .seeOther)
-            #expect(try await ShownReport.read(by: head, at: copy.address).figure("Качество знаний")?.text == "50,00 %")
+            try await expectEqual(head.post(copy.address).status, .seeOther)
+            try await expectEqual(ShownReport.read(by: head, at: copy.address).figure("Качество знаний")?.text, "50,00 %")
         }
     }
 }
