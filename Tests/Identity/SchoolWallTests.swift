@@ -72,7 +72,7 @@ import Testing
     /// raises them; so is the colour, which follows brothers and sisters.
     private func rows(of place: UUID, _ people: [OtherOffice.Person]) async throws -> Set<String> {
         let ids = people.map(\.id)
-        return try await school.database.read { transaction in
+        return try await school.database.read(keepingPlans: true) { transaction in
             let keys = try transaction.rows(
                 """
                 select distinct on (c.relname) c.relname::text, a.attname::text

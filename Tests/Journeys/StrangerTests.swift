@@ -228,19 +228,31 @@ import Web
         return PathParameters.filled(path, day: "2026-11-20") { isReal ? known[$0] : nil }
     }
 
-    struct Seen: Equatable {
+    struct Seen: Equatable, CustomTestStringConvertible {
         let status: HTTPResponse.Status
-        let body: String
+        let body: Data
+        let path: String
 
-        /// By bytes, which is many times quicker than by characters.
-        var namesChild: Bool { ["Секретина", "Тайнова"].contains { Data(body.utf8).range(of: Data($0.utf8)) != nil } }
+        var namesChild: Bool { ["Секретина", "Тайнова"].contains { body.range(of: Data($0.utf8)) != nil } }
+
+        /// Most refusals are the same bytes, and then there is nothing to leave out.
+        static func == (one: Seen, other: Seen) -> Bool {
+            let areSame = one.body == other.body && !one.repeatsIdentifier && !other.repeatsIdentifier
+            return one.status == other.status && (areSame || one.text == other.text)
+        }
+
+        private var repeatsIdentifier: Bool { KeptRows.identifiers(in: path).contains { body.range(of: Data($0.utf8)) != nil } }
+        private var text: String { ComparablePage.text(of: String(decoding: body, as: UTF8.self), at: path) }
+        var testDescription: String { "\(status): \(text)" }
     }
 
+    private static let headers: HTTPFields = [.accept: "text/html", .contentType: "application/x-www-form-urlencoded", .origin: "https://localhost"]
+
     func knock(_ client: TestClient, _ method: HTTPRequest.Method, _ path: String, _ token: String?) async throws -> Seen {
-        var headers: HTTPFields = [.accept: "text/html", .contentType: "application/x-www-form-urlencoded", .origin: "https://localhost"]
+        var headers = Self.headers
         if let token { headers[.cookie] = "\(SessionToken.cookie)=\(token)" }
         let response = try await client.execute(
             uri: path, method: method, headers: headers, body: method == .get ? nil : ByteBuffer(string: "amount=1&text=x"))
-        return Seen(status: response.status, body: ComparablePage.text(of: String(buffer: response.body), at: path))
+        return Seen(status: response.status, body: response.data, path: path)
     }
 }

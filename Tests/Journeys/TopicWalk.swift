@@ -61,8 +61,10 @@ struct TopicWalk: Sendable {
                 let pages = try await read(paths, as: adult, closed: Set(Topic.allCases).subtracting([topic]), client)
                 Self.expectOpened(pages, of: topic, marks, shared: shared)
                 // Data for programs name the same addresses for everybody; a page offers them.
+                // Most links stand on every page, and are judged once.
+                var judged: Set<String> = []
                 for page in pages where page.place.hasSuffix("html") {
-                    for link in Self.links(in: page.text) where Self.isClosed(link, to: topic, doors) {
+                    for link in Self.links(in: page.text) where judged.insert(link).inserted && Self.isClosed(link, to: topic, doors) {
                         Issue.record("\(page.place) offers \(link) to an adult who has only «\(topic.rawValue)»")
                     }
                 }

@@ -62,9 +62,8 @@ public struct Schemathesis: Sendable {
         defer { try? FileManager.default.removeItem(at: place) }
         try document.write(to: place.appending(path: "openapi.json"))
         let here = URL(filePath: #filePath).deletingLastPathComponent()
-        // Behind whatever else is being tested, so that nobody's time runs out because of it.
         var arguments = [
-            "-n", "10", try TestServers.python, "-m", "schemathesis.cli", "run", place.appending(path: "openapi.json").path, "--url", address, "--no-color", "--max-time", "\(seconds)",
+            "-m", "schemathesis.cli", "run", place.appending(path: "openapi.json").path, "--url", address, "--no-color", "--max-time", "\(seconds)",
             "--phases", "examples,coverage,fuzzing", "--checks", checks.joined(separator: ","), "--continue-on-failure", "--no-shrink",
             "--generation-with-security-parameters", "false", "--generation-database", "none", "--request-timeout", "120", "--max-redirects", "0",
             "--warnings", "off", "--suppress-health-check", "all", "--workers", "1",
@@ -72,7 +71,7 @@ public struct Schemathesis: Sendable {
         if let cookie { arguments += ["--header", "Cookie: \(cookie)"] }
         for path in excluding { arguments += ["--exclude-path", path] }
         let (end, text) = try await ChildProcess.outcome(
-            "/usr/bin/nice", arguments,
+            try TestServers.python, arguments,
             environment: [
                 "SCHEMATHESIS_HOOKS": "schemathesis_hooks", "PYTHONPATH": here.path, "PYTHONDONTWRITEBYTECODE": "1", "ZVONOK_ORIGIN": origin,
                 "ZVONOK_KNOWN_IDS": String(decoding: try JSONEncoder().encode(known), as: UTF8.self),

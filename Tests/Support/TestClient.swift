@@ -1,3 +1,4 @@
+public import Foundation
 public import HTTPTypes
 public import Hummingbird
 import Logging
@@ -9,6 +10,9 @@ public struct TestResponse: Sendable {
     public let status: HTTPResponse.Status
     public let headers: HTTPFields
     public let body: ByteBuffer
+
+    /// The body, copied at once and not byte by byte.
+    public var data: Data { body.withUnsafeReadableBytes { Data($0) } }
 }
 
 /// Asks the routes of an application: all of it but the server.

@@ -20,16 +20,18 @@ public struct TestDatabase: Sendable {
 /// the same time share anything.
 public struct DatabaseTrait: SuiteTrait, TestTrait, TestScoping {
     public let isRecursive = true
-    let migrations: [Migrations]
+    /// Asked only when a case runs: reading the files for every suite would be a third of a test process's start.
+    let migrations: @Sendable () -> [Migrations]
 
     @concurrent public func provideScope(
         for test: Test, testCase: Test.Case?, performing body: @concurrent @Sendable () async throws -> Void
     ) async throws {
-        try await TestDatabase.with(migrations, poolSize: 8) { try await TestDatabase.$running.withValue($0, operation: body) }
+        try await TestDatabase.with(migrations(), poolSize: 8) { try await TestDatabase.$running.withValue($0, operation: body) }
     }
 }
 
-/// Marks tests that kill sessions, count them or look at their state: their databases come without open connections.
+/// Marks tests that kill sessions, count them or look at their state, or that must be the owner of the tables, as some migrations must.
+/// Their databases come without open connections.
 public struct NewConnectionsTrait: SuiteTrait, TestTrait {
     public let isRecursive: Bool = true
 }
@@ -41,8 +43,10 @@ extension Trait where Self == NewConnectionsTrait {
 
 extension Trait where Self == DatabaseTrait {
     /// A database of its own for each case, with these migrations applied.
-    public static func database(_ migrations: Migrations...) -> Self { DatabaseTrait(migrations: migrations) }
-    public static func database(_ migrations: [Migrations]) -> Self { DatabaseTrait(migrations: migrations) }
+    public static func database(_ migrations: Migrations...) -> Self { DatabaseTrait { migrations } }
+    public static func database(_ migrations: @autoclosure @escaping @Sendable () -> [Migrations]) -> Self {
+        DatabaseTrait(migrations: migrations)
+    }
 }
 
 extension TestDatabase {

@@ -42,6 +42,8 @@ struct EdgeWalk {
     private let client: TestClient
     private let school: EdgeSchool
     private let routes: [(method: HTTPRequest.Method, path: String, steps: [String])]
+    /// The same by method and number of steps: pages have thousands of links, and each is looked up.
+    private let routesByShape: [String: [(path: String, steps: [String])]]
     var edges: EdgeValues
     /// Requests that pages have offered, by route.
     private var offered: [String: [EdgeRequest]] = [:]
@@ -58,6 +60,9 @@ struct EdgeWalk {
             // A stream has no end, and no fields.
             if case .live = route.act { return nil }
             return (route.method, route.path, route.path.components(separatedBy: "/"))
+        }
+        routesByShape = Dictionary(grouping: routes) { "\($0.method.rawValue) \($0.steps.count)" }.mapValues {
+            $0.map { ($0.path, $0.steps) }
         }
     }
 
@@ -156,8 +161,11 @@ struct EdgeWalk {
         let parts = address.components(separatedBy: "#")[0].components(separatedBy: "?")
         let steps = parts[0].components(separatedBy: "/")
         var found: EdgeRequest?
-        for route in routes where route.method == method && route.steps.count == steps.count {
-            guard zip(route.steps, steps).allSatisfy({ $0 == $1 || $0.hasPrefix("{") }) else { continue }
+        for route in routesByShape["\(method.rawValue) \(steps.count)"] ?? [] {
+            // The last steps tell routes apart soonest.
+            var step = steps.count - 1
+            while step >= 0, route.steps[step] == steps[step] || route.steps[step].hasPrefix("{") { step -= 1 }
+            guard step < 0 else { continue }
             let values: [EdgeRequest.Value] = zip(route.steps, steps).filter { $0.0.hasPrefix("{") }.map {
                 .init(.path, String($0.0.dropFirst().dropLast()), $0.1.removingPercentEncoding ?? $0.1)
             }

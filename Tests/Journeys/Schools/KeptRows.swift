@@ -35,7 +35,11 @@ struct KeptRows: Sendable {
 
     func naming(_ ids: Set<String>) async throws -> Set<String> {
         let wanted = ids.compactMap { UUID(uuidString: $0) }
-        return Set(try await database.rows("select line from (\(unescaped: all)) kept where ids && \(wanted)", as: String.self))
+        // It is asked after every request that was taken, and planning it for all tables costs more than running it.
+        let lines = try await database.read(keepingPlans: true) { [all] in
+            try $0.rows("select line from (\(unescaped: all)) kept where ids && \(wanted)", as: String.self)
+        }
+        return Set(lines)
     }
 
     /// Every identifier that stands in a text, in small letters.
@@ -49,8 +53,16 @@ struct KeptRows: Sendable {
         var found = [Int]()
         var at = 0
         let dash = UInt8(ascii: "-")
-        while at + 36 <= bytes.count {
-            if bytes[at + 8] == dash, bytes[at + 13] == dash, bytes[at + 18] == dash, bytes[at + 23] == dash,
+        // The C library finds the next dash many times quicker than unoptimised Swift.
+        func nextDash(from start: Int) -> Int? {
+            bytes.withUnsafeBytes { all in
+                guard let base = all.baseAddress, start < all.count else { return nil }
+                return memchr(base + start, Int32(dash), all.count - start).map { base.distance(to: $0) }
+            }
+        }
+        while let first = nextDash(from: at + 8), first + 28 <= bytes.count {
+            at = first - 8
+            if bytes[at + 13] == dash, bytes[at + 18] == dash, bytes[at + 23] == dash,
                 UUID(uuidString: String(decoding: bytes[at..<at + 36], as: UTF8.self)) != nil
             {
                 found.append(at)

@@ -148,7 +148,7 @@ struct NeighbourWalk {
         head[.contentType] = body?.type
         let response = try await client.execute(uri: request.address, method: request.method, headers: head, body: body?.content)
         sent += 1
-        let seen = Seen(status: response.status.code, body: Array(response.body.readableBytesView))
+        let seen = Seen(status: response.status.code, body: [UInt8](response.data))
         #expect(seen.status != 500, "\(said)")
         if request.method != .get, seen.status < 400 {
             try await expectUnchanged(said)

@@ -20,7 +20,7 @@ private let before = LedgerService.migrations.map { series in
 }
 
 /// Books that were kept before charges were one row go on with the others.
-@Suite("Books of before", .database(before)) struct UpgradeTests {
+@Suite("Books of before", .database(before), .newConnections) struct UpgradeTests {
     let school = SchoolOfTests()
 
     @Test("BY-02, AC-05, AC-12: charges of before are read, refunded, taken back and counted beside new ones", arguments: Seeds.of(UInt64(1)...4))
@@ -122,7 +122,7 @@ private let beforeSchools = LedgerService.migrations.map { series in
 }
 
 /// Accounts that were opened before they knew their school learn of it.
-@Suite("Accounts of before", .database(beforeSchools)) struct AccountUpgradeTests {
+@Suite("Accounts of before", .database(beforeSchools), .newConnections) struct AccountUpgradeTests {
     let school = SchoolOfTests()
 
     @Test("D-01, SC-01: every account gets the supplier and the zone of its own school, and goes on") func learn() async throws {
