@@ -11,6 +11,7 @@ import time
 from pathlib import Path
 
 from . import portal, proxy, secrets_file, servers, services, tls
+from .build import build_services
 from .layout import ROOT, SERVICES, TOOLS, Layout, demo_layout
 from .supervisor import Supervisor, is_alive, stop_supervisor
 
@@ -45,15 +46,9 @@ def say(text: str):
 
 
 def build(layout: Layout):
-    """Builds the six executables and nothing else, unless somebody brings ready ones. One call takes one product."""
-    if "ZVONOK_BIN" in os.environ:
-        return
-    say("building (the first time takes minutes)")
-    swift = "deploy/swift" if layout.build == "debug" else "swift"
-    for name in SERVICES:
-        done = subprocess.run([swift, "build", "-c", layout.build, "--product", name.capitalize()], cwd=ROOT)
-        if done.returncode != 0:
-            raise servers.Failed("the build failed")
+    """Builds the six executables, unless somebody brings ready ones."""
+    if "ZVONOK_BIN" not in os.environ:
+        build_services(layout.build)
 
 
 def up(layout: Layout, arguments):
