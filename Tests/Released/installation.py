@@ -1,4 +1,4 @@
-"""An installation that opens the stored data of a released version with today's programs."""
+"""Opens the stored data of a released version with today's programs: in a database alone, or in a whole installation."""
 
 from __future__ import annotations
 
@@ -21,11 +21,16 @@ from stack import secrets_file, servers, services, tls  # noqa: E402
 from stack.layout import SERVICES, Layout, Ports  # noqa: E402
 from stack.supervisor import Supervisor  # noqa: E402
 
+#: The folders of the released versions, the oldest first.
+VERSIONS = sorted(
+    (file.parent for file in Path(__file__).resolve().parent.glob("*/school.json")),
+    key=lambda folder: json.loads((folder / "school.json").read_text())["format"])
 
-class Installation:
-    """Postgres is filled first, then `deploy/up` starts on it as it does after an upgrade.
 
-    It lives at the end of the day that was kept: what pages say of «today» is a promise as well.
+class StoredData:
+    """A folder and ports for the data of a released version.
+
+    Programs live at the end of the day that was kept: what pages say of «today» is a promise as well.
     """
 
     def __init__(self, released: Path, folder: Path, base: int, begins: str = "23:30") -> None:
@@ -35,15 +40,11 @@ class Installation:
         self.environment = {
             "ZVONOK_BIN": str(ROOT / ".build" / "debug"), **os.environ, **another_clock.environment(evening), "ZVONOK_RUN": str(folder),
             "ZVONOK_PORTS": str(base)}
+        self.supervisor = Supervisor(self.layout.folder)
         self.end()
-        self.restore(released)
-        self.deploy("up", "--empty", "--detach", "--for-tests")
-        os.environ["ZVONOK_DEMO"] = str(self.layout.demo)
-        self.demo = Demo()
-        self.demo.save(family=self.facts["family"], zone=self.facts["zone"])
-        self.sign_ins(self.facts["people"])
 
-    def restore(self, released: Path) -> None:
+    def restore(self, released: Path) -> dict[str, str]:
+        """Starts Postgres and fills it; gives the installation's secrets. Whoever calls this stops `supervisor`."""
         self.layout.make()
         # By the clock of whoever asks for the pages, not by that of the kept day.
         tls.prepare(self.layout)
@@ -51,19 +52,16 @@ class Installation:
         secrets_file.write_private(self.layout.secrets, json.dumps({**self.facts["keys"], **passwords}))
         secrets = secrets_file.load(self.layout.secrets, services.secret_names())
         servers.prepare_postgres(self.layout, secrets["postgres"], throw_away=True)
-        supervisor = Supervisor(self.layout.folder)
-        supervisor.start("postgres", servers.postgres_command(self.layout))
-        try:
-            servers.wait_until("PostgreSQL answers", 60, lambda: servers.postgres_answers(self.layout))
-            administrator = services.connection(self.layout, "postgres", secrets["postgres"], "postgres")
-            roles = "".join(f"create role {name} login password 'released';" for name in SERVICES)
-            self.run("psql", "-Xqc", roles, administrator)
-            services.make_database(self.layout, secrets)
-            zvonok = services.connection(self.layout, "postgres", secrets["postgres"])
-            dump = lzma.decompress((released / "school.sql.xz").read_bytes()).decode()
-            self.run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", zvonok, given=dump)
-        finally:
-            supervisor.stop()
+        self.supervisor.start("postgres", servers.postgres_command(self.layout))
+        servers.wait_until("PostgreSQL answers", 60, lambda: servers.postgres_answers(self.layout))
+        administrator = services.connection(self.layout, "postgres", secrets["postgres"], "postgres")
+        roles = "".join(f"create role {name} login password 'released';" for name in SERVICES)
+        self.run("psql", "-Xqc", roles, administrator)
+        services.make_database(self.layout, secrets)
+        zvonok = services.connection(self.layout, "postgres", secrets["postgres"])
+        dump = lzma.decompress((released / "school.sql.xz").read_bytes()).decode()
+        self.run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", zvonok, given=dump)
+        return secrets
 
     def run(self, *command: str, given: str | None = None) -> str:
         done = subprocess.run(command, input=given, capture_output=True, text=True, env=self.environment, check=False)
@@ -73,6 +71,49 @@ class Installation:
 
     def deploy(self, name: str, *words: str) -> str:
         return self.run(str(ROOT / "deploy" / name), *words)
+
+    def program(self, service: str, *words: str) -> Any:
+        """What a program says of itself, as JSON."""
+        return json.loads(self.run(str(self.layout.binary(service)), *words))
+
+    def command(self, service: str, *words: str) -> str:
+        """Runs a command of a service with its configuration."""
+        return self.run(str(self.layout.binary(service)), *words, "--config", str(self.layout.config_file(service)))
+
+    def end(self) -> None:
+        self.supervisor.stop()
+        self.deploy("down", "--wipe")
+
+
+class MigratedData(StoredData):
+    """Postgres alone: it is filled, and then migrated by today's programs."""
+
+    def __init__(self, released: Path, folder: Path, base: int) -> None:
+        super().__init__(released, folder, base)
+        try:
+            secrets = self.restore(released)
+            services.write_configuration(self.layout, secrets)
+            for service in SERVICES:
+                self.command(service, "migrate", "--admin", services.connection(self.layout, "postgres", secrets["postgres"]))
+        except BaseException:
+            self.end()
+            raise
+
+
+class Installation(StoredData):
+    """Postgres is filled first, then `deploy/up` starts on it as it does after an upgrade."""
+
+    def __init__(self, released: Path, folder: Path, base: int, begins: str = "23:30") -> None:
+        super().__init__(released, folder, base, begins)
+        try:
+            self.restore(released)
+        finally:
+            self.supervisor.stop()
+        self.deploy("up", "--empty", "--detach", "--for-tests")
+        os.environ["ZVONOK_DEMO"] = str(self.layout.demo)
+        self.demo = Demo()
+        self.demo.save(family=self.facts["family"], zone=self.facts["zone"])
+        self.sign_ins(self.facts["people"])
 
     def sign_ins(self, people: dict[str, str]) -> None:
         """Everybody of the released demo gets a password that is known here; logins stay."""
@@ -85,10 +126,3 @@ class Installation:
                 str(self.layout.config_file("identity")), given=password + "\n")
             known.append({"who": who, "login": login, "password": password, "number": number})
         self.demo.save(signIns=known)
-
-    def program(self, service: str, *words: str) -> Any:
-        """What a program says of itself, as JSON."""
-        return json.loads(self.run(str(self.layout.binary(service)), *words))
-
-    def end(self) -> None:
-        self.deploy("down", "--wipe")

@@ -5,9 +5,6 @@ from __future__ import annotations
 import contextlib
 import gzip
 import json
-import os
-import tempfile
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
@@ -15,34 +12,18 @@ import corrections
 import interface
 import pages
 import pytest
-from installation import ROOT, SERVICES, Installation
+from installation import ROOT, SERVICES, VERSIONS, Installation, StoredData
 from stack import copies, servers, services
-
-HERE = Path(__file__).resolve().parent
-VERSIONS = sorted(folder.parent for folder in HERE.glob("*/school.sql.xz"))
 
 
 def kept(released: Path, name: str) -> Any:
     return json.loads(gzip.decompress((released / f"{name}.json.gz").read_bytes()))
 
 
-@pytest.fixture(scope="session", params=VERSIONS, ids=lambda folder: folder.name)
-def released(request: pytest.FixtureRequest) -> Path:
-    return request.param
-
-
 @pytest.fixture(scope="session")
-def installation(released: Path) -> Iterator[Installation]:
-    folder = Path(os.environ.get("ZVONOK_RUN", tempfile.mkdtemp())) / f"released-{released.name}"
-    opened = Installation(released, folder, int(os.environ.get("ZVONOK_PORTS", "18900")))
-    yield opened
-    opened.end()
-
-
-@pytest.fixture(scope="session")
-def documents(installation: Installation) -> dict[str, Any]:
+def documents(opened: StoredData) -> dict[str, Any]:
     """Today's OpenAPI documents by service."""
-    return {name: installation.program(name, "openapi", "--config", str(installation.layout.config_file(name))) for name in SERVICES}
+    return {name: json.loads(opened.command(name, "openapi")) for name in SERVICES}
 
 
 @pytest.fixture(scope="session")
@@ -58,8 +39,8 @@ def test_programs_find_their_routes(documents: dict[str, Any], released: Path, s
 
 
 @pytest.mark.parametrize("service", SERVICES)
-def test_scripts_find_their_commands(installation: Installation, released: Path, service: str) -> None:
-    today = installation.program(service, "--experimental-dump-help")
+def test_scripts_find_their_commands(opened: StoredData, released: Path, service: str) -> None:
+    today = opened.program(service, "--experimental-dump-help")
     broken = interface.of_help(kept(released, f"help-{service}")).broken_by(interface.of_help(today))
     assert not broken, "\n".join(broken)
 
@@ -80,8 +61,8 @@ def test_pages_hold_what_their_description_promises(documents: dict[str, Any], a
     assert not missing, "\n".join(missing)
 
 
-def test_the_books_are_right(installation: Installation) -> None:
-    assert "The books are right" in installation.demo.run("ledger", "verify")
+def test_the_books_are_right(opened: StoredData) -> None:
+    assert "The books are right" in opened.command("ledger", "verify")
 
 
 def assert_copies_equal_their_owners(installation: Installation) -> None:
@@ -97,8 +78,11 @@ def test_every_copy_equals_its_owner_without_a_command(installation: Installatio
 
 
 def test_emptied_copies_come_back_without_news_or_money(installation: Installation, released: Path, answers: dict[str, Any]) -> None:
-    """Each release empties other services. It comes after `answers`, which are those of the data as it was stored."""
-    emptied = SERVICES[VERSIONS.index(released) :: len(VERSIONS)]
+    """The newest release empties the copies of all services, and each older one those of other services.
+
+    It comes after `answers`, which are those of the data as it was stored.
+    """
+    emptied = SERVICES if released == VERSIONS[-1] else SERVICES[VERSIONS.index(released) :: len(VERSIONS) - 1]
     effects = """select (select count(*) from ledger.transfer), (select count(*) from notifier.alert),
         (select count(*) from notifier.notice where changed_at > '{}')""".format(installation.demo.ask("select now()")[0][0])
     before = installation.demo.ask(effects)
