@@ -10,7 +10,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
 from testing import names, phases
-from testing.phases import Phase
+from testing.phases import Outcome, Phase
 
 SOURCE = """
 @Suite("The books", .serialized) struct BooksTests {
@@ -66,12 +66,12 @@ def test_a_browser_test_is_found_as_people_name_it(words):
 
 def test_the_last_line_names_what_failed_and_what_was_skipped():
     said = ['➜ Suite "From outside" skipped: "no folder"', '➜ Test "Its own" skipped: "no folder"', "✔ Test run with 12 tests passed"]
-    swift = Phase("Swift tests", 0, 61, True, said)
-    browser = Phase("browser tests", 61, 70, False, ["SKIPPED [2] test_a.py:3: no screen", "1 failed, 4 passed, 2 skipped in 9.00s"])
-    assert phases.last_line([Phase("build", 0, 1, True, [])]) == "all tests passed"
+    swift = Phase("Swift tests", 0, 61, Outcome(True, said, seconds=119, tests=12))
+    browser = Phase("browser tests", 61, 70, Outcome(False, ["SKIPPED [2] test_a.py:3: no screen", "1 failed, 4 passed, 2 skipped in 9 s"]))
+    assert phases.last_line([Phase("build", 0, 1, Outcome(True, []))]) == "all tests passed"
     assert phases.last_line([swift]) == 'all tests that ran passed; skipped: "From outside" (no folder)'
     assert phases.last_line([swift, browser]) == 'failed: browser tests; skipped: "From outside" (no folder); test_a.py:3: no screen'
-    assert phases.table([swift], 61).splitlines()[1].split() == ["Swift", "tests", "0:00", "1:01", "12"]
+    assert phases.table([swift], 61).splitlines()[1].split() == ["Swift", "tests", "0:00", "1:01", "1:59", "12"]
 
 
 @pytest.fixture
@@ -85,7 +85,7 @@ def run(monkeypatch):
 
 def test_tests_are_counted_in_colours_too(run):
     assert run.phase("Swift tests", ["printf", r"\033[92m✔\033[0m Test run with 7 tests in 1 suite passed\n"])
-    assert phases.count(run.phases[0]) == 7
+    assert run.phases[0].outcome.tests == 7
 
 
 def test_a_command_that_stays_silent_is_ended_and_fails(run, monkeypatch):

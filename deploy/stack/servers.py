@@ -7,6 +7,7 @@ import subprocess
 import time
 import urllib.request
 from base64 import b64encode
+from collections.abc import Sequence
 from pathlib import Path
 
 from . import secrets_file
@@ -64,7 +65,7 @@ def postgres_folder(layout: Layout, throw_away: bool = False) -> Path:
     return folder
 
 
-def prepare_postgres(layout: Layout, password: str, throw_away: bool):
+def prepare_postgres(layout: Layout, password: str, throw_away: bool, further: Sequence[str] = ()):
     """Makes the cluster once: TCP on loopback, passwords for everybody, no other door."""
     folder = postgres_folder(layout, throw_away).resolve()
     user = _postgres_user()
@@ -88,7 +89,7 @@ def prepare_postgres(layout: Layout, password: str, throw_away: bool):
     settings = [
         "listen_addresses = '127.0.0.1'", f"port = {ports.postgres}", "unix_socket_directories = ''",
         "max_connections = 400" if throw_away else "max_connections = 120", "shared_buffers = '128MB'",
-        "log_line_prefix = '%m %u '", "idle_in_transaction_session_timeout = '60s'",
+        "log_line_prefix = '%m %u '", "idle_in_transaction_session_timeout = '60s'", *further,
     ]
     # Data that is thrown away after the run needs no flush to the disk.
     settings.append("fsync = off" if throw_away else "fsync = on")

@@ -7,6 +7,7 @@ import shutil
 import signal
 import subprocess
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 
 from . import secrets_file, servers
@@ -63,12 +64,12 @@ def serve(layout: Layout):
     supervisor.stop()
 
 
-def start(layout: Layout, with_broker: bool = True) -> dict[str, str]:
+def start(layout: Layout, with_broker: bool = True, settings: Sequence[str] = ()) -> dict[str, str]:
     """Starts both, unless they run, and waits until they answer."""
     secrets = secrets_file.load(layout.secrets, ["postgres", "rabbitmq"])
     pidfile = layout.folder / "supervisor.pid"
     if is_alive(pidfile) is None:
-        servers.prepare_postgres(layout, secrets["postgres"], throw_away=True)
+        servers.prepare_postgres(layout, secrets["postgres"], throw_away=True, further=settings)
         if with_broker:
             layout.definitions.parent.mkdir(exist_ok=True)
             secrets_file.write_private(
@@ -103,6 +104,7 @@ def main():
         if name == "start":
             command.add_argument("--ports", type=int, help="the first of a hundred ports (19000)")
             command.add_argument("--without-broker", action="store_true", help="PostgreSQL alone, which is there in a second")
+            command.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", help="a setting of PostgreSQL")
         if name == "stop":
             command.add_argument("--wipe", action="store_true")
         if name == "restart":
@@ -119,7 +121,7 @@ def run(arguments):
     if arguments.command == "serve":
         serve(layout)
     elif arguments.command == "start":
-        for name, value in start(layout, not arguments.without_broker).items():
+        for name, value in start(layout, not arguments.without_broker, arguments.set).items():
             print(f'export {name}="{value}"')
     elif arguments.command == "restart":
         pidfile = servers.broker_command(layout)["pidfile"] if arguments.name == "rabbitmq" else layout.pids / "postgres"

@@ -1,37 +1,44 @@
 """The parts of a run, each as the phases that it takes."""
 
+import functools
 import os
 import re
 import shlex
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from stack.layout import ROOT, TOOLS
+from stack.supervisor import is_alive
 
-from testing.phases import Run, count
+from testing import lanes, processor
+from testing.costs import Cost
+from testing.lanes import Lane
+from testing.phases import Meter, Outcome, Run
 
 PYTHON = TOOLS / "tests" / "bin" / "python"
 BUILT = ROOT / ".build" / "debug"
-NOTHING = re.compile(r"(?!)")
-#: What services under test say of the faults they are given would bury what a reader looks for: it stays in the log.
-VERDICTS = re.compile(r"^✘ |^↳ |^✔ Suite |^✔ Test run |^error: |Fatal error|unexpected signal")
+TESTS = BUILT / "ZvonokPackageTests.xctest"
+#: The row of the costs for the broker that all Swift tests use.
+SHARED_BROKER = "Broker"
+EXPORT = re.compile(r'export (\w+)="(.*)"')
 NOT_PASSED = re.compile(r"^(?!.* PASSED +\[)")
 #: All but the compiler's progress and what it says at every build.
 BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
-#: Unoptimised Swift makes many small objects, and each password's hash takes 19 MiB of new pages.
-QUICK_MALLOC = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=2000"}
+PYTEST_ENDED = re.compile(r"^Tests/\w+/(\S+::.+?) (?:PASSED|FAILED|ERROR|SKIPPED)\b")
+#: Autovacuum would change the statistics of a lent database, which is then of no further use.
+FOR_LENDING = ["--set", "autovacuum=off"]
 
 
-def side_by_side(run: Run, *lanes: Callable[[], object]) -> None:
+def side_by_side(run: Run, *works: Callable[[], object]) -> None:
     """Does all of them at once."""
-    with ThreadPoolExecutor(len(lanes)) as pool:
+    with ThreadPoolExecutor(len(works)) as pool:
         try:
-            for lane in [pool.submit(lane) for lane in lanes]:
-                lane.result()
+            for begun in [pool.submit(work) for work in works]:
+                begun.result()
         except BaseException:
             run.interrupt()
             raise
@@ -45,10 +52,16 @@ def checks(run: Run) -> None:
     run.phase("catalogues", ["sh", "-c", f"failed=0; {each}; exit $failed"], shown=re.compile("^(?!.*warning: header field)"))
 
 
-def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] | None = None) -> None:
-    """Each test ends with a line of its own: a line of 72 dots can take longer than a phase may be silent."""
+def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] | None = None, server: Path | None = None) -> None:
+    """Each test ends with a line of its own: a line of 72 dots can take longer than a phase may be silent.
+
+    `server` names the process of an installation that runs for these tests.
+    """
     options = ["-q", "-o", "verbosity_test_cases=1", "-rfEs", "-p", "no:cacheprovider"]
-    run.phase(name, [PYTHON, "-m", "pytest", *options, *choice], environment, None if sys.stdout.isatty() else NOT_PASSED)
+    module = next(word.split("/")[1] for word in choice if word.startswith("Tests/"))
+    run.phase(
+        name, [PYTHON, "-m", "pytest", *options, *choice], environment, None if sys.stdout.isatty() else NOT_PASSED,
+        meter=Meter(module, PYTEST_ENDED, server))
 
 
 def needs_build(modules: list[str] | None) -> bool:
@@ -75,47 +88,77 @@ def wait_for_module(run: Run, name: str) -> None:
         time.sleep(1)
 
 
-def start_servers(run: Run, modules: list[str]) -> dict[str, str]:
-    """Starts Postgres, and the broker if tests of these modules ask for it; gives the variables by which tests find them."""
+def start_servers(run: Run, modules: list[str], lane_count: int = lanes.COUNT) -> list[Lane]:
+    """Starts a PostgreSQL for each lane, and one broker for all if tests of these modules ask for it. Gives no lanes if that fails."""
     files = [file for module in modules for file in (ROOT / "Tests" / module).rglob("*.swift")]
     needs_broker = not modules or any(re.search(r"TestServers\.(amqp|management|mqtt)", file.read_text()) for file in files)
-    command = ["deploy/servers", "start", str(run.folder / "servers"), "--ports", str(run.ports)]
-    run.phase("test servers", command + ([] if needs_broker else ["--without-broker"]), shown=re.compile("^(?!export )"))
-    said = [line for phase in run.phases if phase.name == "test servers" for line in phase.said]
-    return {found[1]: found[2] for line in said if (found := re.fullmatch(r'export (\w+)="(.*)"', line))}
+    started: list[Lane] = []
+
+    def start() -> Outcome:
+        outcomes: list[Outcome] = []
+        variables: dict[str, str] = {}
+        for number in range(lane_count):
+            folder = run.folder / f"servers-{number}"
+            command = ["deploy/servers", "start", str(folder), "--ports", str(run.ports + number), *FOR_LENDING]
+            has_broker = needs_broker and number == 0
+            outcomes.append(run.execute(command + ([] if has_broker else ["--without-broker"]), shown=re.compile("^(?!export )")))
+            variables = variables | {found[1]: found[2] for line in outcomes[-1].said if (found := EXPORT.fullmatch(line))}
+            started.append(Lane(number, variables, folder / "pids" / "postgres"))
+        return together(outcomes)
+
+    return started if run.timed("test servers", start) else []
 
 
-def build_with_servers(run: Run, modules: list[str]) -> dict[str, str]:
+def together(outcomes: list[Outcome]) -> Outcome:
+    return Outcome(
+        all(one.is_passed for one in outcomes), [line for one in outcomes for line in one.said],
+        sum(one.seconds for one in outcomes), sum(one.tests for one in outcomes))
+
+
+def build_with_servers(run: Run, modules: list[str], lane_count: int = lanes.COUNT) -> list[Lane]:
     """The servers start while the compiler works."""
-    servers: dict[str, str] = {}
-    side_by_side(run, lambda: build(run, modules), lambda: servers.update(start_servers(run, modules)))
-    return servers
+    started: list[Lane] = []
+    side_by_side(run, lambda: build(run, modules), lambda: started.extend(start_servers(run, modules, lane_count)))
+    return started
 
 
-def swift_tests(run: Run, servers: dict[str, str], chosen: str | None, without: str | None = None) -> None:
-    # `DoomedProcesses` are no tests: `CrashTests` start them as processes that die.
-    command: list[str | Path] = [BUILT / "ZvonokPackageTests.xctest", "--testing-library", "swift-testing", "--skip", "DoomedProcesses"]
-    if without:
-        command += ["--skip", without]
-    # All tests at once would only wait for each other, and for their time to be over.
-    width = {"SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH": str(4 * len(os.sched_getaffinity(0)))}
-    run.phase("Swift tests", command + (["--filter", chosen] if chosen else []), servers | width | QUICK_MALLOC, VERDICTS)
-    for phase in run.phases:
-        if phase.name == "Swift tests" and phase.is_passed and not count(phase):
+def swift_tests(run: Run, started: list[Lane], batches: Sequence[lanes.Batch]) -> None:
+    """Each lane takes the next batch when it has ended one."""
+    waiting = iter(batches)
+    outcomes: list[Outcome] = []
+
+    def work(lane: Lane) -> None:
+        while batch := next(waiting, None):
+            outcomes.append(lane.play(run, TESTS, batch))
+
+    def play() -> Outcome:
+        broker = is_alive(run.folder / "servers-0" / "pids" / "rabbitmq")
+        before = processor.used(broker) if broker else 0
+        side_by_side(run, *(functools.partial(work, lane) for lane in started))
+        whole = together(outcomes)
+        if broker:
+            run.costs.all.append(Cost(SHARED_BROKER, "", processor.used(broker) - before))
+            whole.seconds += run.costs.all[-1].seconds
+        if not batches:
             print("error: no test was run")
-            phase.is_passed = False
+            whole.is_passed = False
+        return whole
+
+    run.timed("Swift tests", play)
     stop_servers(run)
 
 
 def all_seeds(run: Run) -> None:
-    servers = build_with_servers(run, [])
+    started = build_with_servers(run, [])
     if run.is_green:
-        swift_tests(run, servers | {"ZVONOK_SEEDS": "all"}, None)
+        os.environ["ZVONOK_SEEDS"] = "all"
+        swift_tests(run, started, lanes.batches(lanes.listed(TESTS)))
 
 
 def stop_servers(run: Run) -> None:
-    if (run.folder / "servers").exists():
-        subprocess.run([ROOT / "deploy" / "servers", "stop", run.folder / "servers", "--wipe"])
+    stopping = [subprocess.Popen([ROOT / "deploy" / "servers", "stop", folder, "--wipe"]) for folder in run.folder.glob("servers-*")]
+    for command in stopping:
+        command.wait()
 
 
 def installation(run: Run, name: str, ports: int) -> dict[str, str]:
@@ -142,7 +185,8 @@ def cost(run: Run, choice: list[str]) -> None:
 def browser(run: Run, choice: list[str]) -> None:
     place = installation(run, "browser", run.ports + 100)
     if run.phase("demo for the browser", ["deploy/up", "--detach"], place):
-        pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(run.folder / "browser" / "demo.json")})
+        folder = run.folder / "browser"
+        pytest(run, "browser tests", choice, {"ZVONOK_DEMO": str(folder / "demo.json")}, folder / "supervisor.pid")
 
 
 def stop_installation(folder: Path) -> None:

@@ -11,13 +11,12 @@ import sys
 from stack.layout import POSTGRES_PROGRAMS, ROOT, demo_layout
 from stack.supervisor import is_alive
 
-from testing import names, parts
+from testing import lanes, names, parts
 from testing.phases import Run
 from testing.series import Series
 from testing.trials import TRIALS
 
-#: Long walks that are not part of everything; the trials `Seeds` and `Browser` have them.
-LONG_SUITES = r"^JourneysTests\.ListFormsTests/"
+#: Long walks that are not part of everything; the trial `Browser` has them.
 LONG_IN_BROWSER = ["Tests/Browser/test_pages.py", "Tests/Browser/test_reach.py"]
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name: trial.installed for trial in TRIALS if trial.installed}
@@ -31,7 +30,8 @@ ALL = {"everything": ["deploy/test"]} | {trial.name: ["deploy/test", *trial.name
 
 def everything(run: Run) -> None:
     """Keeps both cores at work. What needs no build is done beside the build of the programs, and ends the run with it when it fails."""
-    servers: dict[str, str] = {}
+    started: list[lanes.Lane] = []
+    run.costs.whole = set(run.costs.budgets)
 
     def without_programs() -> None:
         if run.phase("installation", ["deploy/install", "tests"]):
@@ -44,22 +44,27 @@ def everything(run: Run) -> None:
         parts.browser(run, ["Tests/Browser", "--one-width", *(f"--ignore={file}" for file in LONG_IN_BROWSER)])
         # An installation at rest still takes a tenth of a core.
         parts.stop_installation(run.folder / "browser")
-        parts.released(run, ["Tests/Released"])
-        servers.update(parts.start_servers(run, []))
+        parts.released(run, ["Tests/Released", "--only-newest-installed"])
+        started.extend(parts.start_servers(run, []))
 
     parts.side_by_side(run, lambda: parts.build(run, None), without_programs)
     if not run.is_green:
         return
     # Browser, brokers and services often wait for each other. The compiler fills the gaps: it has no time limit to miss.
     parts.side_by_side(run, installed, lambda: parts.build(run, [], is_behind=True))
-    if servers and all(phase.is_passed for phase in run.phases if phase.name == "build of tests"):
-        parts.swift_tests(run, servers, None, without=LONG_SUITES)
+    if started and all(phase.outcome.is_passed for phase in run.phases if phase.name == "build of tests"):
+        parts.swift_tests(run, started, lanes.batches(lanes.listed(parts.TESTS), without=lanes.LONG_SUITES))
 
 
 def of_modules(run: Run, modules: list[str], name: str) -> None:
-    servers = parts.build_with_servers(run, modules)
-    if run.is_green:
-        parts.swift_tests(run, servers, names.swift_choice(modules, name))
+    """What has a name is run in one lane."""
+    pattern = names.swift_choice(modules, name)
+    started = parts.build_with_servers(run, modules, 1 if pattern else lanes.COUNT)
+    if not run.is_green:
+        return
+    if not pattern and os.environ.get("ZVONOK_SEEDS") != "all":
+        run.costs.whole = set(modules)
+    parts.swift_tests(run, started, [lanes.Batch(",".join(modules), pattern)] if pattern else lanes.batches(lanes.listed(parts.TESTS)))
 
 
 def against_running(run: Run, choice: list[str]) -> None:
@@ -81,6 +86,7 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
     elif what == "Checks":
         parts.checks(run)
     elif what == "Deploy":
+        run.costs.whole = set() if words else {what}
         parts.pytest(run, "commands and demo", names.pytest_choice(what, words))
     elif is_running:
         against_running(run, names.pytest_choice(what, words))
