@@ -9,12 +9,16 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import TextIO
 
-from .layout import ROOT
+from .layout import ROOT, SERVICES
 from .servers import Failed
 
 LOG = ROOT / ".build" / "build.log"
-#: How SwiftPM reports a step: `[812/2463] Compiling Web Page.swift`. The total grows while it finds more work.
-STEP = re.compile(r"^\[(\d+)/(\d+)\] (\w+(?: module)? \S+)", re.MULTILINE)
+#: How SwiftPM reports a module or a file that is done: `[612/680] Compiling Web Page.swift`. Its counts are no measure of progress:
+#: it is past nine tenths of them after a third of the time.
+DONE = re.compile(r"^\[\d+/\d+\] (?:Compiling|Linking) (?!plugin )(\S+)", re.MULTILINE)
+STEPS = ["fetching the libraries", "compiling libraries and shared code", "compiling the six services"]
+#: The last shared module that services wait for.
+BEFORE_SERVICES = "Service"
 #: Where the output is no terminal, a line cannot be rewritten, so a new one comes after this many seconds.
 SECONDS_BETWEEN_LINES = 60
 
@@ -29,15 +33,16 @@ def with_progress(command: Sequence[str], log: Path, screen: TextIO) -> None:
     """Runs a build whose output goes to the log. When it fails, the log is printed."""
     log.parent.mkdir(exist_ok=True)
     began = shown = time.monotonic()
-    step = "fetching the libraries and planning"
+    step, last = 0, ""
     rewrite = "\r\x1b[K" if screen.isatty() else ""
     print(f"building (the first time takes minutes); the compiler's output is in {log}", file=screen, flush=True)
     with open(log, "w") as written, open(log, errors="replace") as read:
         compiler = subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=written, stderr=subprocess.STDOUT)
         while not has_ended(compiler):
-            for done, total, doing in STEP.findall(read.read()):
-                step = f"step {done} of {total}: {doing}"
-            line = f"{clock(time.monotonic() - began)}  {step}"
+            for name in DONE.findall(read.read()):
+                is_service = name == BEFORE_SERVICES or name.lower() in SERVICES
+                step, last = max(step, 2 if is_service else 1), f" ({name} is done)"
+            line = f"{clock(time.monotonic() - began)}  step {step + 1} of {len(STEPS)}: {STEPS[step]}{last}"
             if rewrite:
                 print(rewrite + line[:shutil.get_terminal_size().columns - 1], end="", file=screen, flush=True)
             elif time.monotonic() - shown >= SECONDS_BETWEEN_LINES:

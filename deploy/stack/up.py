@@ -296,7 +296,7 @@ def down(layout: Layout, wipe: bool):
         if data.is_symlink():
             shutil.rmtree(data.resolve(), ignore_errors=True)
         shutil.rmtree(layout.folder, ignore_errors=True)
-        say("forgotten")
+        say("its data are deleted")
 
 
 if __name__ == "__main__":
