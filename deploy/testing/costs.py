@@ -2,6 +2,7 @@
 
 import csv
 import statistics
+import textwrap
 import tomllib
 from collections import defaultdict
 from dataclasses import dataclass
@@ -44,16 +45,17 @@ class Costs:
         by_module: dict[str, list[Cost]] = defaultdict(list)
         for cost in self.all:
             by_module[cost.module].append(cost)
-        lines = [f"{'module':<24}{'tests':>7}{'seconds':>9}{'units':>7}{'budget':>8}{'used':>7}"]
+        lines = [f"{'module':<24}{'ran':>7}{'seconds':>9}{'units':>7}{'budget':>8}{'used':>7}"]
         for module, costs in sorted(by_module.items(), key=lambda item: -sum(cost.seconds for cost in item[1])):
             seconds = sum(cost.seconds for cost in costs)
             line = f"{module:<24}{sum(1 for cost in costs if cost.test) or '':>7}{seconds:>9.1f}{seconds / reference:>7.0f}"
             if module in self.whole and (budget := self.budgets.get(module)):
                 line += f"{budget:>8}{seconds / reference / budget:>7.0%}" + ("  OVER BUDGET" if seconds / reference > budget else "")
             lines.append(line)
-        lines += [f"a unit is the reference workload, which took {reference:.3f} s of processor time in this run", ""]
-        lines.append(f"{'seconds':>7}  the most expensive tests")
-        lines += [f"{cost.seconds:>7.1f}  {cost.module}: {cost.test}"[:140] for cost in self.ranked()[:MOST_EXPENSIVE]]
+        lines.append(f"Seconds are processor time. Budgets are in units of a reference workload, which took {reference:.3f} s in this run.")
+        lines += ["", f"{'seconds':>7}  the most expensive tests (the first of a group also pays for starting its servers)"]
+        for cost in self.ranked()[:MOST_EXPENSIVE]:
+            lines.append(f"{cost.seconds:>7.1f}  {textwrap.shorten(f'{cost.module}: {cost.test}', 130, placeholder=' …')}")
         return "\n".join(lines)
 
     def ranked(self) -> list[Cost]:

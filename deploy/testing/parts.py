@@ -23,12 +23,12 @@ PYTHON = TOOLS / "tests" / "bin" / "python"
 BUILT = ROOT / ".build" / "debug"
 TESTS = BUILT / "ZvonokPackageTests.xctest"
 #: The row of the costs for the broker that all Swift tests use.
-SHARED_BROKER = "Broker"
+SHARED_BROKER = "shared broker"
 EXPORT = re.compile(r'export (\w+)="(.*)"')
 NOT_PASSED = re.compile(r"^(?!.* PASSED +\[)")
 #: All but the compiler's progress and what it says at every build.
 BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
-PYTEST_ENDED = re.compile(r"^Tests/\w+/(\S+::.+?) (?:PASSED|FAILED|ERROR|SKIPPED)\b")
+PYTEST_ENDED = re.compile(r"^Tests/\w+/(\S+::.+?) (?:PASSED|FAILED|ERROR)\b")
 #: Autovacuum would change the statistics of a lent database, which is then of no further use.
 FOR_LENDING = ["--set", "autovacuum=off"]
 

@@ -34,7 +34,7 @@ def everything(run: Run) -> None:
     run.costs.whole = set(run.costs.budgets)
 
     def without_programs() -> None:
-        if run.phase("installation", ["deploy/install", "tests"]):
+        if run.phase("installing packages", ["deploy/install", "tests"]):
             parts.checks(run)
             # From here to the services each module waits for the one before, and the compiler leaves a core free.
             parts.wait_for_module(run, "Messaging")
