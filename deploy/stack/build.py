@@ -16,7 +16,7 @@ LOG = ROOT / ".build" / "build.log"
 #: How SwiftPM reports a module or a file that is done: `[612/680] Compiling Web Page.swift`. Its counts are no measure of progress:
 #: it is past nine tenths of them after a third of the time.
 DONE = re.compile(r"^\[\d+/\d+\] (?:Compiling|Linking) (?!plugin )(\S+)", re.MULTILINE)
-STEPS = ["fetching the libraries", "compiling libraries and shared code", "compiling the six services"]
+STEPS = ["fetching libraries and planning the build", "compiling libraries and shared code", "compiling the six services"]
 #: The last shared module that services wait for.
 BEFORE_SERVICES = "Service"
 #: Where the output is no terminal, a line cannot be rewritten, so a new one comes after this many seconds.

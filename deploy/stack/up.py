@@ -75,8 +75,8 @@ def up(layout: Layout, arguments):
         say(first_step(layout))
     if arguments.detach:
         return
-    say("Ctrl-C stops it.")
     try:
+        say("Ctrl-C stops it.")
         while is_alive(pidfile):
             time.sleep(0.5)
     except KeyboardInterrupt:
