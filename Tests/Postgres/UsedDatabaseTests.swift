@@ -86,7 +86,7 @@ import Testing
             let found: [String] = try await next.database.rows(left, as: String.self)
             #expect(found.isEmpty)
         }
-        try await expectEqual(session(), first)
+        try await expectEqual(session() == first, !Seeds.areAllWanted, "the trial Seeds alone keeps no session")
     }
 
     @Test("has a new session for a test that asks for new connections", .newConnections) func newSession() async throws {

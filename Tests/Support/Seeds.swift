@@ -2,7 +2,8 @@ import Foundation
 
 /// Which of its seeds a generated test lives through in this run.
 public enum Seeds {
-    static let areAllWanted: Bool = ProcessInfo.processInfo.environment["ZVONOK_SEEDS"] == "all"
+    /// Whether this run is the trial `Seeds`, in which every case also opens new connections.
+    public static let areAllWanted: Bool = ProcessInfo.processInfo.environment["ZVONOK_SEEDS"] == "all"
 
     /// The first quarter of them, or with `ZVONOK_SEEDS=all`, which `deploy/test Seeds` sets, every one.
     ///
