@@ -5,7 +5,7 @@ import Testing
 public struct TestDatabase: Sendable {
     public let database: Database
     /// For connections beside the pool.
-    public let conninfo: String
+    public var conninfo: String { database.configuration.conninfo }
 
     @TaskLocal static var running: TestDatabase?
 
@@ -60,7 +60,7 @@ extension TestDatabase {
         let used = try await TestDatabases.shared.take(migrations, poolSize: poolSize, keepingConnections: !wantsNew)
         let result: Result<T, any Error>
         do {
-            result = .success(try await body(TestDatabase(database: used.pool, conninfo: used.pool.configuration.conninfo)))
+            result = .success(try await body(TestDatabase(database: used.pool)))
         } catch {
             result = .failure(error)
         }

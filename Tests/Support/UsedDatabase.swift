@@ -1,10 +1,11 @@
 import Logging
 import Postgres
+import Testing
 
 /// A database that serves one case after another, and is made as it was after its migrations in between.
 ///
 /// Emptying the tables that a case wrote to costs a fraction of cloning all of them and dropping the clone. Keeping its connections
-/// saves as much again: a new session reads the catalogues, and parses and plans every statement.
+/// saves more: a new session reads the catalogues, and parses and plans every statement.
 struct UsedDatabase: Sendable {
     var name: String
     /// The template that it was cloned from.
@@ -35,7 +36,7 @@ struct UsedDatabase: Sendable {
             select pg_terminate_backend(pid) from pg_stat_activity
             where datname = current_database() and pid <> pg_backend_pid() and pid <> all(\(sessions.map(Int.init)))
             """
-        while try await pool.execute(endOthers) > 0 { try await Task.sleep(for: .milliseconds(1)) }
+        try await eventually("the other sessions of the last case have ended") { try await next.execute(endOthers) == 0 }
     }
 
     /// `discard all` without its `deallocate all` and `discard plans`.
