@@ -14,7 +14,7 @@ from .servers import Failed
 
 LOG = ROOT / ".build" / "build.log"
 #: How SwiftPM reports a module or a file that is done: `[612/680] Compiling Web Page.swift`. Its counts are no measure of progress:
-#: it is past nine tenths of them after a third of the time.
+#: it is past nine tenths of them after a fifth of the time.
 DONE = re.compile(r"^\[\d+/\d+\] (?:Compiling|Linking) (?!plugin )(\S+)", re.MULTILINE)
 STEPS = ["fetching libraries and planning the build", "compiling libraries and shared code", "compiling the six services"]
 #: The last shared module that services wait for.
