@@ -23,31 +23,55 @@ public struct Assets: Sendable {
 
     private static let serviceFolder = "Views/assets"
 
-    private var addresses: [String: String] = [:]
+    /// A module that imports a missing file, or itself through others, stops the service at its start.
+    struct BrokenImport: Error, CustomStringConvertible {
+        let chain: [String]
+        var description: String { "a script's import is missing or circular: \(chain.joined(separator: " → "))" }
+    }
+
+    private let prefix: String
+    /// The name under which each asset is served.
+    private var servedNames: [String: String] = [:]
+    /// All modules that a script imports, also through others.
+    private var imports: [String: Set<String>] = [:]
     private(set) var files: [String: Asset] = [:]
 
     /// - Parameter bundle: the service's bundle; nil for the shared assets alone.
     init(_ bundle: Bundle?, prefix: String) throws {
+        self.prefix = prefix
         let sources = Self.sources(bundle)
-        for (path, file) in sources {
-            guard !Self.isLasting(path), let type = Self.types[(path as NSString).pathExtension] else { continue }
-            let written = try Data(contentsOf: file)
-            let data =
-                path.hasSuffix(".css") ? Data(PlainSheet.text(of: Self.compact(String(decoding: written, as: UTF8.self))).utf8) : written
-            let hash = SHA256.hash(data: data).prefix(6).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
-            let name = (path as NSString).deletingPathExtension + ".\(hash)." + (path as NSString).pathExtension
-            // The style sheet of every service and version names a font, so its address has no hash.
-            let served: String = path.hasSuffix(".woff2") ? path : name
-            addresses[path] = "\(prefix)/assets/\(served)"
-            files[served] = Asset(data: data, type: type)
-        }
+        for path in sources.keys where !Self.isLasting(path) { try add(path, from: sources) }
         for (name, file) in sources where Self.isLasting(name) {
             let written = try String(contentsOf: file, encoding: .utf8)
             // What is not there has no address.
-            let text = written.replacing(/\[\[asset:(.+?)\]\]/) { addresses[String($0.output.1)] ?? "" }
+            let text = written.replacing(/\[\[asset:(.+?)\]\]/) { knownAddress(of: String($0.output.1)) ?? "" }
             files[name] = Asset(data: Data(text.utf8), type: Self.types[(name as NSString).pathExtension] ?? "", isLasting: true)
-            addresses[name] = "\(prefix)/assets/\(name)"
+            servedNames[name] = name
         }
+    }
+
+    /// Adds an asset after the modules that it imports: their hashes are part of its text, so a change to one renames all its importers.
+    private mutating func add(_ path: String, from sources: [String: URL], importedBy importers: [String] = []) throws {
+        guard let file = sources[path], !importers.contains(path) else { throw BrokenImport(chain: importers + [path]) }
+        let ending = (path as NSString).pathExtension
+        guard servedNames[path] == nil, let type = Self.types[ending] else { return }
+        var data = try Data(contentsOf: file)
+        if ending == "css" {
+            data = Data(PlainSheet.text(of: Self.compact(String(decoding: data, as: UTF8.self))).utf8)
+        } else if ending == "js" {
+            let script = ServedScript(String(decoding: data, as: UTF8.self), name: path)
+            let modules = script.imports
+            for module in modules { try add(module, from: sources, importedBy: importers + [path]) }
+            imports[path] = Set(modules + modules.flatMap { imports[$0] ?? [] })
+            data = Data(script.linked(to: servedNames).utf8)
+        }
+        let hash = SHA256.hash(data: data).prefix(6).map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+        // Released service workers know an asset only by an address without folders.
+        let name = (path as NSString).deletingPathExtension.replacing("/", with: "-") + ".\(hash).\(ending)"
+        // The style sheet of every service and version names a font, so its address has no hash.
+        let served = ending == "woff2" ? path : name
+        servedNames[path] = served
+        files[served] = Asset(data: data, type: type)
     }
 
     /// Returns the files of the shared assets and of a service's own, by name.
@@ -84,5 +108,13 @@ public struct Assets: Sendable {
     ]
 
     /// The address of an asset; the plain name for one that does not exist, so that a test finds it.
-    public func address(of name: String) -> String { addresses[name] ?? "missing-asset-\(name)" }
+    public func address(of name: String) -> String { knownAddress(of: name) ?? "missing-asset-\(name)" }
+
+    private func knownAddress(of name: String) -> String? { servedNames[name].map { "\(prefix)/assets/\($0)" } }
+
+    /// The tags that run a module. They name all that it imports, so a browser fetches them at once and an offline copy finds them.
+    func tags(ofModule name: String) -> String {
+        let preloads = (imports[name] ?? []).sorted().map { "<link rel=\"modulepreload\" href=\"\(address(of: $0))\">" }
+        return preloads.joined() + "<script type=\"module\" src=\"\(address(of: name))\"></script>"
+    }
 }

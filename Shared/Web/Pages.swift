@@ -74,11 +74,13 @@ public struct Pages: Sendable {
         public var description: String { "template \(name): \(reason)" }
     }
 
-    /// `[[Text]]` becomes the text of the language, `[[asset:base.css]]` the asset's hashed address.
+    /// `[[Text]]` becomes the text of the language, `[[asset:base.css]]` the asset's hashed address,
+    /// and `[[module:till/page.js]]` the tags that run that module.
     static func translated(_ text: String, _ language: Language, _ catalogue: Catalogue, _ assets: Assets) -> String {
         text.replacing(marker) { match in
             let key = String(match.output.1)
             if key.hasPrefix("asset:") { return assets.address(of: String(key.dropFirst("asset:".count))) }
+            if key.hasPrefix("module:") { return assets.tags(ofModule: String(key.dropFirst("module:".count))) }
             return catalogue.text(key, language).htmlEscaped
         }
     }
@@ -87,7 +89,7 @@ public struct Pages: Sendable {
 
     /// The texts marked in a template.
     static func markers(in text: String) -> [String] {
-        text.matches(of: marker).map { String($0.output.1) }.filter { !$0.hasPrefix("asset:") }
+        text.matches(of: marker).map { String($0.output.1) }.filter { !$0.hasPrefix("asset:") && !$0.hasPrefix("module:") }
     }
 
     /// A page with its frame.
