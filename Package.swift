@@ -1,4 +1,5 @@
 // swift-tools-version: 6.2
+import Foundation
 import PackageDescription
 
 /// Zvonok: six services that speak through a broker, the modules they share, and their tests.
@@ -15,6 +16,12 @@ let isOnlyServices: Bool = Context.environment["ZVONOK_ONLY_SERVICES"] != nil
 /// their loops over bytes and rows are many times slower otherwise.
 let optimised: Set<String> =
     Context.environment["ZVONOK_OPTIMISE_SHARED"] == nil ? [] : ["Kernel", "Executors", "Postgres", "Messaging", "Web"]
+
+/// The READMEs in a target's folders, which are neither sources nor resources.
+func readmes(below folder: String) -> [String] {
+    let paths = FileManager.default.subpaths(atPath: "\(Context.packageDirectory)/\(folder)") ?? []
+    return paths.filter { $0.hasSuffix("README.md") }.sorted()
+}
 
 extension Target.Dependency {
     static let hummingbird: Self = .product(name: "Hummingbird", package: "hummingbird")
@@ -62,11 +69,10 @@ extension Target {
 
     /// A service is one executable; what it has in common with the others comes from `Shared`.
     ///
-    /// `functions` are its SQL functions, each in the folder of the capability it serves; `manuals` the folders with a README.
+    /// `functions` are its SQL functions, each in the folder of the capability it serves.
     /// `apart` are the folders whose Swift files other targets compile; their SQL functions stay in the service's bundle.
     static func service(
-        _ name: String, _ extra: [Dependency] = [], functions: [String] = [], manuals: [String] = [],
-        apart: [String] = []
+        _ name: String, _ extra: [Dependency] = [], functions: [String] = [], apart: [String] = []
     ) -> Target {
         .executableTarget(
             name: name,
@@ -74,16 +80,16 @@ extension Target {
                 "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", "Service",
                 .hummingbird, .httpTypes, .configuration, .lifecycle, .logging, .metrics, .argumentParser,
             ] + extra,
-            path: "Services/\(name)", exclude: ["README.md"] + manuals.map { "\($0)/README.md" } + apart,
+            path: "Services/\(name)", exclude: readmes(below: "Services/\(name)") + apart,
             resources: [.copy("Views"), .copy("Migrations")] + functions.map { .copy("\($0).sql") }, swiftSettings: .strict)
     }
 
     /// One folder of Journal as a module over its core.
     static func overJournalCore(_ folder: String, _ extra: [Dependency], beside: [String] = []) -> Target {
         .target(
-            name: "Journal\(folder)",
+            name: "Journal\(URL(filePath: folder).lastPathComponent)",
             dependencies: ["JournalCore", "Kernel", "Events", "Postgres", "Directory", "Web"] + extra,
-            path: "Services/Journal/\(folder)", exclude: beside, swiftSettings: .strict)
+            path: "Services/Journal/\(folder)", exclude: beside + readmes(below: "Services/Journal/\(folder)"), swiftSettings: .strict)
     }
 
     /// The tests of one module, in the folder of its name.
@@ -173,10 +179,10 @@ let sharedModules: [Target] = [
 
 /// The folders of Journal that need neither its portfolio, tests and courses nor supplementary education.
 let journalCoreFolders = [
-    "PageParts", "Groups", "People", "Timetable", "Lessons", "Substitutions", "Plans", "Results", "Gradebook", "Papers",
-    "Archive", "Clubs", "Family", "SchoolToday", "NewYear", "Lists",
+    "School", "Timetable", "Teaching", "Assessment", "Family", "Extracurricular/Clubs", "Overviews/SchoolToday", "Placement/NewYear",
+    "ImportExport/Lists",
 ]
-let foldersOverJournalCore = ["Portfolio", "Quizzes", "Courses", "Supplementary"]
+let foldersOverJournalCore = ["Quizzes", "Extracurricular/Portfolio", "Extracurricular/Courses", "Extracurricular/Supplementary"]
 
 /// What the executable `Journal` puts together. These modules have no resources: all are in the executable's bundle.
 let journalModules: [Target] = [
@@ -188,51 +194,51 @@ let journalModules: [Target] = [
         ],
         path: "Services/Journal",
         exclude: foldersOverJournalCore + [
-            "MyClass", "GroupPages", "Moves", "Exchange", "Migrations", "Views", "HourlyRound.swift",
-            "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
-            "JournalStates.swift", "WhatIsKept.swift", "README.md", "Lessons/README.md", "Results/README.md",
-            "Results/Keeping/README.md", "Family/Statistics/stamp_marks.sql", "Timetable/stamp_timetable.sql",
-        ],
+            "Overviews/MyClass", "Placement/GroupPages", "Placement/Moves", "ImportExport/Exchange", "Migrations", "Views",
+            "HourlyRound.swift", "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
+            "JournalStates.swift", "WhatIsKept.swift", "Family/Statistics/stamp_marks.sql", "Timetable/stamp_timetable.sql",
+        ] + readmes(below: "Services/Journal"),
         swiftSettings: .strict),
-    .overJournalCore("Portfolio", ["Files"]),
+    .overJournalCore("Extracurricular/Portfolio", ["Files"]),
     .overJournalCore("Quizzes", ["Files", "Lists", "Messaging", "Tables", .httpTypes]),
-    .overJournalCore("Courses", ["Messaging", "Service", .httpTypes, .logging]),
+    .overJournalCore("Extracurricular/Courses", ["Messaging", "Service", .httpTypes, .logging]),
     .overJournalCore(
-        "Supplementary", ["CArgon2", "Messaging", "Service", .httpTypes, .logging],
-        beside: ["README.md", "Contracts/take_place_in_group.sql", "Organisations/keep_school_words.sql"]),
+        "Extracurricular/Supplementary", ["CArgon2", "Messaging", "Service", .httpTypes, .logging],
+        beside: ["Contracts/take_place_in_group.sql", "Organisations/keep_school_words.sql"]),
 ]
 let journalParts = journalModules.map { Target.Dependency(stringLiteral: $0.name) }
 
 let executables: [Target] = [
     .service(
         "Identity", ["CArgon2", "COpenSSL", "Curl", "Lists", "Paper", "Spreadsheet", "Tables", .jwt, .crypto],
-        functions: ["AlphabeticalBook/enter_in_book"]),
+        functions: ["Paperwork/AlphabeticalBook/enter_in_book"]),
     .service(
         "Ledger", ["Curl", "Lists", "Paper", "Spreadsheet", "Tables", .crypto],
         functions: [
-            "Books/account_line", "Books/check_account", "Books/check_entries", "Books/check_return", "Books/check_transfers",
-            "Books/follow_school", "Books/leg", "Books/movement", "Books/organisation_line", "Books/refuse_change",
-            "CardPayments/keep_card_payment_forward", "CardPayments/keep_card_refund_forward",
-            "Charging/charge_limit_left", "Charging/charge_refusal", "Charging/charge_spent", "Charging/charge_spent_on",
-            "Charging/decide_charge", "Charging/decide_charges", "Charging/keep_charge_ended", "Charging/post_charge",
-            "Charging/withdraw_charges", "Charging/budget_parts", "Charging/meal_line", "Charging/note_meal_transfer",
-            "Charging/open_month", "Desk/keep_desk_day_closed", "Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
-            "PaidServices/provides_service", "Refunds/keep_request_ended",
+            "Bookkeeping/Books/account_line", "Bookkeeping/Books/check_account", "Bookkeeping/Books/check_entries",
+            "Bookkeeping/Books/check_return", "Bookkeeping/Books/check_transfers", "Bookkeeping/Books/follow_school",
+            "Bookkeeping/Books/leg", "Bookkeeping/Books/movement", "Bookkeeping/Books/organisation_line",
+            "Bookkeeping/Books/refuse_change", "Payments/CardPayments/keep_card_payment_forward",
+            "Payments/CardPayments/keep_card_refund_forward", "Purchases/Charging/charge_limit_left",
+            "Purchases/Charging/charge_refusal", "Purchases/Charging/charge_spent", "Purchases/Charging/charge_spent_on",
+            "Purchases/Charging/decide_charge", "Purchases/Charging/decide_charges", "Purchases/Charging/keep_charge_ended",
+            "Purchases/Charging/post_charge", "Purchases/Charging/withdraw_charges", "Purchases/Charging/budget_parts",
+            "Purchases/Charging/meal_line", "Purchases/Charging/note_meal_transfer", "Purchases/Charging/open_month",
+            "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
+            "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended",
         ]),
-    .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Categories/entitled"], manuals: ["Sales"]),
+    .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled"]),
     .service(
-        "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Gates/Lists/note_list_change"],
-        manuals: ["Gates/Lists", "RollCall"]),
+        "Access", ["Curl", "Lists", "Tables", .crypto], functions: ["Turnstiles/Gates/Lists/note_list_change"]),
     .service(
         "Journal", journalParts + ["Files", "Lists", "Tables"],
         functions: [
-            "Family/Statistics/stamp_marks", "Supplementary/Contracts/take_place_in_group", "Supplementary/Organisations/keep_school_words",
-            "Timetable/stamp_timetable",
+            "Family/Statistics/stamp_marks", "Extracurricular/Supplementary/Contracts/take_place_in_group",
+            "Extracurricular/Supplementary/Organisations/keep_school_words", "Timetable/stamp_timetable",
         ],
         apart: journalCoreFolders + foldersOverJournalCore),
     .service(
-        "Notifier", ["Curl", "Files", "Mail", "Paper", "Spreadsheet", .crypto],
-        manuals: ["Alerts", "Digests", "Mailing", "Reports"]),
+        "Notifier", ["Curl", "Files", "Mail", "Paper", "Spreadsheet", .crypto]),
     .executableTarget(
         name: "Contracts", dependencies: ["Kernel", "Events", "Messaging", .argumentParser], path: "Shared/Contracts",
         swiftSettings: .strict),

@@ -3,48 +3,83 @@ import Testing
 
 /// Within a module the compiler lets any folder use any other. This keeps a service's in the order of its README.
 @Suite("A service's folders point one way") struct FolderOrderTests {
-    /// Each service's folders, from the lowest to the highest.
-    private static let orders: [String: [String]] = [
+    /// Each service's areas and the folders inside them, from the lowest to the highest. An area of one capability is its own folder.
+    private static let areas: [String: KeyValuePairs<String, [String]>] = [
         "Access": [
-            "PageParts", "Live", "Calendar", "People", "Cards", "Devices", "Gates", "Passages", "Questions",
-            "Monitoring", "Bridge", "DevicePages", "Library", "Wardrobe", "Presence", "RollCall", "Visitors", "Guard",
-            "Moves", "YearChange", "Export", "Retention", "Commands",
+            "School": ["PageParts", "Live", "Calendar", "People"],
+            "Cards": [],
+            "Turnstiles": ["Devices", "Gates", "Passages", "Questions", "Monitoring", "Bridge", "DevicePages"],
+            "Library": [],
+            "Guarding": ["Wardrobe", "Presence", "RollCall", "Visitors", "Guard"],
+            "Records": ["Moves", "YearChange", "Export", "Retention"],
+            "Commands": [],
         ],
         "Canteen": [
-            "Live", "Calendar", "Menu", "PageParts", "Cards", "Tills", "Moves", "Absences", "Rations", "Kiosk",
-            "FederalFiles", "Categories", "Export", "YearChange", "Diets", "Bans", "Sales", "Offline", "Complaints",
-            "Requests", "Comparison", "SchoolToday", "Family", "Purchases", "Month", "MenuFiles", "Kitchen", "Commands",
+            "MealPlanning": ["Live", "Calendar", "Menu", "PageParts", "Rations", "Kiosk", "FederalFiles"],
+            "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans"],
+            "Selling": ["Tills", "Sales", "Offline", "Complaints", "Comparison"],
+            "Ordering": ["Requests", "Family"],
+            "Reporting": ["SchoolToday", "Purchases", "Month", "Export"],
+            "Cooking": ["MenuFiles", "Kitchen"],
+            "Commands": [],
         ],
         "Identity": [
-            "Secrets", "Fields", "People", "Audit", "Classes", "SecondFactor", "Roles", "Sessions", "Passwords",
-            "Contact", "Gosuslugi", "PageParts", "Versions", "Modules", "Warnings", "Consents", "Grants", "Invitations",
-            "Registration", "SignIn", "Recovery", "RoleOffers", "Profile", "Families", "Looks", "Contracts", "Kiosks",
-            "Certificates", "Orders", "Moves", "Roster", "ClassLists", "Export", "PeoplePages", "Merging", "Entry",
-            "Municipalities", "Staff", "Letterhead", "OrderPages", "StudyCertificates", "AlphabeticalBook",
-            "SchoolExport", "YearChange", "Uploads",
-            "Commands",
+            "Records": ["Secrets", "Fields", "People", "Audit", "Classes"],
+            "Accounts": ["SecondFactor", "Roles", "Sessions", "Passwords", "Contact", "Gosuslugi", "PageParts"],
+            "Administration": ["Versions", "Modules", "Warnings"],
+            "Onboarding": ["Consents", "Grants", "Invitations", "Registration"],
+            "SigningIn": ["SignIn", "Recovery", "RoleOffers", "Profile", "Kiosks"],
+            "Parents": ["Families", "Looks", "Contracts", "Certificates"],
+            "Enrolment": ["Orders", "Moves", "Roster", "Export", "PeoplePages", "Merging", "Entry", "Letterhead", "OrderPages"],
+            "Staffing": ["Municipalities", "Staff"],
+            "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport"],
+            "YearChange": [],
+            "Uploads": [],
+            "Commands": [],
         ],
         "Journal": [
-            "PageParts", "Groups", "People", "Timetable", "Lessons", "Substitutions", "Plans", "Results", "Gradebook",
-            "Papers", "Archive", "Clubs", "Family", "Portfolio", "MyClass", "SchoolToday", "Quizzes", "Courses",
-            "Supplementary", "GroupPages", "NewYear", "Moves", "Lists", "Exchange",
+            "School": ["PageParts", "Groups", "People"],
+            "Timetable": [],
+            "Teaching": ["Lessons", "Substitutions", "Plans"],
+            "Assessment": ["Results", "Gradebook", "Papers", "Archive"],
+            "Family": [],
+            "Quizzes": [],
+            "Extracurricular": ["Clubs", "Portfolio", "Courses", "Supplementary"],
+            "Overviews": ["MyClass", "SchoolToday"],
+            "Placement": ["GroupPages", "NewYear", "Moves"],
+            "ImportExport": ["Lists", "Exchange"],
         ],
         "Ledger": [
-            "Books", "Calendar", "Corrections",
-            "PageParts", "Lists", "Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves",
-            "Allowances", "Charging", "CashSales", "Failover", "Refunds", "Statement", "Recounts",
-            "Subsidies", "BankTransfers", "PaymentOrders", "PaidServices", "Partners",
-            "CardPayments", "PayingIn", "AutoTopUps", "FamilyTransfers", "CashOuts", "Leavers", "Desk", "YearChange",
-            "Certificates", "MealMonth", "Staff", "Supplier", "Payouts", "Settlement", "ClassBalances", "SchoolToday",
-            "Waiting", "Export", "Commands",
+            "Bookkeeping": ["Books", "Calendar", "Corrections", "PageParts", "Lists"],
+            "PupilAccounts": ["Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves", "FamilyTransfers"],
+            "Purchases": ["Allowances", "Charging", "CashSales", "Failover", "Refunds"],
+            "Balances": ["Statement", "Staff", "ClassBalances"],
+            "FreeMeals": ["Recounts", "Subsidies"],
+            "PaidServices": [],
+            "Payments": ["BankTransfers", "PaymentOrders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],
+            "CashOffice": ["CashOuts", "Leavers", "Desk", "YearChange"],
+            "Certificates": [],
+            "MonthEnd": ["MealMonth", "Supplier", "Payouts", "Settlement"],
+            "Overviews": ["SchoolToday", "Waiting", "Export"],
+            "Commands": [],
         ],
         "Notifier": [
-            "PageParts", "Help", "Feed", "Audiences", "Notices", "Choices", "Ahead", "Reports", "Mailing",
-            "SignInLetters", "Alerts",
-            "Messages", "Announcements", "News", "Schools", "NewsPages", "Moves", "YearChange", "Home", "Digests",
-            "Consumers", "Commands",
+            "Activity": ["PageParts", "Feed", "Audiences", "Notices", "Choices", "Ahead", "Reports"],
+            "Help": [],
+            "Delivery": ["Mailing", "SignInLetters", "Alerts"],
+            "Correspondence": ["Messages", "Announcements"],
+            "SchoolNews": ["News", "Schools", "NewsPages"],
+            "Placement": ["Moves", "YearChange"],
+            "Overviews": ["Home", "Digests"],
+            "Consumers": [],
+            "Commands": [],
         ],
     ]
+
+    /// Each service's folders by their paths, from the lowest to the highest.
+    private static let orders: [String: [String]] = areas.mapValues { areas in
+        areas.flatMap { area, folders in folders.isEmpty ? [area] : folders.map { "\(area)/\($0)" } }
+    }
 
     /// A service's Swift files by their paths below its folder.
     private static func sources(of service: String) throws -> [String: [SwiftToken]] {
@@ -53,7 +88,7 @@ import Testing
         return Dictionary(uniqueKeysWithValues: files.map { (String($0.path.dropFirst(root.count)), $0.tokens) })
     }
 
-    private static func folder(of path: String) -> String? { path.firstIndex(of: "/").map { String(path[..<$0]) } }
+    private static func folder(of path: String, in order: [String]) -> String? { order.first { path.hasPrefix("\($0)/") } }
 
     /// Every use of a top-level type that a higher folder declares.
     ///
@@ -61,7 +96,7 @@ import Testing
     /// each of them starts the service.
     private static func upwardUses(in sources: [String: [SwiftToken]], order: [String]) -> [String] {
         func height(_ path: String) -> Int {
-            guard let folder = folder(of: path), folder != "Commands" else { return order.count }
+            guard let folder = folder(of: path, in: order), folder != "Commands" else { return order.count }
             return order.firstIndex(of: folder) ?? order.count
         }
         let files = sources.mapValues(TypeNames.init)
@@ -84,9 +119,20 @@ import Testing
     @Test("every folder has its place in the order, and the README lists them in it", arguments: SourceTree.services)
     func orderIsComplete(service: String) throws {
         let order = try #require(Self.orders[service])
-        expectEqual(Set(try Self.sources(of: service).keys.compactMap(Self.folder)), Set(order))
+        let inFolders = try Self.sources(of: service).keys.filter { $0.contains("/") }
+        expectEqual(Set(inFolders.map { Self.folder(of: $0, in: order) ?? $0 }), Set(order))
         let rows = try SourceTree.text("Services/\(service)/README.md").split(separator: "\n")
-        #expect(rows.compactMap { $0.prefixMatch(of: /\| `(\w+)\/` \|/).map { String($0.1) } } == order)
+        // A row names an area in its first cell and the area's folders in the others.
+        let listed = rows.filter { $0.prefixMatch(of: /\| `\w+\/` \|/) != nil }.flatMap { row in
+            let names = row.matches(of: /`(\w+)\/`/).map { String($0.1) }
+            return order.contains(names[0]) ? [names[0]] : names.dropFirst().map { "\(names[0])/\($0)" }
+        }
+        #expect(listed == order)
+    }
+
+    @Test("a service has at most 14 top-level folders", arguments: SourceTree.services) func fewAreas(service: String) {
+        let paths = SourceTree.files(in: "Services/\(service)", ending: "").map { $0.split(separator: "/") }
+        #expect(Set(paths.filter { $0.count > 3 }.map { $0[2] }).count <= 14)
     }
 
     @Test("commands and the service name each other, and no folder names either") func commandsStandWithTheService() {

@@ -5,7 +5,10 @@ import Testing
     @Test("«ё» is folded in one place in Swift, and in at most one helper for the statements of each module") func folding() throws {
         let files = try SwiftFile.product.get()
         // Stored logins and hashed code words keep their own form: `folded` also joins letters with accents, and they would stop matching.
-        let stored = ["Services/Identity/Fields/LoginName.swift", "Services/Journal/Supplementary/Certificates/CodeWord.swift"]
+        let stored = [
+            "Services/Identity/Records/Fields/LoginName.swift",
+            "Services/Journal/Extracurricular/Supplementary/Certificates/CodeWord.swift",
+        ]
         let places = files.flatMap { file in file.foldsInSwift.map { _ in file.path } }
         #expect(places == stored + ["Shared/Kernel/String+Folded.swift"])
         for files in Dictionary(grouping: files, by: \.module).values {

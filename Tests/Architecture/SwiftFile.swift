@@ -15,7 +15,7 @@ struct SwiftFile {
         tokens = SwiftToken.all(in: source)
     }
 
-    /// `Ledger` for `Services/Ledger/Books/Account.swift`.
+    /// `Ledger` for `Services/Ledger/Bookkeeping/Books/Account.swift`.
     var module: String { path.split(separator: "/").dropFirst().first.map(String.init) ?? "" }
 
     /// The lines that read a statement into a tuple of more than four, give such a tuple a name, or use the position `.4` or a later one.

@@ -24,8 +24,8 @@ import Testing
         "Contracts": ["Kernel", "Events", "Messaging"],
     ]
     /// The folders of Journal that are modules over its core.
-    static let overJournalCore = ["Courses", "Portfolio", "Quizzes", "Supplementary"]
-    static let journalModules = Set(["Journal", "JournalCore"] + overJournalCore.map { "Journal\($0)" })
+    static let overJournalCore = ["Extracurricular/Courses", "Extracurricular/Portfolio", "Quizzes", "Extracurricular/Supplementary"]
+    static let journalModules = Set(["Journal", "JournalCore"] + overJournalCore.map { "Journal\($0.trimmingPrefix("Extracurricular/"))" })
     static let serviceModules = journalModules.union(SourceTree.services)
     static let ours = serviceModules.union(allowed.keys)
 
@@ -34,7 +34,7 @@ import Testing
     static let importers = [
         "CEpoll": "Shared/Executors/", "CLibPQ": "Shared/Postgres/", "CRabbitMQ": "Shared/RabbitMQ/", "CGettextPO": "Shared/Web/",
         "CBrokerTLS": "Shared/RabbitMQ/",
-        "CCurl": "Shared/Curl/ Shared/Mail/", "CArgon2": "Services/Identity/ Services/Journal/Supplementary/",
+        "CCurl": "Shared/Curl/ Shared/Mail/", "CArgon2": "Services/Identity/ Services/Journal/Extracurricular/Supplementary/",
         "COpenSSL": "Services/Identity/", "CQREncode": "Shared/Web/", "CPango": "Shared/Paper/",
         "CXLSXWriter": "Shared/Spreadsheet/", "CZip": "Shared/Tables/ Tests/Fuzzing/", "CExpat": "Shared/Tables/",
     ]
@@ -42,16 +42,16 @@ import Testing
     /// Rules without input and output. A file joins the list when it is written; it never leaves it.
     static let rules = [
         "Shared/Directory/Entitlement.swift",
-        "Services/Access/Passages/WayThrough.swift",
-        "Services/Access/Passages/DeviceClock.swift",
-        "Services/Journal/Supplementary/Contracts/StudyTerm.swift",
+        "Services/Access/Turnstiles/Passages/WayThrough.swift",
+        "Services/Access/Turnstiles/Passages/DeviceClock.swift",
+        "Services/Journal/Extracurricular/Supplementary/Contracts/StudyTerm.swift",
         "Shared/Events/Ledger+CertificateTerms.swift",
-        "Services/Ledger/Refunds/Refund.swift",
-        "Services/Ledger/Subsidies/Subsidy.swift",
+        "Services/Ledger/Purchases/Refunds/Refund.swift",
+        "Services/Ledger/FreeMeals/Subsidies/Subsidy.swift",
         "Services/Ledger/Certificates/Funding/FundingDecision.swift",
         "Shared/Events/ContractPrice.swift",
-        "Services/Identity/Gosuslugi/Snils.swift",
-        "Services/Identity/Gosuslugi/PortalAdmission.swift",
+        "Services/Identity/Accounts/Gosuslugi/Snils.swift",
+        "Services/Identity/Accounts/Gosuslugi/PortalAdmission.swift",
     ]
 
     @Test("no service imports another", arguments: SourceTree.services) func servicesAreStrangers(_ service: String) throws {

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-SOURCE = Path(__file__).parent / "../../Services/Ledger/Charging/PostCharge.swift"
+SOURCE = Path(__file__).parent / "../../Services/Ledger/Purchases/Charging/PostCharge.swift"
 
 # The columns of what it answers.
 ANSWER = "business_on, decided_at, id, version, school_id, number, balance, daily_limit, spent_today, today, low_below"

@@ -33,7 +33,7 @@ import Web
             for match in file.text.matches(of: /trn\([^,]+, "([^"]+)"/) { #expect(pages.catalogue.hasPlural(String(match.output.1))) }
         }
         // What is said of lines in the school's lists.
-        let folders = ["Roster/", "Certificates/", "AlphabeticalBook/", "YearChange/"]
+        let folders = ["Enrolment/Roster/", "Parents/Certificates/", "Paperwork/AlphabeticalBook/", "YearChange/"]
         for file in try Self.files(".swift") where folders.contains(where: file.path.hasPrefix) {
             texts += file.text.matches(of: /(?:\.refused|LineRefused|Sentence|refused)\(\s*"([^"\\]+)"|otherNumber = "([^"]+)"/)
                 .compactMap { ($0.output.1 ?? $0.output.2).map(String.init) }
