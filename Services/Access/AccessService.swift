@@ -79,19 +79,14 @@ import Web
     }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
+        let context = JobContext(parts)
         var work: [any ServiceLifecycle.Service] = [
-            ListenForChanges(GateNews.passagesHeard, parts.database), DeleteOldLists(parts.database, logger: parts.logger),
+            ListenForChanges(GateNews.passagesHeard, parts.database), DeleteOldLists(context: context),
             AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
-            NoticeSilentDevices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SweepWaitingCards(database: parts.database, logger: parts.logger),
-            NoteUptime(database: parts.database, logger: parts.logger),
-            ReviewDeviceMessages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            RemindOfBooks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            EndTemporaryCards(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SendLists(database: parts.database, post: GatePost(parts), logger: parts.logger),
-            ModeReplies(owed: owedReplies, database: parts.database, post: GatePost(parts), logger: parts.logger),
-            EraseVisitors(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SweepGateRecords(parts), MeasureDevices(database: parts.database, logger: parts.logger),
+            NoticeSilentDevices(context: context), SweepWaitingCards(context: context), NoteUptime(context: context),
+            ReviewDeviceMessages(context: context), RemindOfBooks(context: context), EndTemporaryCards(context: context),
+            SendLists(context: context, post: GatePost(parts)), ModeReplies(context: context, owed: owedReplies, post: GatePost(parts)),
+            EraseVisitors(context: context), SweepGateRecords(parts), MeasureDevices(context: context),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
         // The last to start is the first to stop: no new calls of controllers.

@@ -94,18 +94,13 @@ import Web
     }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
-        [
+        let context = JobContext(parts)
+        return [
             ListenForChanges(CanteenNews.salesEnded, parts.database), ListenForChanges(CanteenNews.ordersChanged, parts.database),
-            MeasureSales(database: parts.database, logger: parts.logger),
-            GivingUpForgotten(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ReturnDoubleCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ChargeFreedMeals(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            WarnOfEndingDocuments(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SweepMealDocuments(parts),
-            PublishNewYearMeals(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            CompareSales(database: parts.database, outbox: parts.outbox, zone: parts.zone, logger: parts.logger),
-            RemindOfMenu(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            DeleteOldLists(parts.database, logger: parts.logger),
+            MeasureSales(context: context), GivingUpForgotten(context: context), ReturnDoubleCharges(context: context),
+            ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
+            PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
+            DeleteOldLists(context: context),
         ]
     }
 

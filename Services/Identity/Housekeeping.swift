@@ -1,23 +1,19 @@
 import Foundation
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// What is due by the clock: signing keys made, renewed and retired in time; grants whose term is over; old sessions, counters and
 /// looks forgotten; people who asked for it forgotten too.
-struct Housekeeping: RepeatedWork {
+struct Housekeeping: ScheduledJob {
     static let name = "housekeeping"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(900) }
 
     /// - Returns: how many people were forgotten.
-    func round() async throws -> Int {
-        let now = Date()
-        return try await Round.run(in: database) { round in
+    func round(at now: Date) async throws -> Int {
+        try await Round.run(in: database) { round in
             try await round.attempt("signing keys") {
                 try await SigningKeys(database, outbox).renew(now: now)
                 return 0

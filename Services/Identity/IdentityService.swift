@@ -106,12 +106,10 @@ import Web
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
-        [
-            DueYearChanges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            Housekeeping(database: parts.database, outbox: parts.outbox, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
-            DueOrders(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishPersonalFiles(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishStoredCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
+        let context = JobContext(parts)
+        return [
+            DueYearChanges(context: context), Housekeeping(context: context), DeleteOldLists(context: context),
+            DueOrders(context: context), PublishPersonalFiles(context: context), PublishStoredCertificates(context: context),
         ]
     }
 

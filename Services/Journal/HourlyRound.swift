@@ -2,21 +2,16 @@ import Directory
 import Foundation
 import JournalCore
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// The hourly work of every school: updates groups from the timetable, announces new class days, applies imported lines that waited for
 /// their pupil, sends reminders of owed marks, and forgets old presses of the keypad.
-struct HourlyRound: RepeatedWork {
+struct HourlyRound: ScheduledJob {
     static let name = "class days and waiting lines"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause = Duration.seconds(3600)
-
-    func round() async throws -> Int { try await round(at: Date()) }
 
     /// - Returns: how many class days were announced anew.
     @discardableResult

@@ -58,22 +58,13 @@ import Web
     static let republications = JournalStates.all
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
-        [
-            HourlyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            DiscrepancyRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TypedCertificateRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ArchiveRound(database: parts.database, pages: parts.pages, logger: parts.logger),
-            StandingRound(database: parts.database, logger: parts.logger),
-            PublishAverages(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            SumMarks(database: parts.database, logger: parts.logger),
-            WarnOfTermRisks(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ReminderRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishYearResults(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            CloseOldYears(database: parts.database, logger: parts.logger),
-            CourseRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ExportRound(database: parts.database, logger: parts.logger),
-            ContractRound(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            DeleteOldLists(parts.database, logger: parts.logger),
+        let context = JobContext(parts)
+        return [
+            HourlyRound(context: context), DiscrepancyRound(context: context), TypedCertificateRound(context: context),
+            ArchiveRound(context: context, pages: parts.pages), StandingRound(context: context), PublishAverages(context: context),
+            SumMarks(context: context), WarnOfTermRisks(context: context), ReminderRound(context: context),
+            PublishYearResults(context: context), CloseOldYears(context: context), CourseRound(context: context),
+            ExportRound(context: context), ContractRound(context: context), DeleteOldLists(context: context),
         ]
     }
 

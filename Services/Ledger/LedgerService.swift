@@ -26,8 +26,7 @@ import Web
 
     /// A faulty configuration is named by ``ConfiguredAcquirer/check(_:)`` and in the log.
     static func watchShops(_ parts: Parts) -> WatchShops {
-        WatchShops(
-            database: parts.database, shops: try? ConfiguredAcquirer.shops(parts.configuration), logger: parts.logger)
+        WatchShops(context: JobContext(parts), shops: try? ConfiguredAcquirer.shops(parts.configuration))
     }
 
     static func concerns(_ parts: Parts) -> [ReadinessCheck] { [WatchStandbys.check(parts.database)] }
@@ -81,19 +80,13 @@ import Web
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
+        let context = JobContext(parts)
         let work: [any ServiceLifecycle.Service] = [
-            RollUpOrganisations(database: parts.database, logger: parts.logger),
-            AccrueSubsidies(database: parts.database, logger: parts.logger),
-            ChargeSubscriptions(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishNewYearServices(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishCertificates(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PayContracts(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishBookedDays(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            PublishMealMonths(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            ListBookedCharges(database: parts.database, outbox: parts.outbox, logger: parts.logger),
-            TendRegisters(database: parts.database, logger: parts.logger), watchShops(parts),
-            VerifyNightly(database: parts.database, zone: parts.zone, logger: parts.logger),
-            WatchStandbys(database: parts.database, logger: parts.logger), DeleteOldLists(parts.database, logger: parts.logger),
+            RollUpOrganisations(context: context), AccrueSubsidies(context: context), ChargeSubscriptions(context: context),
+            PublishNewYearServices(context: context), PublishCertificates(context: context), PayContracts(context: context),
+            PublishBookedDays(context: context), PublishMealMonths(context: context), ListBookedCharges(context: context),
+            TendRegisters(context: context), watchShops(parts), VerifyNightly(context: context, zone: parts.zone),
+            WatchStandbys(context: context), DeleteOldLists(context: context),
         ]
         return work + cardWork(parts)
     }
@@ -104,7 +97,7 @@ import Web
             AskAboutPayments(settle: settle, logger: parts.logger),
             TopUpAutomatically(settle: settle, logger: parts.logger),
             CompareWithAcquirer(settle: settle, zone: parts.zone, logger: parts.logger),
-            OffsetAdvances(database: parts.database, shops: settle.shops, logger: parts.logger),
+            OffsetAdvances(context: JobContext(parts), shops: settle.shops),
         ]
     }
 

@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 import Web
@@ -9,18 +8,15 @@ import Web
 /// The scheduled job that moves e-mails from the previous version's tables into the queue, keeping their Message-IDs.
 ///
 /// An old instance may still run while new ones start, so an e-mail is moved only once its claim has ended.
-struct LettersOfBefore: RepeatedWork {
+struct LettersOfBefore: ScheduledJob {
     static let name = "letters of the version before"
 
-    let database: Database
+    let context: JobContext
     let access: AccessLetters
-    let logger: Logger
     var pause: Duration { .seconds(30) }
 
-    func round() async throws -> Int { try await takeOver(at: Date()) }
-
     /// - Returns: how many letters were taken over.
-    func takeOver(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let access = access
         return try await database.transaction { tx in
             try Self.digests(at: now, in: tx) + Self.accessLetters(access, at: now, in: tx)

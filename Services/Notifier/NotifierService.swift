@@ -34,14 +34,12 @@ import Web
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
+        let context = JobContext(parts)
         var work: [any ServiceLifecycle.Service] = [
-            ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(database: parts.database, logger: parts.logger),
-            SettleEvenings(parts),
-            SendPings(parts), SendErrands(parts), CountDownProlongations(database: parts.database, logger: parts.logger),
-            CountDownNominals(database: parts.database, logger: parts.logger), SweepNotices(parts),
-            TellOfUnusualDays(database: parts.database, logger: parts.logger), TellOfNewYear(parts),
-            FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
-            SweepPolls(database: parts.database, logger: parts.logger),
+            ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(context: context), SettleEvenings(parts), SendPings(parts),
+            SendErrands(parts), CountDownProlongations(context: context), CountDownNominals(context: context), SweepNotices(parts),
+            TellOfUnusualDays(context: context), TellOfNewYear(parts), FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
+            SweepPolls(context: context),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.
@@ -49,9 +47,9 @@ import Web
             let access = AccessLetters(pages: parts.pages, zone: parts.zone)
             work += [
                 DigestWorker(digests: Digests(pages: parts.pages, publicAddress: parts.publicAddress), delivery: evening),
-                UrgentLetters(delivery: urgent), MeasureLetters(database: parts.database, logger: parts.logger, quota: evening.quota),
-                SendAlerts(database: parts.database, pages: parts.pages, publicAddress: parts.publicAddress, logger: parts.logger),
-                LettersOfBefore(database: parts.database, access: access, logger: parts.logger),
+                UrgentLetters(delivery: urgent), MeasureLetters(context: context, quota: evening.quota),
+                SendAlerts(context: context, pages: parts.pages, publicAddress: parts.publicAddress),
+                LettersOfBefore(context: context, access: access),
             ]
         } else {
             parts.logger.notice("no mail server is configured (mail.url): no letters are sent")

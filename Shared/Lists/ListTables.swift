@@ -1,6 +1,5 @@
 public import Directory
 import Foundation
-public import Logging
 public import Postgres
 public import Service
 
@@ -14,20 +13,15 @@ public enum ListTables {
 }
 
 /// Deletes uploads after a day, or after the longer time for which their endpoint keeps them.
-public struct DeleteOldLists: RepeatedWork {
+public struct DeleteOldLists: ScheduledJob {
     public static let name = "old lists forgotten"
 
-    let database: Database
-    public let logger: Logger
+    public let context: JobContext
     public var pause: Duration { .seconds(3600) }
 
-    public init(_ database: Database, logger: Logger) {
-        self.database = database
-        self.logger = logger
-    }
+    public init(context: JobContext) { self.context = context }
 
-    public func round() async throws -> Int {
-        let now = Date()
+    public func round(at now: Date) async throws -> Int {
         let end = now - ImportEndpoint.usualLife
         _ = try await database.execute("delete from list_loading where seen_at < \(end)")
         return try await database.execute(

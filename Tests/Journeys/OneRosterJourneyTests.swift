@@ -6,6 +6,7 @@ import Lists
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Tables
 import Testing
@@ -73,7 +74,7 @@ import Testing
             try await journal.database.transaction {
                 try Journal.SchoolExport.ask(school, year: year, withMarks: withMarks, by: .v7(), at: now, in: $0)
             }
-            try await ExportRound(database: journal.database, logger: Logger(label: "test")).round(at: now)
+            try await ExportRound(context: JobContext(journal.database, Outbox(service: "test"))).round(at: now)
             return try await journal.database.read { tx in
                 try Journal.SchoolExport.of(school, at: now, in: tx)?.content(of: .oneRoster, in: tx) ?? Data()
             }

@@ -1,7 +1,9 @@
 import Foundation
 import Kernel
 import Logging
+import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 import Web
@@ -55,7 +57,7 @@ import Web
                     now: now - upload.age, until: upload.until, in: tx)
             }
         }
-        try await expectEqual(DeleteOldLists(database, logger: Logger(label: "test")).round(), 2)
+        try await expectEqual(DeleteOldLists(context: JobContext(database, Outbox(service: "test"))).round(), 2)
         let kept = try await database.rows("select file_name from brought_list order by 1", as: String.self)
         #expect(kept == ["fresh", "waiting"])
     }

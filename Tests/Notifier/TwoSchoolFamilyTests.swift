@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -89,7 +90,7 @@ import Testing
                 try PlanAlerts.plan(notices, at: noon, in: tx)
             }
             let alerts = SendAlerts(
-                database: school.database, pages: pages, publicAddress: "https://school.test", logger: Logger(label: "test"))
+                context: JobContext(school.database, Outbox(service: "test")), pages: pages, publicAddress: "https://school.test")
             try await expectEqual(alerts.send(at: noon + 120).letters, applied.count)
             let digests = Digests(pages: pages, publicAddress: "https://school.test", lag: -5)
             let evening = max(Date(), SchoolZone.moscow.date(today, TimeOfDay(hour: 23, minute: 0) ?? .midnight))

@@ -10,9 +10,6 @@ import Support
 @testable import Canteen
 @testable import Identity
 @testable import Journal
-@testable import JournalCore
-@testable import JournalCourses
-@testable import JournalSupplementary
 @testable import Ledger
 @testable import Notifier
 
@@ -45,32 +42,21 @@ enum ListedRounds {
         "a failed message is dropped, or waits by itself in the queue of letters": ["ModeReplies", "UrgentLetters"],
     ]
 
-    /// Runs one round of the work that the service itself starts, at ``now`` if it takes a time.
+    /// The jobs whose seeds are written for ``now``; the other seeds follow the clock.
+    private static let seededForNow: Set<String> = [
+        "RemindOfBooks", "RemindOfMenu", "WarnOfEndingDocuments", "DueOrders", "DueYearChanges", "ContractRound", "CourseRound",
+        "ExportRound", "PublishYearResults", "AccrueSubsidies", "ChargeSubscriptions", "PayContracts", "PublishBookedDays",
+        "PublishMealMonths", "TellOfUnusualDays", "SettleEvenings", "CountDownNominals", "CountDownProlongations",
+    ]
+
+    /// Runs one round of the work that the service itself starts.
     static func run(_ name: String, of service: any SchoolService.Type, _ parts: Parts) async throws -> Int {
-        let database = parts.database
         let work: Any? = try service.work(parts).first { "\(type(of: $0))" == name } ?? unconfigured(name, parts)
         return switch work {
-        case is SendGateModes: try await SendGateModes(database: database, logger: parts.logger) { _ in }.round()
+        case is SendGateModes: try await SendGateModes(context: JobContext(parts)) { _ in }.round()
         case is NoticeSilentDevices:
-            try await NoticeSilentDevices(database: database, outbox: parts.outbox, logger: parts.logger, startedAt: .distantPast).round()
-        case let work as RemindOfBooks: try await work.remind(at: now)
-        case let work as RemindOfMenu: try await work.remind(at: now)
-        case let work as WarnOfEndingDocuments: try await work.warn(at: now)
-        case let work as DueOrders: try await work.round(now: now)
-        case let work as DueYearChanges: try await work.run(at: now)
-        case let work as ContractRound: try await work.round(at: now)
-        case let work as CourseRound: try await work.round(at: now)
-        case let work as ExportRound: try await work.round(at: now)
-        case let work as PublishYearResults: try await work.round(at: now)
-        case is AccrueSubsidies: try await AccrueSubsidies.bringUpToDate(database, at: now)
-        case is ChargeSubscriptions: try await ChargeSubscriptions.bringUpToDate(database, parts.outbox, at: now)
-        case is PayContracts: try await PayContracts.bringUpToDate(database, parts.outbox, at: now)
-        case let work as PublishBookedDays: try await work.tell(at: now)
-        case let work as PublishMealMonths: try await work.tell(at: now)
-        case let work as TellOfUnusualDays: try await work.tell(at: now)
-        case let work as SettleEvenings: try await work.settle(at: now)
-        case let work as CountDownNominals: try await work.tell(at: now)
-        case let work as CountDownProlongations: try await work.remind(at: now)
+            try await NoticeSilentDevices(context: JobContext(parts), startedAt: .distantPast).round()
+        case let job as any ScheduledJob where seededForNow.contains(name): try await job.round(at: now)
         case let work as any RepeatedWork: try await work.round()
         default: throw NotReady("\(service.name) does not start \(name)")
         }
@@ -89,7 +75,7 @@ enum ListedRounds {
             return AskAboutPayments(settle: settle, logger: parts.logger)
         case "OffsetAdvances":
             let acquirer = YooKassa(address: "http://\(nobody)", shop: "1", secret: "x")
-            return OffsetAdvances(database: parts.database, shops: CardShops(only: acquirer), logger: parts.logger)
+            return OffsetAdvances(context: JobContext(parts), shops: CardShops(only: acquirer))
         case "DigestWorker":
             let mailer = Mailer(MailRelay(url: "smtp://\(nobody)", requiresTLS: false, connections: 1), logger: parts.logger)
             let delivery = LetterDelivery(
@@ -97,7 +83,7 @@ enum ListedRounds {
                 publicAddress: site,
                 logger: parts.logger)
             return DigestWorker(digests: Digests(pages: parts.pages, publicAddress: site), delivery: delivery)
-        case "SendAlerts": return SendAlerts(database: parts.database, pages: parts.pages, publicAddress: site, logger: parts.logger)
+        case "SendAlerts": return SendAlerts(context: JobContext(parts), pages: parts.pages, publicAddress: site)
         default: return nil
         }
     }

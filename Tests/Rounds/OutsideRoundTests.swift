@@ -1,6 +1,7 @@
 import Foundation
 import Logging
 import Mail
+import Messaging
 import Postgres
 import Service
 import Support
@@ -47,7 +48,7 @@ import Testing
         defer { server.stop() }
         let mailbox = MailCollector(
             url: "pop3://127.0.0.1:\(server.port)", user: "returned@school.test", password: "right horse", requiresTLS: false)
-        let returned = CollectReturned(database: database, mailbox: mailbox, logger: logger)
+        let returned = CollectReturned(context: JobContext(database, Outbox(service: "test"), logger: logger), mailbox: mailbox)
         try await RoundSeed.write("", in: database)
         try await RoundSeed.poison("unclear_return", in: database)
         await #expect(throws: ItemsFailed.self) { try await returned.collect() }

@@ -49,8 +49,7 @@ private struct Copy {
     func republish() async throws -> Int {
         let states = Republication.of(PupilChanged.self) { _, _, _ in [.example] }
         return try await RepublishStates(
-            republications: [states], copyID: watch.copyID, database: database, outbox: outbox, logger: log.logger
-        ).round()
+            context: JobContext(database, outbox, logger: log.logger), republications: [states], copyID: watch.copyID).round()
     }
 }
 

@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -9,18 +8,14 @@ import Service
 /// Applies each scheduled change of year when its school's day has come. The lock of its row makes that once, however many copies run.
 ///
 /// Until that day it lets the plan follow the pupils who come, leave or move in other ways, and the class teachers.
-struct DueYearChanges: RepeatedWork {
+struct DueYearChanges: ScheduledJob {
     static let name = "changes of year"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(10) }
 
-    func round() async throws -> Int { try await run(at: Date()) }
-
     /// - Returns: how many were applied.
-    func run(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let applied: Int = try await apply(at: now)
         try await follow(at: now)
         return applied

@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Metrics
 import Postgres
@@ -12,14 +11,12 @@ import Service
 /// Looks a few times an hour, so that a month begins soon after half past midnight wherever the school is, and money that has come is found
 /// soon. Copies may look at once and be killed anywhere: a period of a child's service is owed once and paid once, by the row of the
 /// account and unique keys. A month in which nobody looked is not charged afterwards.
-struct ChargeSubscriptions: RepeatedWork {
+struct ChargeSubscriptions: ScheduledJob {
     static let name = "paid services"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause = Duration.seconds(300)
 
-    func round() async throws -> Int { try await Self.bringUpToDate(database, outbox, at: Date()) }
+    func round(at now: Date) async throws -> Int { try await Self.bringUpToDate(database, outbox, at: now) }
 
     /// Everything that is due at a moment, each in a transaction of its own.
     ///

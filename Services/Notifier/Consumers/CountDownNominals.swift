@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -11,20 +10,17 @@ import Service
 ///
 /// The digest says so six, three and one day before the month ends: on days 1, 4 and 6 of its last seven, as for a
 /// contract that can still be refused (BY-20).
-struct CountDownNominals: RepeatedWork {
+struct CountDownNominals: ScheduledJob {
     static let name = "nominals that shrink"
     private static let hours = 9..<20
     private static let portion = 500
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(900) }
-
-    func round() async throws -> Int { try await tell(at: Date()) }
 
     /// - Returns: of how many certificates parents were told.
     @discardableResult
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
@@ -10,7 +9,7 @@ import Service
 ///
 /// Such a contract takes effect by itself unless the family refuses it within seven days (SE-17). Where holidays lengthen
 /// that time, the later two reminders keep their distance from its end.
-struct CountDownProlongations: RepeatedWork {
+struct CountDownProlongations: ScheduledJob {
     static let name = "prolonged contracts"
     static let steps = [1, 4, 6]
     /// How far back a prolongation may still be open: the New Year holidays make its week up to 18 days long.
@@ -18,15 +17,12 @@ struct CountDownProlongations: RepeatedWork {
     /// The earliest hour for reminders: not at night, and in time for that day's digest.
     private static let firstHour = 9
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(900) }
-
-    func round() async throws -> Int { try await remind(at: Date()) }
 
     /// - Returns: of how many contracts parents were reminded.
     @discardableResult
-    func remind(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let due: SQL = "select child_id from notice where \(StoredFacts.isProlongation) and not ended"
         return try await Round.together("pupil", due: due, in: database) { try await remind(of: $0, at: now) }
     }

@@ -66,8 +66,8 @@ func serviceGroup<S: SchoolService>(
     let watch = DatabaseWatch(database: parts.database, outbox: parts.outbox, logger: parts.logger) { period, transaction, outbox in
         try S.afterLosing(period, in: transaction, outbox: outbox)
     }
-    let republishing = RepublishStates(
-        republications: S.republications, copyID: watch.copyID, database: parts.database, outbox: parts.outbox, logger: parts.logger)
+    let context = JobContext(parts)
+    let republishing = RepublishStates(context: context, republications: S.republications, copyID: watch.copyID)
     let catchingUp = CatchUpRound(parts, hearings: hearings, republications: S.republications) {
         loops.allSatisfy(\.loop.status.isConnected)
     }
@@ -85,12 +85,12 @@ func serviceGroup<S: SchoolService>(
     let looks = LookCarrier(parts.looks, database: parts.database, outbox: parts.outbox, logger: parts.logger)
     var services: [any ServiceLifecycle.Service] = [
         health, ClosingDatabase(database: parts.database), ClosingDatabase(database: heard), relay, looks,
-        SweepInbox(database: parts.database, logger: parts.logger), MeasureReadiness(checks: checks, logger: parts.logger),
+        SweepInbox(context: context), MeasureReadiness(checks: checks, logger: parts.logger),
     ]
     services += [watch, republishing, catchingUp]
     services += loops.map(\.loop)
     services += S.work(parts)
-    services.append(BackupMetrics(database: parts.database, logger: parts.logger))
+    services.append(BackupMetrics(context: context))
     services.append(pages)
     var configuration = ServiceGroupConfiguration(naming: services, signals: signals, logger: parts.logger)
     configuration.maximumGracefulShutdownDuration = .seconds(reader.int(forKey: "shutdown.seconds", default: 20))

@@ -6,18 +6,16 @@ import Postgres
 /// Republishes all of a service's states to all their readers once ``DatabaseWatch`` has made that due.
 ///
 /// One copy does it. Another starts again from the beginning when that one's heartbeat has stopped for half a minute.
-struct RepublishStates: RepeatedWork {
+struct RepublishStates: ScheduledJob {
     static let name = "states republished"
 
+    let context: JobContext
     let republications: [Republication]
     /// The id under which this instance writes its heartbeat.
     let copyID: UUID
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
     var pause: Duration { .seconds(2) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let claimed = try await database.rows(
             """
             update database_history h set republisher = \(copyID)

@@ -1,14 +1,12 @@
 import Foundation
-import Logging
 import Metrics
 import Postgres
 
 /// Exports metrics of the last backup and the last restore test, which run as separate processes and leave a row each.
-struct BackupMetrics: RepeatedWork {
+struct BackupMetrics: ScheduledJob {
     static let name = "backups reported"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
 
     /// The last result of a backup or restore test.
@@ -21,7 +19,7 @@ struct BackupMetrics: RepeatedWork {
         var durationSeconds: Double?
     }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let rows = try await database.records("select task, last_failed, succeeded_at, size_bytes, duration_seconds from backup_outcome") {
             let outcome = try Outcome(
                 lastFailed: $0["last_failed"], succeededAt: $0["succeeded_at"], sizeBytes: $0["size_bytes"],

@@ -1,14 +1,13 @@
-import Logging
+import Foundation
 import Messaging
 import Postgres
 
 /// Keeps the inbox from growing without end.
-struct SweepInbox: RepeatedWork {
+struct SweepInbox: ScheduledJob {
     static let name = "old messages forgotten"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(3600) }
 
-    func round() async throws -> Int { try await InboxSweeper(database).sweep() }
+    func round(at _: Date) async throws -> Int { try await InboxSweeper(database).sweep() }
 }

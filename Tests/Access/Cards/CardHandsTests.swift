@@ -93,8 +93,8 @@ import Testing
                 for step in steps { group.addTask { try await tests.take(step) } }
                 for try await _ in group {}
             }
-            let work = EndTemporaryCards(database: database, outbox: school.outbox, logger: Logger(label: "test"))
-            _ = try await work.end(at: school.now + TimeInterval(day * 86_400))
+            let work = EndTemporaryCards(context: JobContext(database, school.outbox))
+            _ = try await work.round(at: school.now + TimeInterval(day * 86_400))
             try await holds(on: school.today + day)
         }
     }
@@ -155,9 +155,9 @@ import Testing
             return Dictionary(cards.map { ($0.kind, $0.status) }, uniquingKeysWith: { first, _ in first })
         }
         try await expectEqual(statuses(), [.serviceCard: .suspended, .temporary: .active])
-        let work = EndTemporaryCards(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        try await expectEqual(work.end(at: school.now), 0)
-        try await expectEqual(work.end(at: school.now + 86_400), 1)
+        let work = EndTemporaryCards(context: JobContext(school.database, school.outbox))
+        try await expectEqual(work.round(at: school.now), 0)
+        try await expectEqual(work.round(at: school.now + 86_400), 1)
         try await expectEqual(statuses(), [.serviceCard: .active, .temporary: .ended])
         try await expectEqual(school.database.read { try SpareCard.held(by: masha, in: $0) }.map(\.isOpen), [false])
         // It is with Masha: nobody else gets it before she has brought it.

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -34,8 +35,8 @@ import Testing
         #expect(file.parts.flatMap(\.rows).map { $0["number"] } == ["A1"])
         try await database.transaction { try WhatIsKept.book.forget(leaver, in: $0) }
         try await expectEqual(database.rows("select number from waiting_card order by 1", as: String.self), ["A2", "A3"])
-        let sweeper = SweepWaitingCards(database: database, logger: Logger(label: "test"))
-        try await expectEqual(sweeper.sweep(at: now + 179 * 86_400), 0)
-        try await expectEqual(sweeper.sweep(at: now + 181 * 86_400), 2)
+        let sweeper = SweepWaitingCards(context: JobContext(database, Outbox(service: "test")))
+        try await expectEqual(sweeper.round(at: now + 179 * 86_400), 0)
+        try await expectEqual(sweeper.round(at: now + 181 * 86_400), 2)
     }
 }

@@ -135,7 +135,7 @@ import Testing
         try await expectEqual(refusals(), ["byGate 0", "earlyLeave 0", "earlyLeave 0", "unreadable nobody"])
         try await expectEqual(school.database.rows("select distinct fault from device_message", as: String.self), ["unreadableCard"])
         let parts = try await AccessService.parts(database: school.database)
-        _ = try await SweepGateRecords(parts).sweep(at: school.now + 91 * 86_400)
+        _ = try await SweepGateRecords(parts).round(at: school.now + 91 * 86_400)
         try await expectEqual(refusals(), [])
     }
 

@@ -150,7 +150,7 @@ import Testing
     {
         try await school.open()
         let book = try await school.book("Дубровский", copies: 2)
-        let work = RemindOfBooks(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let work = RemindOfBooks(context: JobContext(school.database, school.outbox))
         let loan = try await school.lend(.book(book), to: school.masha, until: school.today + 10)
         let back = try await school.lend(.book(book), to: school.pupils[1], until: school.today + 10)
         let counter = school.counter
@@ -159,9 +159,9 @@ import Testing
         var told: [Int: Int] = [:]
         for offset in 0...20 {
             // Nobody is woken by a book.
-            try await expectEqual(work.remind(at: SchoolZone.moscow.date(school.today + offset, .midnight)), 0)
+            try await expectEqual(work.round(at: SchoolZone.moscow.date(school.today + offset, .midnight)), 0)
             for _ in 1...2 {
-                let count = try await work.remind(at: SchoolZone.moscow.date(school.today + offset, noon))
+                let count = try await work.round(at: SchoolZone.moscow.date(school.today + offset, noon))
                 if count > 0 { told[offset, default: 0] += count }
             }
         }

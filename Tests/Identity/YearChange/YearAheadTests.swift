@@ -5,6 +5,7 @@ import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -14,7 +15,7 @@ import Testing
     let school: School = School(database: TestDatabase.current.database)
 
     private var round: DueYearChanges {
-        DueYearChanges(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        DueYearChanges(context: JobContext(school.database, school.outbox))
     }
 
     private func order(
@@ -59,18 +60,18 @@ import Testing
         let first: YearChangeChanged = try await turning.fact()
         try await expectEqual(coming(first.coming?.pupils), ["7Б-1": "8Б", "7Б-2": "8Б", "7Б-3": "8Б", "11А-1": "-"])
         try await expectEqual(coming(first.coming?.teachers), ["T7Б": "8Б"])
-        _ = try await round.run(at: turning.noon(turning.june))
+        _ = try await round.round(at: turning.noon(turning.june))
         try await expectEqual(turning.fact().version, first.version)
 
         try await turning.decide(.repeats, in: "7Б", 1...1)
         try await turning.announce(["1А": 1])
         try await order(.leaving, ["7Б-2"], reason: .familysWish, at: turning)
-        _ = try await round.run(at: turning.noon(turning.june))
+        _ = try await round.round(at: turning.noon(turning.june))
         let later: YearChangeChanged = try await turning.fact()
         try await expectEqual(coming(later.coming?.pupils), ["7Б-1": "7Б", "7Б-3": "8Б", "11А-1": "-", "N1А-1": "1А"])
         let known: ComingClasses? = try await school.database.read { try Directory.comingYear(at: turning.id, in: $0) }
         #expect(known?.classOfPupil.count == 3)
-        _ = try await round.run(at: turning.noon(turning.september))
+        _ = try await round.round(at: turning.noon(turning.september))
         try await expect(turning.fact().coming == nil)
     }
 
@@ -104,7 +105,7 @@ import Testing
 
         try await turning.confirm(on: turning.june)
         try await expectEqual(parents(of: child), mothers)
-        try await expectEqual(round.run(at: turning.noon(turning.september)), 1)
+        try await expectEqual(round.round(at: turning.noon(turning.september)), 1)
         let come: PupilChanged = try await told(of: child)
         #expect(come.since == turning.september && come.pastClasses == [] && come.accountNumber == awaited.accountNumber)
         try await turning.undo()
@@ -137,7 +138,7 @@ import Testing
             try await school.database.read { try CodeTrail.read(.schoolClass(first), now: now, in: $0) }.count
         }
         try await expectEqual(codes(), 0)
-        _ = try await round.run(at: turning.noon(turning.september))
+        _ = try await round.round(at: turning.noon(turning.september))
         try await expectEqual(codes(), 4)
     }
 
@@ -150,7 +151,7 @@ import Testing
         try await turning.confirm(on: turning.june)
         let expected: [String: String] = ["T8А": "9А", "T9Б": "10А", "T10А": "11А"]
         try await expectEqual(coming(turning.fact().coming?.teachers), expected)
-        _ = try await round.run(at: turning.noon(turning.september))
+        _ = try await round.round(at: turning.noon(turning.september))
         let led = try await school.database.rows(
             """
             select p.roster_number, c.grade || c.letter

@@ -4,6 +4,7 @@ import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -12,7 +13,7 @@ import Testing
 @Suite("The change of year", .database(School.migrations)) struct YearChangeTests {
     let school = School(database: TestDatabase.current.database)
 
-    private var round: DueYearChanges { DueYearChanges(database: school.database, outbox: school.outbox, logger: Logger(label: "test")) }
+    private var round: DueYearChanges { DueYearChanges(context: JobContext(school.database, school.outbox)) }
 
     @Test("MV-11, MV-12: 612 pupils become 616, on the school's day, once, and by statements whose number does not grow with them")
     func example() async throws {
@@ -33,13 +34,13 @@ import Testing
             numbers: ["promotion": "41", "graduation": "42"], signedOn: turning.june, council: SignedPaper(number: "7", day: turning.june))
         try await turning.confirm(on: turning.june, papers: papers)
         let midnight = SchoolZone.moscow.start(of: turning.september)
-        try await expectEqual(round.run(at: midnight - 1), 0)
+        try await expectEqual(round.round(at: midnight - 1), 0)
         try await expectEqual(turning.places(), before)
 
         let log = StatementLog()
         let applied = try await log.noting { [round] in
-            async let other = round.run(at: midnight)
-            return try await round.run(at: midnight) + other
+            async let other = round.round(at: midnight)
+            return try await round.round(at: midnight) + other
         }
         #expect(applied == 1)
         #expect(log.statements.count < 200)
@@ -96,7 +97,7 @@ import Testing
             try await turning.confirm(on: turning.september)
             let applied = try await turning.everything()
             try await turning.confirm(on: turning.september)
-            try await expectEqual(round.run(at: turning.noon(turning.september)), 0)
+            try await expectEqual(round.round(at: turning.noon(turning.september)), 0)
             try await expectEqual(turning.everything(), applied)
             #expect(times == 1 || applied == afterwards, "the same people come again")
             afterwards = applied
@@ -137,7 +138,7 @@ import Testing
         ]
         try await school.database.transaction { try Orders.write(lines, school.outbox, in: $0) }
         try await turning.hear(debts: ["7Б-4"], version: 2)
-        try await expectEqual(round.run(at: turning.noon(turning.september + 2)), 1)
+        try await expectEqual(round.round(at: turning.noon(turning.september + 2)), 1)
         let places = ["7Б-2": "8В", "7Б-3": "8Б", "7Б-4": "8Б", "7В-1": "8В", "8Б-1": "9Б", "N1А-1": "1А", "N1А-2": "7Б"]
         try await expectEqual(turning.places(), places)
         let late = try await school.id("7Б-4")
@@ -217,7 +218,7 @@ import Testing
         try await turning.confirm(on: turning.june)
         let withdrawal = WithdrawYearChange(school: turning.id, by: turning.curator, today: turning.june, now: turning.noon(turning.june))
         try await school.database.transaction { try withdrawal.run(in: $0, school.outbox) }
-        try await expectEqual(round.run(at: turning.noon(turning.september)), 0)
+        try await expectEqual(round.round(at: turning.noon(turning.september)), 0)
         try await expectEqual(turning.everything(), untouched)
 
         try await turning.confirm(on: turning.september)

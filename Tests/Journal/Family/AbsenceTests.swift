@@ -237,7 +237,7 @@ private func day(_ text: String) -> Day { Day(text)! }
             try await expectEqual(
                 biologist.post(school.lesson, ["cell-\(school.masha.text)": "н", "cell-\(school.egor.text)": "н"]).status,
                 .seeOther)
-            let round = DiscrepancyRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+            let round = DiscrepancyRound(context: JobContext(school.database, school.outbox))
             try await expectEqual(round.round(at: School.noon), 0)
             try await expectEqual(round.round(at: School.noon.addingTimeInterval(1800)), 0)
             let page = try await teacher.get(today).body

@@ -105,7 +105,7 @@ import Web
                     school: other, in: tx)
             }
             try await mark([pupil: "5"], of: theirClass, at: other)
-            let round = StandingRound(database: school.database, logger: Logger(label: "test"))
+            let round = StandingRound(context: JobContext(school.database, school.outbox))
             for _ in 1...2 { try await expectEqual(round.round(at: School.noon), 3) }
             figures = try await read()
             #expect(figures[1].value == "2 из 3" && figures[1].change == nil)

@@ -59,7 +59,7 @@ import Testing
 
     private func compare(_ six: SixServices) async throws {
         let canteen = six.member("canteen")
-        let work = CompareSales(database: canteen.database, outbox: canteen.outbox, zone: .moscow, logger: logger)
+        let work = CompareSales(context: JobContext(canteen.database, canteen.outbox, logger: logger), zone: .moscow)
         try await eventually("a comparison has ended") {
             _ = try await work.round()
             return try await canteen.database.rows(
@@ -103,9 +103,7 @@ import Testing
 
             try await rewind("ledger", to: before, watch, six)
             _ = try await RepublishStates(
-                republications: LedgerService.republications, copyID: watch.copyID, database: ledger.database, outbox: ledger.outbox,
-                logger: logger
-            ).round()
+                context: JobContext(ledger.database, ledger.outbox, logger: logger), republications: LedgerService.republications, copyID: watch.copyID).round()
             try await expectBalance(7_500, six)
             try await eventually { try await canteen.rows("select count(*) from known_allowance", as: Int.self) == [0] }
 

@@ -109,8 +109,8 @@ private struct PlayedHistory: Sendable {
     /// Ledger's job of every three minutes.
     private func sumUp() async throws {
         let parts: Parts = canteens.site.ledger
-        _ = try await PublishMealMonths(database: ledger, outbox: parts.outbox, logger: parts.logger)
-            .tell(at: canteens.site.now + 60)
+        _ = try await PublishMealMonths(context: JobContext(ledger, parts.outbox, logger: parts.logger))
+            .round(at: canteens.site.now + 60)
         try await canteens.site.deliver()
     }
 

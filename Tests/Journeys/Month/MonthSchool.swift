@@ -225,8 +225,8 @@ struct MonthSchool: Sendable {
     /// Lets Ledger publish its sums a minute from now.
     @discardableResult
     func sumUp() async throws -> Int {
-        let work = PublishMealMonths(database: site.ledger.database, outbox: site.ledger.outbox, logger: site.ledger.logger)
-        let count = try await work.tell(at: site.now + 60)
+        let work = PublishMealMonths(context: JobContext(site.ledger.database, site.ledger.outbox, logger: site.ledger.logger))
+        let count = try await work.round(at: site.now + 60)
         try await site.deliver()
         return count
     }

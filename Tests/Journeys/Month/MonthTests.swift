@@ -272,7 +272,7 @@ import Testing
             try await school.close("2026-10", accountant)
             let sweeper = SweepMealDocuments(try await CanteenService.parts(database: school.site.canteen.database))
             for (days, isKept) in [(2199.0, true), (2200, false)] {
-                _ = try await sweeper.sweep(at: school.site.now + days * 86_400)
+                _ = try await sweeper.round(at: school.site.now + days * 86_400)
                 let page = try await accountant.get(list).body
                 #expect(page.contains("Больница") == isKept && page.contains("Приказ 17") == isKept)
                 try await expectEqual(accountant.monthPage(list, as: MonthPages.Compensation.self).total, 16 * 16_804)

@@ -94,7 +94,7 @@ private struct Week {
         }
         try await school.deliver()
         let canteen = school.canteen
-        _ = try await ReturnDoubleCharges(database: canteen.database, outbox: canteen.outbox, logger: canteen.logger).round()
+        _ = try await ReturnDoubleCharges(context: JobContext(canteen.database, canteen.outbox, logger: canteen.logger)).round()
         try await school.deliver()
     }
 

@@ -109,7 +109,7 @@ import Testing
     func told() async throws {
         try await school.open()
         let (child, place, database, outbox, now) = (school.masha, school.school, school.database, school.outbox, school.now)
-        let round = PublishCertificates(database: database, outbox: outbox, logger: Logger(label: "test"))
+        let round = PublishCertificates(context: JobContext(database, outbox))
         func enter(_ year: Int, _ roubles: Int64) async throws {
             let certificate = EnterCertificate(
                 child: child, school: place, year: year, number: "0512345678", nominal: Money(roubles: roubles), programmes: 2,
@@ -125,10 +125,10 @@ import Testing
         try await look()
         let cap = NoteCap(school: place, year: 2026, isReached: true, by: .v7())
         try await database.transaction { try cap.run(in: $0, outbox, at: now) }
-        try await round.tell(at: now)
+        try await round.round(at: now)
         try await look()
         try await enter(2027, 9_000)
-        try await round.tell(at: now + 45 * 86_400)
+        try await round.round(at: now + 45 * 86_400)
         try await look()
         #expect(states.map(\.nominal) == [12_000, 10_000, 10_000, 9_000].map { Money(roubles: $0) })
         #expect(states.map(\.isUsable) == [true, true, false, true] && states.map(\.year) == [2026, 2026, 2026, 2027])

@@ -5,6 +5,7 @@ import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 
 @testable import Ledger
 
@@ -63,8 +64,8 @@ struct RegisterOfTests {
 
     @discardableResult
     func round(daysLater: Double = 0) async throws -> Int {
-        try await PublishCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-            .tell(at: school.now + daysLater * 86_400)
+        try await PublishCertificates(context: JobContext(school.database, school.outbox))
+            .round(at: school.now + daysLater * 86_400)
     }
 
     private struct Body<E: Event>: Decodable { let data: E }

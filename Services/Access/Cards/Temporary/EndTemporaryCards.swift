@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,18 +9,14 @@ import Service
 /// A scheduled job that ends expired temporary cards, so that their holders' own cards open doors again (D-11).
 ///
 /// A temporary card is shown as outstanding until it is back at the school.
-struct EndTemporaryCards: RepeatedWork {
+struct EndTemporaryCards: ScheduledJob {
     static let name = "temporary cards"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(300) }
 
-    func round() async throws -> Int { try await end(at: Date()) }
-
     /// - Returns: how many cards have ended.
-    func end(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let outbox = outbox
         let schools = try await database.rows(
             "select distinct s.school_id from spare_card s join card c on c.id = s.card_id where c.status = 'active'", as: UUID.self)

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -27,18 +26,14 @@ enum VisitorTerm {
 }
 
 /// A job that closes past days' visits with no recorded exit, and erases visitors after the school's retention period.
-struct EraseVisitors: RepeatedWork {
+struct EraseVisitors: ScheduledJob {
     static let name = "visitors of the past"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(3600) }
 
-    func round() async throws -> Int { try await forget(at: Date()) }
-
     /// - Returns: how many visits ended and how many visitors were forgotten.
-    func forget(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let outbox = outbox

@@ -1,28 +1,23 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// A job that reminds a family three days before a book is due and three days after; each once, in daytime.
-struct RemindOfBooks: RepeatedWork {
+struct RemindOfBooks: ScheduledJob {
     static let name = "books that are due"
     /// How many days before and after the due date the reminders go out.
     static let days = 3
     private static let hours = 9..<20
     private static let portion = 500
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(900) }
 
-    func round() async throws -> Int { try await remind(at: Date()) }
-
     /// Publishes the reminders that are due, and returns how many.
-    func remind(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             guard Self.hours.contains(school.zone.timeOfDay(of: now).hour) else { return 0 }

@@ -1,12 +1,11 @@
 import Configuration
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
 /// Deletes permissions to leave early after their term, and the copies of past lessons, notes of absence and trips.
-struct SweepEarlyLeave: RepeatedWork {
+struct SweepEarlyLeave: ScheduledJob {
     static let name = "old permissions to leave early"
 
     static let term = RetentionTerm(
@@ -14,21 +13,17 @@ struct SweepEarlyLeave: RepeatedWork {
     /// How many days past lessons and notes are stored: Journal publishes changes of the last six days.
     private static let copyDays = 8
 
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(3600) }
-    private let database: Database
     private let permissionDays: Int?
 
     init(_ parts: Parts) {
-        database = parts.database
-        logger = parts.logger
+        context = JobContext(parts)
         permissionDays = Self.term.days(in: parts.configuration)
     }
 
-    func round() async throws -> Int { try await sweep(at: Date()) }
-
     /// - Returns: how many rows were deleted.
-    func sweep(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         // Every term is longer than the difference between two schools' clocks.
         let today = SchoolZone.moscow.day(of: now)
         var count = try await database.execute("delete from class_hours where day < \(today - Self.copyDays)")

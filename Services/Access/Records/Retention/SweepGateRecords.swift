@@ -2,13 +2,12 @@ import Configuration
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
 /// Deletes raw readings, readings with refusals, and passages with their corrections when they are past their terms. Who is inside is a
 /// table of its own, and stays.
-struct SweepGateRecords: RepeatedWork {
+struct SweepGateRecords: ScheduledJob {
     static let name = "old readings and passages"
 
     /// The retention of raw messages; the minimum covers the day for which the guard's page shows unreadable ones.
@@ -22,17 +21,15 @@ struct SweepGateRecords: RepeatedWork {
 
     static let settings = [rawReadings, readings, passages].map(\.setting)
 
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(600) }
-    private let database: Database
     private let batches: BatchDeletion
     private let rawReadingDays: Int?
     private let readingDays: Int?
     private let passageDays: Int?
 
     init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
-        database = parts.database
-        logger = parts.logger
+        context = JobContext(parts)
         self.batches = batches
         rawReadingDays = Self.rawReadings.days(in: parts.configuration)
         // Erasing a person finds his cards in raw readings by his readings, so these must not go first.
@@ -40,10 +37,8 @@ struct SweepGateRecords: RepeatedWork {
         passageDays = Self.passages.days(in: parts.configuration)
     }
 
-    func round() async throws -> Int { try await sweep(at: Date()) }
-
     /// - Returns: how many rows were deleted.
-    func sweep(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let schools = try await database.rows("select distinct school_id from device", as: UUID.self)
         return try await Round.run(in: database) { round in
             // One item: readings must not go before their raw readings.

@@ -1,11 +1,10 @@
 import Foundation
-import Logging
 import Postgres
 import Service
 import Synchronization
 
 /// Answers each status with the school's mode. A reply that is lost is not repeated: the next status gets one.
-struct ModeReplies: RepeatedWork {
+struct ModeReplies: ScheduledJob {
     static let name = "replies to gates"
 
     /// The gates whose statuses this instance has consumed and not answered yet.
@@ -21,13 +20,12 @@ struct ModeReplies: RepeatedWork {
         func take() -> [Device] { gates.withLock { Array(exchange(&$0, with: [:]).values) } }
     }
 
+    let context: JobContext
     let owed: Owed
-    let database: Database
     let post: GatePost
-    let logger: Logger
     var pause: Duration { .seconds(30) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let gates = owed.take()
         guard !gates.isEmpty else { return 0 }
         let schools = Set(gates.map(\.schoolID))

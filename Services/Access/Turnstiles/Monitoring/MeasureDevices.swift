@@ -6,14 +6,13 @@ import Postgres
 import Service
 
 /// A job that exports each device's metrics: its school, whether it is in service, and its last message's time.
-struct MeasureDevices: RepeatedWork {
+struct MeasureDevices: ScheduledJob {
     static let name = "devices measured"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let report = ReadingReport(logger: logger)
         for device in try await database.read({ try Device.all(in: $0) }) where device.id != Device.desk(of: device.schoolID) {
             let labels = [("device", device.name), ("school", device.schoolID.text)]

@@ -1,23 +1,19 @@
 import Foundation
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// Looks for devices that have fallen silent.
-struct NoticeSilentDevices: RepeatedWork {
+struct NoticeSilentDevices: ScheduledJob {
     static let name = "silent devices"
     /// How long the job waits after a start, since devices' messages may still be queued at the broker.
     private static let catchingUp: TimeInterval = 240
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(300) }
     var startedAt = Date()
 
-    func round() async throws -> Int {
-        let now = Date()
+    func round(at now: Date) async throws -> Int {
         guard now > startedAt + Self.catchingUp else { return 0 }
         return try await Round.together("device", due: "select id from device where not ended", in: database) { devices in
             try await database.transaction { [outbox] in try Silence.begin(at: now, of: devices, in: $0, outbox: outbox) }
@@ -26,17 +22,15 @@ struct NoticeSilentDevices: RepeatedWork {
 }
 
 /// Ends the silences of devices that speak again, and sweeps their last messages.
-struct ReviewDeviceMessages: RepeatedWork {
+struct ReviewDeviceMessages: ScheduledJob {
     static let name = "last messages of devices"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
 
-    func round() async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         try await Round.run(in: database) { round in
-            try await round.step("old messages") { try DeviceMessage.sweep(at: Date(), in: $0) }
+            try await round.step("old messages") { try DeviceMessage.sweep(at: now, in: $0) }
             try await round.together("device", due: "select device_id from device_silence where not ended") { devices in
                 try await database.transaction { [outbox] in try Silence.end(of: devices, in: $0, outbox: outbox) }
             }

@@ -1,5 +1,4 @@
 import Foundation
-import Logging
 import Postgres
 import Service
 
@@ -49,15 +48,14 @@ struct Outage: Equatable {
 }
 
 /// A job that records Access's heartbeat, by which an outage is detected afterwards.
-struct NoteUptime: RepeatedWork {
+struct NoteUptime: ScheduledJob {
     static let name = "uptime"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(30) }
 
-    func round() async throws -> Int {
-        try await database.transaction(.readCommitted) { try Outage.noteRunning(at: Date(), in: $0) }
+    func round(at now: Date) async throws -> Int {
+        try await database.transaction(.readCommitted) { try Outage.noteRunning(at: now, in: $0) }
         return 0
     }
 }

@@ -10,28 +10,24 @@ import Service
 /// Deletes free-meal documents past retention and blanks documents and reasons in old compensation lists.
 ///
 /// The sums are kept.
-struct SweepMealDocuments: RepeatedWork {
+struct SweepMealDocuments: ScheduledJob {
     static let name = "old documents of free meals"
 
     /// The default covers the rest of an accounting year and five more.
     static let term = RetentionTerm(
         "retention.mealDocumentDays", of: "documents of free meals, after their last day", defaultDays: 2200, minimumDays: 400)
 
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(6 * 3600) }
-    private let database: Database
-    private let outbox: Outbox
     private let days: Int?
 
     init(_ parts: Parts) {
-        (database, outbox, logger) = (parts.database, parts.outbox, parts.logger)
+        context = JobContext(parts)
         days = Self.term.days(in: parts.configuration)
     }
 
-    func round() async throws -> Int { try await sweep(at: Date()) }
-
     /// - Returns: how many rows were deleted or blanked.
-    func sweep(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         guard let days else { return 0 }
         // The term is far longer than the difference between two schools' clocks.
         let oldest = SchoolZone.moscow.day(of: now) - days

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,18 +9,14 @@ import Service
 /// Warns a family once, two weeks ahead, that its child's free-meal document ends.
 ///
 /// No warning is sent if the next document is already entered or the category ends first.
-struct WarnOfEndingDocuments: RepeatedWork {
+struct WarnOfEndingDocuments: ScheduledJob {
     static let name = "ending documents"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(60) }
 
-    func round() async throws -> Int { try await warn(at: Date()) }
-
     /// - Returns: how many warnings were published.
-    func warn(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         try await Round.together("school", due: "select distinct school_id from meal_entitlement", in: database) {
             try await warn($0, at: now)
         }

@@ -2,26 +2,21 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// Publishes a reminder when the next day with meals has no menu and the federal deadline is near (BY-19).
-struct RemindOfMenu: RepeatedWork {
+struct RemindOfMenu: ScheduledJob {
     static let name = "missing menus"
     /// How long before the deadline the reminder is published: enough to write a menu.
     static let ahead: TimeInterval = 3 * 3600
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(300) }
 
-    func round() async throws -> Int { try await remind(at: Date()) }
-
     /// - Returns: for how many schools something has changed.
-    func remind(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         // Whoever has written no menu for a month does not work with them.
         let schools = try await database.read { tx in
             let all = try Directory.schools(in: tx)

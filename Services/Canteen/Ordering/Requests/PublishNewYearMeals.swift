@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,18 +9,14 @@ import Service
 /// Publishes what a scheduled or applied change of year does to each child's meals, for the families' letter.
 ///
 /// It counts when the change is heard of, and then every ten minutes: documents and requests come in all summer.
-struct PublishNewYearMeals: RepeatedWork {
+struct PublishNewYearMeals: ScheduledJob {
     static let name: String = "meals of the new year"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(5) }
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// - Returns: how many events were published.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let due: [UUID] = try await database.rows(
             """
             select id from year_change

@@ -2,14 +2,13 @@ import ArgumentParser
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Metrics
 import Postgres
 import Service
 
 /// Plans each night's comparison of sales with charges, starts those that are due, and updates their metrics.
-struct CompareSales: RepeatedWork {
+struct CompareSales: ScheduledJob {
     static let name = "sales compared"
 
     /// The consumer of Ledger's reports; it has its own queue so that no till waits behind a report.
@@ -17,13 +16,11 @@ struct CompareSales: RepeatedWork {
         queue: "canteen.comparisons", prefetch: 4, batch: 1, remembers: false,
         [.each(ChargesReported.self) { report, tx, outbox in try SalesComparison.receive(report.event, in: tx, outbox: outbox) }])
 
-    let database: Database
-    let outbox: Outbox
+    let context: JobContext
     let zone: SchoolZone
-    let logger: Logger
     var pause: Duration { .seconds(5) }
 
-    func round() async throws -> Int { try await advance(at: Date()) ? 1 : 0 }
+    func round(at now: Date) async throws -> Int { try await advance(at: now) ? 1 : 0 }
 
     /// - Returns: whether a query was sent.
     func advance(at now: Date) async throws -> Bool {

@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,11 +9,9 @@ import Service
 ///
 /// This happens when a till gets no answer, gives its sale up and sells again: Ledger may decide the second charge
 /// before it receives the withdrawal.
-struct ChargeFreedMeals: RepeatedWork {
+struct ChargeFreedMeals: ScheduledJob {
     static let name = "freed meals"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
     static let reason = "пересчёт: это питание оплачивает бюджет"
@@ -31,7 +28,7 @@ struct ChargeFreedMeals: RepeatedWork {
     }
 
     /// - Returns: how many sales are charged anew.
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let freed = try await database.rows(
             "select f.person_id, f.day, f.meal from freed_meal f where \(Self.haveEnded)", as: UUID.self, Day.self, String.self)
         return try await Round.each("pupil", of: freed, id: { child, _, _ in child }, in: database) { child, day, meal in

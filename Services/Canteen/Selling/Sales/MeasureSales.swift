@@ -1,5 +1,5 @@
 import Events
-import Logging
+import Foundation
 import Metrics
 import Postgres
 import Service
@@ -24,14 +24,13 @@ enum TillOutcome: String, CaseIterable {
 }
 
 /// Reports the number and age of sales that wait for Ledger; no other metric shows class meals and offline sales.
-struct MeasureSales: RepeatedWork {
+struct MeasureSales: ScheduledJob {
     static let name = "sales measured"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(30) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         // Prometheus sees no increase in the first value of a series.
         for outcome in TillOutcome.allCases { outcome.counter.increment(by: 0) }
         let pending = try await database.rows(

@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -12,11 +11,9 @@ import Service
 /// charge than of the till's meal, that would shift the price to the family: then the class's charge stands, and the
 /// meal is removed from the till's sale. Nothing is returned until both sales are paid, since either may still be
 /// refused.
-struct ReturnDoubleCharges: RepeatedWork {
+struct ReturnDoubleCharges: ScheduledJob {
     static let name = "double charges"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
     static let reason = "уже оплачено на кассе"
@@ -36,7 +33,7 @@ struct ReturnDoubleCharges: RepeatedWork {
     }
 
     /// - Returns: how many charges are being returned.
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let ended = try await database.rows(
             """
             select c.person_id, c.id, t.id from double_charge d join sale c on c.id = d.class_sale_id join sale t on t.id = d.till_sale_id

@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Metrics
 import Postgres
@@ -8,15 +7,13 @@ import Service
 
 /// A sale whose till no longer waits, because its copy died, is given up like any other that was not answered in time. With the class nobody
 /// waits, and what was sold without the network is eaten: such a sale ends when Ledger answers, however late.
-struct GivingUpForgotten: RepeatedWork {
+struct GivingUpForgotten: ScheduledJob {
     static let name = "forgotten sales"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(1) }
 
-    func round() async throws -> Int { try await giveUp() }
+    func round(at _: Date) async throws -> Int { try await giveUp() }
 
     /// Gives up what has been pending for three seconds; gives how many.
     @discardableResult

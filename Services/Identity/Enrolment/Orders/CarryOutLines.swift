@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -55,18 +54,14 @@ struct CancelLines: Sendable {
 }
 
 /// The scheduled job that carries out order lines whose day has come, except those of a change of year.
-struct DueOrders: RepeatedWork {
+struct DueOrders: ScheduledJob {
     static let name = "due orders"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(60) }
 
-    func round() async throws -> Int { try await round(now: Date()) }
-
     /// - Returns: how many lines were carried out.
-    func round(now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let due = try await database.read { tx in
             try tx.rows(
                 """

@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -9,19 +8,17 @@ import Service
 /// Publishes the numbers of personal files that are new or have changed, for the class journal.
 ///
 /// Whoever gives a row of the book to another pupil clears its `told_version`.
-struct PublishPersonalFiles: RepeatedWork {
+struct PublishPersonalFiles: ScheduledJob {
     static let name: String = "personal files told"
     private static let portion: Int = 500
     private static let fileID: SQL = "md5(school_id::text || person_id::text)::uuid"
     private static let columns: SQL = "\(fileID), told_version, school_id, person_id, letter || '-' || number"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
 
     var pause: Duration { .seconds(20) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         var total: Int = 0
         while true {
             let told: Int = try await database.transaction { tx in

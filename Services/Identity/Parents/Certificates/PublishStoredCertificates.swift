@@ -1,6 +1,5 @@
 import Events
 import Foundation
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -8,17 +7,15 @@ import Service
 /// Publishes, once each, what was stored without being published: the numbers of printed statements for Ledger, particulars for Journal.
 ///
 /// It keeps looking, because a copy of an earlier version may store more while both run.
-struct PublishStoredCertificates: RepeatedWork {
+struct PublishStoredCertificates: ScheduledJob {
     static let name = "stored certificates told"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     /// How many rows of each kind one transaction takes.
     var portion = 500
 
     var pause: Duration { .seconds(900) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         var total = 0
         while true {
             let told = try await database.transaction { tx -> Int in

@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 import Web
@@ -10,27 +9,25 @@ import Web
 ///
 /// A year is surveyed when it closes, after any write to it, and daily once it is archived. The daily survey finds what
 /// no trigger notes, such as a corrected day of a pupil's arrival.
-package struct ArchiveRound: RepeatedWork {
+package struct ArchiveRound: ScheduledJob {
     package static let name = "archive"
-    let database: Database
+    package let context: JobContext
     let pages: Pages
-    package let logger: Logger
     package var pause: Duration = .seconds(5)
     package var itemRetryDelay: Duration { .seconds(90) }
     /// Corrections that follow each other within so many seconds make one edition.
     var quietSeconds: Int = 30
 
     package init(
-        database: Database, pages: Pages, logger: Logger, pause: Duration = .seconds(5), quietSeconds: Int = 30
+        context: JobContext, pages: Pages, pause: Duration = .seconds(5), quietSeconds: Int = 30
     ) {
-        self.database = database
+        self.context = context
         self.pages = pages
-        self.logger = logger
         self.pause = pause
         self.quietSeconds = quietSeconds
     }
 
-    package func round() async throws -> Int { try await round { Date() } }
+    package func round(at _: Date) async throws -> Int { try await round { Date() } }
 
     /// - Returns: how many editions were stored.
     @discardableResult

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,30 +9,21 @@ import Service
 /// Publishes the averages of pupils whose marks, periods or rules have changed, as their report cards show them.
 ///
 /// Triggers note such pupils in `stale_average`, in the transaction of the change and whoever makes it.
-package struct PublishAverages: RepeatedWork {
+package struct PublishAverages: ScheduledJob {
     package static let name = "averages"
     /// How far back the steps of an average are published, in days: a weekly letter needs the average of a week ago.
     static let days = 14
     /// How many pupils one transaction takes from each of the two queues: stale averages and due recounts.
     private static let portion = 30
 
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(10)
+    package let context: JobContext
+    package var pause: Duration { .seconds(10) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(10)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: the number of pupils whose averages were published.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let due: SQL = "select person_id from stale_average union select person_id from pupil_average where recount_at <= \(now)"
         return try await Round.together("pupil", due: due, in: database) { pupils in
             var count = 0

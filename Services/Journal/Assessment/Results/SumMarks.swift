@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
@@ -9,23 +8,19 @@ import Service
 ///
 /// Triggers note in `stale_mark_sum` the days whose sums no longer hold. Until this round has taken a note,
 /// ``MarkSums`` counts those days from the marks: a late round makes reports slower, never wrong.
-package struct SumMarks: RepeatedWork {
+package struct SumMarks: ScheduledJob {
     package static let name: String = "sums of marks"
     /// How many pupils one transaction takes.
     private static let portion: Int = 30
 
-    let database: Database
-    package let logger: Logger
+    package let context: JobContext
     package let pause: Duration = .seconds(10)
 
-    package init(database: Database, logger: Logger) {
-        self.database = database
-        self.logger = logger
-    }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: the number of pupils whose notes were taken.
     @discardableResult
-    package func round() async throws -> Int {
+    package func round(at _: Date) async throws -> Int {
         let due: SQL = "select distinct person_id from stale_mark_sum"
         return try await Round.together("pupil", due: due, in: database) { pupils in
             var count: Int = 0

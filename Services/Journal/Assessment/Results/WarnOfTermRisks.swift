@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,7 +9,7 @@ import Service
 /// Publishes the risks of `TermRisks` of which parents should hear, and their ends.
 ///
 /// A class is looked at when its averages have changed, and every morning.
-package struct WarnOfTermRisks: RepeatedWork {
+package struct WarnOfTermRisks: ScheduledJob {
     package static let name: String = "periods at risk"
     /// With fewer days left of a period a warning comes too late.
     private static let fewestDays: Int = 3
@@ -34,16 +33,10 @@ package struct WarnOfTermRisks: RepeatedWork {
         var entries: Int { risk.count + (risk.missed ?? 0) }
     }
 
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
+    package let context: JobContext
     package var pause: Duration { .seconds(15) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-    }
+    package init(context: JobContext) { self.context = context }
 
     /// Has the risks of classes looked at soon.
     ///
@@ -61,11 +54,9 @@ package struct WarnOfTermRisks: RepeatedWork {
         ).map(\.value)
     }
 
-    package func round() async throws -> Int { try await round(at: Date()) }
-
     /// - Returns: how many risks were published.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let classes: [UUID] = try await database.rows(
             "select distinct class_id from risk_check where due_at <= \(now) order by class_id", as: UUID.self)
         return try await Round.each("class", of: classes, in: database) { schoolClass in

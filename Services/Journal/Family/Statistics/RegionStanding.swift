@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
@@ -81,23 +80,16 @@ struct CountStandings {
 
 /// The scheduled job that ranks pupils across schools.
 /// It runs only a few times a day: nobody waits for it, and it reads all marks of a term.
-package struct StandingRound: RepeatedWork {
+package struct StandingRound: ScheduledJob {
     package static let name = "places among schools"
-    let database: Database
-    package let logger: Logger
-    package var pause = Duration.seconds(4 * 3600)
+    package let context: JobContext
+    package var pause: Duration { .seconds(4 * 3600) }
 
-    package init(database: Database, logger: Logger, pause: Duration = Duration.seconds(4 * 3600)) {
-        self.database = database
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: the number of pupils whose marks were counted.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.run(in: database) { round in
             try await round.each("school", of: schools, id: \.id) { school in

@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 import Synchronization
@@ -8,15 +7,14 @@ import Tables
 
 /// The scheduled job that builds requested exports and deletes expired ones.
 /// An export whose process has died is started again.
-struct ExportRound: RepeatedWork {
+struct ExportRound: ScheduledJob {
     static let name = "exports of schools"
     /// Wakes the job in the process that received the export request.
     static let asked = CommitSignal()
     /// How many times an export is started before the page reports it as failed.
     static let maximumAttempts = 5
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(15) }
 
     /// The completed percentage of an export, shared between tasks.
@@ -25,8 +23,6 @@ struct ExportRound: RepeatedWork {
     }
 
     func rest(_ pause: Duration) async { await Self.asked.wait(upTo: pause) }
-
-    func round() async throws -> Int { try await round(at: Date()) }
 
     /// Deletes expired exports, builds the waiting ones, and returns how many were deleted or built.
     @discardableResult

@@ -1,30 +1,22 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
 /// The scheduled job that closes the school years still open on 1 November (YR-3).
 ///
 /// These are years that no change of year has closed, and older ones whose terms were imported later.
-package struct CloseOldYears: RepeatedWork {
+package struct CloseOldYears: ScheduledJob {
     package static let name = "old years"
-    let database: Database
-    package let logger: Logger
-    package var pause = Duration.seconds(3600)
+    package let context: JobContext
+    package var pause: Duration { .seconds(3600) }
 
-    package init(database: Database, logger: Logger, pause: Duration = Duration.seconds(3600)) {
-        self.database = database
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: how many years were closed.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0).map(\.id) }
         return try await Round.each("school", of: schools, in: database) { school in
             try await database.transaction { tx in

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -11,25 +10,16 @@ import Service
 ///
 /// Counting is expensive, so a run first compares a digest of the count's inputs. The digest omits pupils' transfers
 /// but includes the hour. Once the new year has a mark, only the archive's state is still watched.
-package struct PublishYearResults: RepeatedWork {
+package struct PublishYearResults: ScheduledJob {
     package static let name = "year results"
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(3)
+    package let context: JobContext
+    package var pause: Duration { .seconds(3) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(3)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: how many events were published.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let stale = try await database.read { tx in
             try tx.rows(
                 """

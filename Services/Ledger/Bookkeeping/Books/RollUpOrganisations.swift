@@ -1,5 +1,4 @@
 import Foundation
-import Logging
 import Postgres
 import Service
 
@@ -8,13 +7,12 @@ import Service
 /// A charge never touches the row of a supplier; this is the one place where its balance changes, a few times a minute
 /// instead of with every sale. What transfers moved waits in `organisation_movement`; charges of one row are added up from
 /// themselves, up to a number.
-struct RollUpOrganisations: RepeatedWork {
+struct RollUpOrganisations: ScheduledJob {
     static let name = "organisations' balances"
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause = Duration.seconds(10)
 
-    func round() async throws -> Int { try await database.transaction { try Self.rollUp(in: $0, at: Date()) } }
+    func round(at now: Date) async throws -> Int { try await database.transaction { try Self.rollUp(in: $0, at: now) } }
 
     /// - Returns: how many organisations' balances changed; 0 also when another copy is at it.
     static func rollUp(in transaction: borrowing Transaction, at now: Date) throws -> Int {

@@ -9,24 +9,22 @@ import Service
 ///
 /// The result is stored, so one copy verifies for all, every copy shows it from its start on, and a night on which no copy ran is made up
 /// at the next start. The gauge stays up until a night without a difference.
-struct VerifyNightly: RepeatedWork {
+struct VerifyNightly: ScheduledJob {
     static let name = "the books checked"
 
-    let database: Database
+    let context: JobContext
     let zone: SchoolZone
-    let logger: Logger
     var pause: Duration { .seconds(60) }
 
     private let differs = Gauge(label: "ledger_books_differ")
     private let checkedAt = Gauge(label: "ledger_books_checked_timestamp_seconds")
 
-    init(database: Database, zone: SchoolZone, logger: Logger) {
-        self.database = database
+    init(context: JobContext, zone: SchoolZone) {
+        self.context = context
         self.zone = zone
-        self.logger = logger
     }
 
-    func round() async throws -> Int { try await verifyIfDue(at: Date()) ? 1 : 0 }
+    func round(at now: Date) async throws -> Int { try await verifyIfDue(at: now) ? 1 : 0 }
 
     /// - Returns: whether this copy has verified.
     func verifyIfDue(at now: Date) async throws -> Bool {

@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,14 +9,12 @@ import Service
 ///
 /// Instances may run at once and be killed anywhere:
 /// each contract is a transaction of its own under the contract's lock.
-struct PayContracts: RepeatedWork {
+struct PayContracts: ScheduledJob {
     static let name = "contracts of certificates"
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause = Duration.seconds(300)
 
-    func round() async throws -> Int { try await Self.bringUpToDate(database, outbox, at: Date()) }
+    func round(at now: Date) async throws -> Int { try await Self.bringUpToDate(database, outbox, at: now) }
 
     /// - Returns: for how many contracts something was due.
     static func bringUpToDate(_ database: Database, _ outbox: Outbox, at now: Date) async throws -> Int {

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -11,16 +10,12 @@ import Service
 ///
 /// Causes are new terms, a transfer, a school that joined or left a municipality,
 /// the eighteenth birthday or the new year. A municipality has tens of thousands, so it works in batches.
-struct PublishCertificates: RepeatedWork {
+struct PublishCertificates: ScheduledJob {
     static let name = "certificates"
     private static let portion = 200
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(10) }
-
-    func round() async throws -> Int { try await tell(at: Date()) }
 
     /// Marks for publishing the certificate of a pupil whose school has changed.
     ///
@@ -36,7 +31,7 @@ struct PublishCertificates: RepeatedWork {
 
     /// - Returns: how many certificates and registers were looked at.
     @discardableResult
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let all: SQL = """
             select register_id from certificate_register union select person_id from certificate_account
             union select person_id from certificate where not is_registered

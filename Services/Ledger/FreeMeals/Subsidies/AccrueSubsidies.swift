@@ -1,6 +1,5 @@
 import Foundation
 import Kernel
-import Logging
 import Metrics
 import Postgres
 import Service
@@ -10,10 +9,9 @@ import Service
 ///
 /// Looks a few times an hour, so that a day begins soon after midnight wherever the school is. Copies may look at once: each
 /// subsidy is brought up to date under the lock of its child, and a day's transfer has one id, so no day counts twice.
-struct AccrueSubsidies: RepeatedWork {
+struct AccrueSubsidies: ScheduledJob {
     static let name = "subsidies"
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause = Duration.seconds(600)
 
     /// For a statement with a subsidy `s` and its account `m`: the last day that brings money to a pupil who has left; else null.
@@ -27,7 +25,7 @@ struct AccrueSubsidies: RepeatedWork {
             case when extract(month from m.left_on) between 7 and 10 then make_date(extract(year from m.left_on)::integer, 11, 1) end) end
         """
 
-    func round() async throws -> Int { try await Self.bringUpToDate(database, at: Date()) }
+    func round(at now: Date) async throws -> Int { try await Self.bringUpToDate(database, at: now) }
 
     /// Every subsidy that is behind, each in a transaction of its own.
     ///

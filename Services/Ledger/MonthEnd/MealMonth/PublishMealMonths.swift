@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -9,12 +8,10 @@ import Service
 /// A job that publishes the sums of each open month that has changed, and once more when the month is over.
 ///
 /// Canteen compares its sales with them. What was booked for a closed month meanwhile is noted for a recount.
-struct PublishMealMonths: RepeatedWork {
+struct PublishMealMonths: ScheduledJob {
     static let name = "meal months"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(180) }
 
     /// How far the sums lag behind now, so that movements being posted at this moment are counted next time.
@@ -22,10 +19,8 @@ struct PublishMealMonths: RepeatedWork {
     /// How far a run looks back before the last one, so that a movement that was slow to commit is still found.
     private static let overlap: TimeInterval = 60
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// Publishes the months whose sums are new, and returns how many.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let until = Date(timeIntervalSince1970: (now.timeIntervalSince1970 - Self.lag).rounded(.down))
         let schools = try await database.records("select \(MonthBooks.columns) from school_books order by 1", as: MonthBooks.self)
         return try await Round.each("school", of: schools, id: \.school, in: database) { books in

@@ -1,23 +1,20 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// Publishes the charges behind the sums of ``PublishBookedDays``, so that a consumer with another sum can find the charge that differs.
-struct ListBookedCharges: RepeatedWork {
+struct ListBookedCharges: ScheduledJob {
     static let name = "booked charges"
     /// How many movements one message holds.
     static let page = 200
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let due: SQL = "select school_id from booked_day where listed_until is distinct from until"
         return try await Round.together("school", due: due, in: database) { schools in
             var count = 0

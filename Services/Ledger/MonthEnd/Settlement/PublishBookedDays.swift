@@ -1,27 +1,22 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// A job that publishes each school's meal bookings of today a few times an hour, and again when the day is over.
-struct PublishBookedDays: RepeatedWork {
+struct PublishBookedDays: ScheduledJob {
     static let name = "booked days"
 
-    let database: Database
-    let outbox: Outbox
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(300) }
 
     /// How far the sums lag behind now, so that movements being posted at this moment are counted next time.
     private static let lag: TimeInterval = 10
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// - Returns: for how many days a new sum was published.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         try await Round.together("school", due: "select school_id from school_books", in: database) { try await tell(of: $0, at: now) }
     }
 

@@ -6,13 +6,12 @@ import Postgres
 import Service
 
 /// Asks the acquirer about every shop, so that a changed secret is seen before a family meets it.
-struct WatchShops: RepeatedWork {
+struct WatchShops: ScheduledJob {
     static let name: String = "shops"
 
-    let database: Database
+    let context: JobContext
     /// Nil where the configuration allows none; schools may have entered shops all the same.
     let shops: CardShops?
-    let logger: Logger
     var pause: Duration { .seconds(300) }
 
     /// What became of asking about one shop.
@@ -25,8 +24,8 @@ struct WatchShops: RepeatedWork {
         var isUnreadable: Bool = false
     }
 
-    func round() async throws -> Int {
-        let unusable: [String] = try await refresh(at: Date())
+    func round(at now: Date) async throws -> Int {
+        let unusable: [String] = try await refresh(at: now)
         Gauge(label: "ledger_shops_unusable").record(unusable.count)
         for number in unusable { logger.error("a shop takes no payments", metadata: ["shop": "\(number)"]) }
         return 0

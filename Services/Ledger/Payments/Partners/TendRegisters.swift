@@ -1,16 +1,14 @@
 import Foundation
-import Logging
 import Postgres
 import Service
 
 /// Erases what statements have said of payers when its time is over, and gives a school to lines that have none.
-struct TendRegisters: RepeatedWork {
+struct TendRegisters: ScheduledJob {
     static let name: String = "registers tended"
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration = .seconds(300)
 
-    func round() async throws -> Int { try await database.transaction { try Self.tend(in: $0, at: Date()) } }
+    func round(at now: Date) async throws -> Int { try await database.transaction { try Self.tend(in: $0, at: now) } }
 
     /// - Returns: how many rows changed.
     static func tend(in tx: borrowing Transaction, at now: Date) throws -> Int {

@@ -1,14 +1,13 @@
-import Logging
+import Foundation
 import Metrics
 import Postgres
 import Service
 
 /// Warns of a standby that is not synchronous: promoting it would lose charges and payments that tills and banks were told of.
-struct WatchStandbys: RepeatedWork {
+struct WatchStandbys: ScheduledJob {
     static let name = "standbys"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
 
     /// Returns the non-vital check of the standbys, for the `check` command and `/ready`.
@@ -20,7 +19,7 @@ struct WatchStandbys: RepeatedWork {
         }
     }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let standbys = try await database.read { try Standbys.read(in: $0) }
         Gauge(label: "ledger_standby_not_synchronous").record(standbys.warning == nil ? 0 : 1)
         return 0

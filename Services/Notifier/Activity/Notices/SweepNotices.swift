@@ -2,7 +2,6 @@ import Configuration
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -10,30 +9,26 @@ import Service
 /// The scheduled job that deletes notices older than the retention period, if the operator has set one.
 ///
 /// A notice's day, time and last change must all be older, so that a corrected old mark survives until its digest.
-struct SweepNotices: RepeatedWork {
+struct SweepNotices: ScheduledJob {
     static let name = "old notices"
     /// The shortest retention: digests look back 14 days, the price of meals 30, the staff's arrivals page 60.
     static let minimumDays = 60
     static let term = RetentionTerm(
         "retention.noticeDays", of: "notices, which families see as a child's past days", defaultDays: 0, minimumDays: minimumDays)
 
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(600) }
-    private let database: Database
     private let batches: BatchDeletion
     private let days: Int?
 
     init(_ parts: Parts, batches: BatchDeletion = BatchDeletion()) {
-        database = parts.database
-        logger = parts.logger
+        context = JobContext(parts)
         self.batches = batches
         days = Self.term.days(in: parts.configuration)
     }
 
-    func round() async throws -> Int { try await sweep(at: Date()) }
-
     /// - Returns: how many notices were deleted.
-    func sweep(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         guard let days else { return 0 }
         let cutoff = now - Double(days) * 86_400
         // No school's day is more than one behind Moscow's.

@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 import Web
@@ -10,20 +9,19 @@ import Web
 /// The scheduled job that turns due alerts into e-mails, one for all that have gathered (BY-13).
 ///
 /// Alerts wait through quiet hours, and are dropped if outdated, expired or no longer open to the recipient.
-struct SendAlerts: RepeatedWork {
+struct SendAlerts: ScheduledJob {
     static let name = "alerts"
 
-    let database: Database
+    let context: JobContext
     let pages: Pages
     let publicAddress: String
-    let logger: Logger
     var pause: Duration { .seconds(10) }
 
     /// The minimum time between two alert letters to one person; alerts in between go into the next letter.
     static let apart: TimeInterval = 600
     private static let portion = 100
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let due: SQL = "select person_id from alert where state = 'waiting' and channel = 'email'"
         return try await Round.together("reader", due: due, in: database) { readers in
             var count = 0

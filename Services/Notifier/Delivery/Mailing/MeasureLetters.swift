@@ -1,24 +1,22 @@
 import Foundation
-import Logging
 import Metrics
 import Postgres
 import Service
 
 /// Shows the queue of letters in the metrics.
-struct MeasureLetters: RepeatedWork {
+struct MeasureLetters: ScheduledJob {
     static let name = "letters measured"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var quota: DailyQuota?
     var pause: Duration { .seconds(30) }
 
-    func round() async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         // Prometheus sees no increase in the first value of a series.
         for kind in LetterKind.allCases {
             for outcome in [LetterOutcome.sent, .refused(""), .later("")] { outcome.counter(of: kind).increment(by: 0) }
         }
-        try await measure(at: Date())
+        try await measure(at: now)
         return 0
     }
 

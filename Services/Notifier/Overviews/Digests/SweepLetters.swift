@@ -1,19 +1,16 @@
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
 /// Forgets letters that nobody will ask about any more.
-struct SweepLetters: RepeatedWork {
+struct SweepLetters: ScheduledJob {
     static let name = "old letters forgotten"
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(3600) }
 
-    func round() async throws -> Int {
-        let now = Date()
+    func round(at now: Date) async throws -> Int {
         try await database.transaction { tx in
             try Digests.sweep(at: now, in: tx)
             try LetterQueue.sweep(at: now, in: tx)

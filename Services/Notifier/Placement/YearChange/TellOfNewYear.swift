@@ -8,7 +8,7 @@ import Service
 import Web
 
 /// Tells families of the new school year, in the feed and by one letter, and corrects what has become false.
-struct TellOfNewYear: RepeatedWork {
+struct TellOfNewYear: ScheduledJob {
     static let name: String = "letters of the new year"
     /// A scheduled change is told this many days ahead.
     static let daysAhead: Int = 7
@@ -19,17 +19,14 @@ struct TellOfNewYear: RepeatedWork {
     /// The class teachers' new roles come in messages of their own.
     private static let rolesWait: TimeInterval = 10
 
-    let database: Database
+    let context: JobContext
     /// Nil without a mail server; then the news stands in the feed alone.
     let letters: NewYearLetters?
-    let logger: Logger
 
     var pause: Duration { .seconds(5) }
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// - Returns: how many letters were queued.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let due: [UUID] = try await database.rows(
             """
             select id from year_change
@@ -110,7 +107,6 @@ extension TellOfNewYear {
     init(_ parts: Parts) {
         let letters: NewYearLetters = NewYearLetters(pages: parts.pages, publicAddress: parts.publicAddress)
         self.init(
-            database: parts.database, letters: MailSettings(parts.configuration) == nil ? nil : letters,
-            logger: parts.logger)
+            context: JobContext(parts), letters: MailSettings(parts.configuration) == nil ? nil : letters)
     }
 }

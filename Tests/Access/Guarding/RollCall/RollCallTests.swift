@@ -160,8 +160,8 @@ import Web
             for path in [call.address, "/access/roll-calls"] { try await expect(keeper.get(path).body.contains("Кто начал: \(name)")) }
 
             let sweeper = SweepRollCalls(try await AccessService.parts(database: school.database))
-            try await expectEqual(sweeper.sweep(at: now + 399 * 86_400), 0)
-            try await expectEqual(sweeper.sweep(at: now + 401 * 86_400), 2)
+            try await expectEqual(sweeper.round(at: now + 399 * 86_400), 0)
+            try await expectEqual(sweeper.round(at: now + 401 * 86_400), 2)
             try await expectEqual(school.database.rows("select count(*) from roll_call_tick", as: Int.self), [0])
         }
     }

@@ -248,14 +248,14 @@ import Testing
             return try admit.letIn(in: tx)
         }
         #expect(outcome == .cameIn)
-        let forget = EraseVisitors(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        try await expectEqual(forget.forget(at: now), 1, "nobody has noted that he has gone")
+        let forget = EraseVisitors(context: JobContext(school.database, school.outbox))
+        try await expectEqual(forget.round(at: now), 1, "nobody has noted that he has gone")
         try await expectEqual(told(), 2)
-        try await expectEqual(forget.forget(at: now), 0, "a year is the usual term")
+        try await expectEqual(forget.round(at: now), 0, "a year is the usual term")
         try await school.database.transaction { try VisitorTerm.set(20, for: school.school, in: $0) }
-        try await expectEqual(forget.forget(at: now), 0)
+        try await expectEqual(forget.round(at: now), 0)
         try await school.database.transaction { try VisitorTerm.set(19, for: school.school, in: $0) }
-        try await expectEqual(forget.forget(at: now), 1)
+        try await expectEqual(forget.round(at: now), 1)
         try await expectEqual(school.database.rows("select count(*) from visit", as: Int.self), [0])
     }
 }

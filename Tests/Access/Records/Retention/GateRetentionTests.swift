@@ -27,7 +27,7 @@ import Testing
 
     @Test("by default raw readings go after 35 days, readings after 90, and passages stay") func defaults() async throws {
         try await enter(daysAgo: [3000, 91, 89, 36, 34])
-        try await expectEqual(sweeper().sweep(at: gate.now), 6)
+        try await expectEqual(sweeper().round(at: gate.now), 6)
         try await expectEqual(kept(), [1, 3, 5])
     }
 
@@ -36,9 +36,9 @@ import Testing
         let presence: SQL = "select presence::text from presence"
         let before = try await gate.database.rows(presence, as: String.self)
         let sweeper = try await sweeper(["retention.passageDays": "60"])
-        _ = try await sweeper.sweep(at: gate.now)
+        _ = try await sweeper.round(at: gate.now)
         try await expectEqual(gate.database.rows("select day from passage", as: Day.self), [SchoolZone.moscow.day(of: gate.now) - 60])
-        _ = try await sweeper.sweep(at: gate.daysAgo(-100))
+        _ = try await sweeper.round(at: gate.daysAgo(-100))
         try await expectEqual(kept(), [0, 0, 0])
         try await expect(gate.database.rows(presence, as: String.self) == before && before.count == 1)
     }
@@ -46,7 +46,7 @@ import Testing
     @Test("readings stay as long as raw readings, which an erasure finds by them", arguments: ["200", "0"])
     func order(rawDays: String) async throws {
         try await enter(daysAgo: [100])
-        try await expectEqual(sweeper(["retention.rawReadingDays": rawDays]).sweep(at: gate.now), 0)
+        try await expectEqual(sweeper(["retention.rawReadingDays": rawDays]).round(at: gate.now), 0)
     }
 
     @Test("a term that is too short, negative or endless stops the start", arguments: ["59", "-1", "9223372036854775807"])
@@ -61,7 +61,7 @@ import Testing
         try await gate.open()
         let then = gate.daysAgo(200)
         try await gate.receive([gate.touch(sequence, at: then), gate.touch(sequence.map { $0 + 1 }, at: then + 3600, "out")])
-        _ = try await sweeper(["retention.passageDays": "60"]).sweep(at: gate.now)
+        _ = try await sweeper(["retention.passageDays": "60"]).round(at: gate.now)
         try await gate.receive([gate.touch(sequence, at: then, receivedAt: gate.now)])
         try await expectEqual(kept(), [1, 0, 0])
         try await expectEqual(gate.count("presence where is_inside"), 0)
@@ -100,8 +100,8 @@ import Testing
         let days = Array(100..<300)
         try await enter(daysAgo: days)
         let sweeper = try await sweeper(["retention.passageDays": "60"], batch: 30)
-        async let first = sweeper.sweep(at: gate.now)
-        async let second = sweeper.sweep(at: gate.now)
+        async let first = sweeper.round(at: gate.now)
+        async let second = sweeper.round(at: gate.now)
         try await expectEqual(first + second, 3 * days.count)
         try await gate.receive(days.map { gate.touch($0, at: gate.daysAgo($0), receivedAt: gate.now) })
         try await expectEqual(kept(), [days.count, 0, 0])
@@ -109,7 +109,7 @@ import Testing
 
     @Test("the fingerprint of a key is the one that databases hold") func fingerprint() async throws {
         try await enter(daysAgo: [200])
-        _ = try await sweeper().sweep(at: gate.now)
+        _ = try await sweeper().round(at: gate.now)
         try await expectEqual(gate.database.rows("select to_hex(fingerprints[1]) from swept_reading", as: String.self), ["cfe5cc83a4e3941"])
     }
 }

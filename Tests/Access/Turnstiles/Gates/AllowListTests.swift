@@ -100,7 +100,7 @@ import Testing
         try await expect(site.deliver().isEmpty)
         site.now += 1
         try await expectEqual(site.opening(at: "here"), ["AA0002"])
-        _ = try await EndTemporaryCards(database: database, outbox: outbox, logger: Logger(label: "test")).end(at: site.now)
+        _ = try await EndTemporaryCards(context: JobContext(database, outbox)).round(at: site.now)
         try await expectEqual(site.opening(at: "here"), ["AA0001", "AA0002"])
 
         try await site.place([egor], at: site.other)
@@ -220,7 +220,7 @@ import Testing
         let logger = Logger(label: "test")
         let nowhere = try BrokerConfiguration(url: "amqp://access:x@127.0.0.1:\(try freePorts(1)[0])", name: "test")
         let post = GatePost(publisher: Publisher(nowhere, logger: logger), exchange: "school.edge")
-        let sender = SendLists(database: site.database, post: post, logger: logger)
+        let sender = SendLists(context: JobContext(site.database, Outbox(service: "test"), logger: logger), post: post)
         let failed = await #expect(throws: ItemsFailed.self) { try await sender.round() }
         #expect(failed?.errors.values.first is PublishFailure)
         try await expectEqual(site.count("list_delivery where attempts = 1 and due_at < now() + interval '11 seconds'"), 1)

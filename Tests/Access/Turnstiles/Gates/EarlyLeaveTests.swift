@@ -236,9 +236,9 @@ import Testing
 
             try await site.publishNote(.v7(), version: 1, first: nil, last: nil)
             let sweeper = SweepEarlyLeave(try await AccessService.parts(database: site.database))
-            try await expectEqual(sweeper.sweep(at: school.now + 8 * 86_400), 0)
-            try await expectEqual(sweeper.sweep(at: school.now + 90 * 86_400), 3, "two days of classes and the note")
-            _ = try await sweeper.sweep(at: school.now + 91 * 86_400)
+            try await expectEqual(sweeper.round(at: school.now + 8 * 86_400), 0)
+            try await expectEqual(sweeper.round(at: school.now + 90 * 86_400), 3, "two days of classes and the note")
+            _ = try await sweeper.round(at: school.now + 91 * 86_400)
             try await expectEqual(site.count("leave_permission"), 0)
         }
     }

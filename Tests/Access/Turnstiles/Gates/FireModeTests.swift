@@ -2,6 +2,7 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -22,7 +23,7 @@ import Testing
     /// One round; gives «gate body» of what it sent.
     private func send(meanwhile: @escaping @Sendable () async throws -> Void = {}) async throws -> [String] {
         let sent = Sent()
-        let sender = SendGateModes(database: site.database, logger: Logger(label: "test")) { letters in
+        let sender = SendGateModes(context: JobContext(site.database, Outbox(service: "test"))) { letters in
             try await meanwhile()
             sent.letters.withLock { $0 += letters.map { "\($0.name) \(String(decoding: $0.body, as: UTF8.self))" } }
         }

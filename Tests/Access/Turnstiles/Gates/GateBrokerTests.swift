@@ -84,8 +84,10 @@ import Testing
             let access = try broker(as: place.virtualHost + ".access", "secret")
             let post = { GatePost(publisher: Publisher(access, logger: logger), exchange: "school.edge") }
             let statuses = HearingLoop(hearing, outbox: site.outbox, database: database, broker: access, logger: logger)
-            let sender = SendLists(database: database, post: post(), logger: logger, pause: .seconds(3600))
-            let replies = ModeReplies(owed: site.replies, database: database, post: post(), logger: logger)
+            let sender = SendLists(
+                context: JobContext(database, Outbox(service: "test"), logger: logger), post: post(), pause: .seconds(3600))
+            let replies = ModeReplies(
+                context: JobContext(database, Outbox(service: "test"), logger: logger), owed: site.replies, post: post())
 
             let first = GateListener(of: "by-mqtt", at: place)
             let second = GateListener(of: "by-amqp", at: place)

@@ -42,7 +42,7 @@ import Testing
     @Test("a device shows when it was heard, and that it is out of service") func devices() async throws {
         try await gate.open()
         let labels = "{device=gate-1,school=\(gate.school.text)}"
-        let work = MeasureDevices(database: gate.database, logger: log.logger)
+        let work = MeasureDevices(context: JobContext(gate.database, Outbox(service: "test"), logger: log.logger))
         try await withMetricsFactory(metrics) {
             _ = try await work.round()
             try await gate.receive([gate.touch(1, at: Date(timeIntervalSince1970: 1_800_000_000))])

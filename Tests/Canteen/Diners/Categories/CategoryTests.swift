@@ -56,7 +56,7 @@ extension CanteenOfTests {
         for _ in 1...3 {
             try await ledger.answerAll()
             try await canteen.returnDoubleCharges()
-            _ = try await ChargeFreedMeals(database: canteen.database, outbox: canteen.outbox, logger: logger).round()
+            _ = try await ChargeFreedMeals(context: JobContext(canteen.database, canteen.outbox, logger: logger)).round()
         }
         let budget = try await canteen.database.rows("select coalesce(sum(amount_kopecks), 0)::bigint from budget_part", as: Money.self)
         return (budget + [ledger.balances[canteen.masha] ?? .zero]).map { $0.kopecks / 100 }
@@ -237,9 +237,9 @@ extension CanteenOfTests {
         let poor = try await canteen.category("Малоимущие", .document, 1...11, [.lunch], roubles: 82)
         for child in [canteen.masha, canteen.timur] { try await canteen.give(poor, to: child, from: today - 9, until: today + 15) }
         try await canteen.give(poor, to: canteen.timur, number: "2", from: today + 10, until: today + 300)
-        let work = WarnOfEndingDocuments(database: canteen.database, outbox: canteen.outbox, logger: logger)
+        let work = WarnOfEndingDocuments(context: JobContext(canteen.database, canteen.outbox, logger: logger))
         var counts: [Int] = []
-        for days in [0.0, 1, 1, 2] { counts.append(try await work.warn(at: canteen.now + days * 86_400)) }
+        for days in [0.0, 1, 1, 2] { counts.append(try await work.round(at: canteen.now + days * 86_400)) }
         #expect(counts == [0, 1, 0, 0])
     }
 
@@ -380,7 +380,7 @@ extension CanteenOfTests {
         let sweeper = SweepMealDocuments(try await CanteenService.parts(database: database))
         var kept: [String] = []
         for days in [2200.0, 2201, 2211, 2222] {
-            _ = try await sweeper.sweep(at: canteen.now + days * 86_400)
+            _ = try await sweeper.round(at: canteen.now + days * 86_400)
             kept += try await database.rows("select string_agg(document_number, ' ' order by id) from meal_entitlement", as: String.self)
         }
         #expect(kept == ["term holds category leaver", "holds category leaver", "holds leaver", "holds"])

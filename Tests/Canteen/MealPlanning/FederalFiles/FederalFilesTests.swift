@@ -127,7 +127,7 @@ import Web
     func reminder() async throws {
         try await canteen.open()
         try await canteen.serve()
-        let remind = RemindOfMenu(database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
+        let remind = RemindOfMenu(context: JobContext(canteen.database, canteen.outbox))
         let afternoon = SchoolZone.moscow.date(canteen.today, try #require(TimeOfDay("15:01")))
         func said() async throws -> [String] {
             try await canteen.database.rows(
@@ -138,9 +138,9 @@ import Web
                 """, as: String.self)
         }
         // Saturday has a menu, Monday has none.
-        try await expectEqual(remind.remind(at: canteen.now), 0)
-        try await expectEqual(remind.remind(at: afternoon), 1)
-        try await expectEqual(remind.remind(at: afternoon + 60), 0)
+        try await expectEqual(remind.round(at: canteen.now), 0)
+        try await expectEqual(remind.round(at: afternoon), 1)
+        try await expectEqual(remind.round(at: afternoon + 60), 0)
         let monday = canteen.today + 3
         try await expectEqual(said(), ["\(monday) false"])
         let menu = ImportMenu(
@@ -148,7 +148,7 @@ import Web
             school: canteen.school)
         _ = try await canteen.database.transaction { [canteen] in try menu.run(in: $0, outbox: canteen.outbox) }
         try await expectEqual(said(), ["\(monday) false", "\(monday) true"])
-        try await expectEqual(remind.remind(at: afternoon + 120), 0)
+        try await expectEqual(remind.round(at: afternoon + 120), 0)
     }
 
     @Test("CA-01: a family sees what the week's meals give its child, in a picture and in words")

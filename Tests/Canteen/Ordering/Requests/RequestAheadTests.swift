@@ -98,10 +98,9 @@ import Testing
         try await expect(isOrdered())
         try await schedule(1, masha: canteen.otherClass)
         try await expect(!isOrdered())
-        let round: PublishNewYearMeals = PublishNewYearMeals(
-            database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
-        try await expectEqual(round.tell(at: canteen.now), 1)
-        try await expectEqual(round.tell(at: canteen.now + 3600), 0)
+        let round: PublishNewYearMeals = PublishNewYearMeals(context: JobContext(canteen.database, canteen.outbox))
+        try await expectEqual(round.round(at: canteen.now), 1)
+        try await expectEqual(round.round(at: canteen.now + 3600), 0)
         let told: [NewYearMealsChanged] = try await canteen.database.read {
             try PublishNewYearMeals.told(after: nil, limit: 9, in: $0)
         }

@@ -164,7 +164,7 @@ extension CanteenOfTests {
         try await canteen.serve()
         try await canteen.confirm()
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour'")
-        let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: .init(label: "test"))
+        let loop = GivingUpForgotten(context: JobContext(canteen.database, canteen.outbox))
         try await expectEqual(loop.giveUp(), 0)
     }
 }

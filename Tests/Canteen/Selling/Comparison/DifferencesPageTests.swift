@@ -55,7 +55,7 @@ import Testing
 
     @Test("A night is compared once, and after missed nights from the last one that was")
     func nights() async throws {
-        let work = CompareSales(database: canteen.database, outbox: canteen.outbox, zone: .moscow, logger: Logger(label: "test"))
+        let work = CompareSales(context: JobContext(canteen.database, canteen.outbox), zone: .moscow)
         try await expect(!work.advance(at: canteen.now), "the first start only marks where comparing begins")
         try await canteen.database.execute("update sales_comparison set due_at = due_at - interval '4 days'")
         let later = canteen.now + 4 * 86_400

@@ -144,7 +144,7 @@ import Testing
             try await expectEqual(settle(sold, at: canteen.now + 3_600).sale.day, canteen.today)
         }
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour'")
-        let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
+        let loop = GivingUpForgotten(context: JobContext(canteen.database, canteen.outbox))
         try await expectEqual(loop.giveUp(), 0)
         for id in ids { try await expectEqual(canteen.attempt(id), "asked") }
     }

@@ -60,7 +60,7 @@ extension CanteenOfTests {
 
     @discardableResult
     func returnDoubleCharges() async throws -> Int {
-        try await ReturnDoubleCharges(database: database, outbox: outbox, logger: Logger(label: "test")).round()
+        try await ReturnDoubleCharges(context: JobContext(database, outbox)).round()
     }
 }
 

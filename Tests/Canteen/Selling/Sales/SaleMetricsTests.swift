@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -37,7 +38,7 @@ import Testing
         let fresh = UUID.v7()
         for id in [old, fresh] { try await canteen.sell(id) }
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 hour' where sale_id = \(old)")
-        let work = MeasureSales(database: canteen.database, logger: Logger(label: "test"))
+        let work = MeasureSales(context: JobContext(canteen.database, Outbox(service: "test")))
         try await withMetricsFactory(metrics) {
             _ = try await work.round()
             for id in [old, fresh] { try await canteen.accept(id) }

@@ -104,7 +104,7 @@ import Testing
         try await canteen.sell(old)
         try await canteen.sell(fresh)
         try await canteen.database.execute("update attempt set asked_at = now() - interval '1 minute' where sale_id = \(old)")
-        let loop = GivingUpForgotten(database: canteen.database, outbox: canteen.outbox, logger: Logger(label: "test"))
+        let loop = GivingUpForgotten(context: JobContext(canteen.database, canteen.outbox))
         try await expectEqual(loop.giveUp(), 1)
         try await expectEqual(loop.giveUp(), 0)
         try await expectEqual(canteen.attempt(old), "withdrawing")

@@ -6,6 +6,7 @@ import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -77,10 +78,10 @@ import Testing
             try await expectEqual(school.said(PupilChanged.name), 0)
             try await expect(!office.browser.get("\(office.path)/leavers").body.contains("Кира"))
 
-            let round = DueOrders(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-            try await expectEqual(round.round(now: Date()), 0)
-            try await expectEqual(round.round(now: Date() + 6 * 86_400), 2)
-            try await expectEqual(round.round(now: Date() + 6 * 86_400), 0)
+            let round = DueOrders(context: JobContext(school.database, school.outbox))
+            try await expectEqual(round.round(at: Date()), 0)
+            try await expectEqual(round.round(at: Date() + 6 * 86_400), 2)
+            try await expectEqual(round.round(at: Date() + 6 * 86_400), 0)
             for number in ["P9", "P2"] { try await expectEqual(place(number).since, office.today + 3) }
             try await expectEqual(office.file("P9"), "В-3")
             try await expect(office.told().contains { $0.kind == .promotion && $0.isConditional })

@@ -4,6 +4,7 @@ import HTTPTypes
 import Kernel
 import Logging
 import Postgres
+import Service
 import Support
 import Tables
 import Testing
@@ -44,7 +45,7 @@ import Testing
             _ = try await admit("Котов Илья Ильич", "P9")
             try await expectEqual([office.file("P8"), office.file("P9")], ["К-42", "К-43"])
             let entry = "\(office.path)/alphabetical-book/\(try await school.id("P9").text)"
-            let round = PublishPersonalFiles(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+            let round = PublishPersonalFiles(context: JobContext(school.database, school.outbox))
             try await expect(round.round() >= 5)
             try await expect(browser.post(entry, ["file": "к42"]).body.contains("id=\"file-wrong\""))
             try await expectEqual(browser.post(entry, ["file": "К-50", "address": "пер. Тихий, 1"]).status, .seeOther)

@@ -5,6 +5,7 @@ import Kernel
 import Logging
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -121,7 +122,7 @@ import Testing
             )
             try tx.execute("update guardianship set ended = true, is_primary = false where guardian_id = \(misha)")
         }
-        let work = PublishStoredCertificates(database: school.database, outbox: school.outbox, logger: Logger(label: "test"), portion: 2)
+        let work = PublishStoredCertificates(context: JobContext(school.database, school.outbox), portion: 2)
         try await expectEqual(work.round(), 6)
         try await expectEqual(work.round(), 0)
         let printed = try await school.take(CertificatePrinted.self)

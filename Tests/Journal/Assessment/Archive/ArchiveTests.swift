@@ -77,7 +77,7 @@ import Web
     @discardableResult
     private func round() async throws -> Int {
         let pages = try await JournalService.parts(database: school.database).pages
-        let round = ArchiveRound(database: school.database, pages: pages, logger: Logger(label: "test"), quietSeconds: 0)
+        let round = ArchiveRound(context: JobContext(school.database, school.outbox), pages: pages, quietSeconds: 0)
         return try await round.round { Self.autumn }
     }
 

@@ -58,7 +58,7 @@ import Web
     }
 
     private func round(at now: Date) async throws -> Int {
-        try await ReminderRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test")).round(at: now)
+        try await ReminderRound(context: JobContext(school.database, school.outbox)).round(at: now)
     }
 
     private func told() async throws -> [GradebookReminderChanged] {

@@ -80,7 +80,7 @@ struct MarkSumsTests {
             ),
             ("deleted marks", "delete from mark where part = 9"),
         ]
-        let round: SumMarks = SumMarks(database: school.database, logger: Logger(label: "test"))
+        let round: SumMarks = SumMarks(context: JobContext(school.database, school.outbox))
         func compareAroundRound(after change: String) async throws {
             try await compare(after: change)
             try await expect(round.round() > 0, "\(change)")

@@ -29,7 +29,7 @@ import Testing
     /// - Returns: how many events the round published, and the steps of her biology.
     private func publish(days: Double = 0) async throws -> (count: Int, steps: [Int]) {
         let now = School.noon + days * 86_400
-        let count = try await PublishAverages(database: school.database, outbox: school.outbox, logger: Logger(label: "test")).round(
+        let count = try await PublishAverages(context: JobContext(school.database, school.outbox)).round(
             at: now)
         let (events, card) = try await school.database.read { [school] tx in
             try (

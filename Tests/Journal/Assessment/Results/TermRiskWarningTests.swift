@@ -31,8 +31,8 @@ import Testing
     private func risk(hours: Double = 0) async throws -> TermRiskChanged? {
         let now: Date = School.noon + hours * 3600
         let logger = Logger(label: "test")
-        try await PublishAverages(database: school.database, outbox: school.outbox, logger: logger).round(at: now)
-        let round = WarnOfTermRisks(database: school.database, outbox: school.outbox, logger: logger)
+        try await PublishAverages(context: JobContext(school.database, school.outbox, logger: logger)).round(at: now)
+        let round = WarnOfTermRisks(context: JobContext(school.database, school.outbox, logger: logger))
         try await round.round(at: now)
         try await expectEqual(round.round(at: now), 0)
         let all: [TermRiskChanged] = try await school.database.read { try WarnOfTermRisks.page(after: nil, limit: 9, in: $0) }

@@ -45,7 +45,7 @@ import Web
     }
 
     private func settle(after hours: Double = 0) async throws {
-        let round = CourseRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let round = CourseRound(context: JobContext(school.database, school.outbox))
         try await round.round(at: School.noon + hours * 3600)
     }
 

@@ -26,7 +26,7 @@ import Testing
     }
 
     private func round(afterHours hours: Double) async throws -> Int {
-        try await TypedCertificateRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        try await TypedCertificateRound(context: JobContext(school.database, school.outbox))
             .round(at: School.noon + hours * 3600)
     }
 

@@ -104,7 +104,7 @@ private let before = JournalService.migrations.map { series in
                     \(palace.head), \(made))
                 """)
         }
-        let numbers = TypedCertificateRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let numbers = TypedCertificateRound(context: JobContext(school.database, school.outbox))
         for told in [1, 0] { try await expectEqual(numbers.round(at: made), told) }
         try await expectEqual(ledger.published(CertificateTyped.self, about: school.masha).map(\.wasActivated), [true])
         try await expectEqual(school.database.read { try CertificateCopy.of(school.masha, in: $0) }.activatedNumber, "0512345678")

@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Logging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -74,6 +75,6 @@ struct LedgerDouble: Sendable {
 
     @discardableResult
     func round(at now: Date) async throws -> Int {
-        try await ContractRound(database: school.database, outbox: school.outbox, logger: Logger(label: "test")).round(at: now)
+        try await ContractRound(context: JobContext(school.database, school.outbox)).round(at: now)
     }
 }

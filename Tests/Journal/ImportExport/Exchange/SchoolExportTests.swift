@@ -16,7 +16,7 @@ import Testing
     private let school = School()
 
     private var page: String { "/journal/schools/\(school.school.text)/export" }
-    private var round: ExportRound { ExportRound(database: school.database, logger: Logger(label: "test")) }
+    private var round: ExportRound { ExportRound(context: JobContext(school.database, school.outbox)) }
 
     private func text(_ name: String, in zip: Data) throws -> String {
         String(decoding: try #require(try Archive(zip)?.content(of: name), "\(name)"), as: UTF8.self)

@@ -187,7 +187,7 @@ import Web
         let first = try #require(try await turning.told())
         #expect(first.lastDay == Self.day("2026-05-26") && first.nextFirstDay == nil && first.openGrades == [6, 7, 8])
         #expect(first.standings.first { $0.personID == school.masha }?.missingResults == 3)
-        let round = PublishYearResults(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let round = PublishYearResults(context: JobContext(school.database, school.outbox))
         try await expectEqual(round.round(at: TurningSchool.noon(june)), 0)
 
         try await turning.reported.set([.init(pupil: school.masha, year: 2025, part: "year", value: "2")])
@@ -216,7 +216,7 @@ import Web
     @Test("YR-3: a year that no change has closed closes on 1 November, once") func closesByItself() async throws {
         let turning = TurningSchool()
         try await turning.open()
-        let round = CloseOldYears(database: turning.school.database, logger: Logger(label: "test"))
+        let round = CloseOldYears(context: JobContext(turning.school.database, Outbox(service: "test")))
         for (day, count) in [("2026-10-31", 0), ("2026-11-01", 1), ("2026-11-02", 0)] {
             try await expectEqual(round.round(at: TurningSchool.noon(Self.day(day))), count, "\(day)")
         }

@@ -16,7 +16,7 @@ import Testing
         let turning = TurningSchool()
         let school: School = turning.school
         let june: Day = TurningSchool.day("2026-06-01")
-        let round = PublishYearResults(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let round = PublishYearResults(context: JobContext(school.database, school.outbox))
         try await turning.open()
         try await turning.reported.set([
             .init(pupil: school.masha, grade: 6, year: 2024, part: "year", value: "2"),

@@ -194,8 +194,7 @@ private struct ChangingSchool: Sendable {
         try await year.open()
         let school: SchoolOfTests = year.school
         let first: Date = try ChangingSchool.noon("2027-09-01")
-        let round: PublishNewYearServices = PublishNewYearServices(
-            database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let round: PublishNewYearServices = PublishNewYearServices(context: JobContext(school.database, school.outbox))
         func told() async throws -> Set<ChildServicesChange> {
             try await Set(
                 school.database.read { try PublishNewYearServices.told(after: nil, limit: 9, in: $0) }
@@ -210,8 +209,8 @@ private struct ChangingSchool: Sendable {
             ChildServicesChange(personID: school.timur, continuing: ["Услуга 0", "Услуга 2"]),
         ]
         try await year.hear(scheduled, at: first - 86_400)
-        try await expectEqual(round.tell(at: first - 86_400), 1)
-        try await expectEqual(round.tell(at: first - 3_600), 0)
+        try await expectEqual(round.round(at: first - 86_400), 1)
+        try await expectEqual(round.round(at: first - 3_600), 0)
         try await expectEqual(told(), expected)
         let readings: [ServicesReading] = try await school.database.read {
             try $0.servicesReadings(of: [school.egor, school.timur], at: first - 3_600 * 20)
@@ -221,7 +220,7 @@ private struct ChangingSchool: Sendable {
         }
         #expect(ending == [["Услуга 1"], []])
         try await year.turn(version: 3, .applied, times: 1, at: first)
-        try await expectEqual(round.tell(at: first), 1)
+        try await expectEqual(round.round(at: first), 1)
         try await expectEqual(told(), expected)
     }
 

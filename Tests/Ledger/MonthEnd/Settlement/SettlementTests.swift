@@ -91,11 +91,11 @@ import Testing
         let (bun, lunch) = (school.charge(school.masha, 45), school.charge(school.masha, 128, .collective))
         try await school.decide([bun, lunch])
         try await school.withdraw([bun])
-        let days = PublishBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        try await expectEqual(days.tell(at: school.now + 60), 1)
-        try await expectEqual(days.tell(at: school.now + 120), 0)
-        try await expectEqual(days.tell(at: school.now + 86_400), 1)
-        try await expectEqual(days.tell(at: school.now + 86_460), 0)
+        let days = PublishBookedDays(context: JobContext(school.database, school.outbox))
+        try await expectEqual(days.round(at: school.now + 60), 1)
+        try await expectEqual(days.round(at: school.now + 120), 0)
+        try await expectEqual(days.round(at: school.now + 86_400), 1)
+        try await expectEqual(days.round(at: school.now + 86_460), 0)
         let told = try await school.database.read { try PublishBookedDays.told(after: nil, limit: 9, in: $0) }
         #expect(told.map(\.count) == [1] && told.map(\.amount) == [.roubles(128)] && told.map(\.version) == [2])
         #expect(told.first?.until == SchoolZone.moscow.start(of: school.today + 1))
@@ -110,14 +110,14 @@ import Testing
         let charges = (1...5).map { school.charge(school.masha, Int64($0) * 10) }
         try await school.decide(charges)
         try await school.withdraw([charges[1]])
-        let days = PublishBookedDays(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
-        let list = ListBookedCharges(database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let days = PublishBookedDays(context: JobContext(school.database, school.outbox))
+        let list = ListBookedCharges(context: JobContext(school.database, school.outbox))
         func named() async throws -> [BookedCharge] {
             try await school.database.rows("select body from outbox where type = \(ChargesBooked.name) order by seq", as: Data.self)
                 .flatMap { try EventCoding.decoder.decode(Letter.self, from: $0).data.charges }
         }
         try await expect(list.nameNext() == nil)
-        _ = try await days.tell(at: school.now + 60)
+        _ = try await days.round(at: school.now + 60)
         for count in [4, 2, nil] as [Int?] { try await expectEqual(list.nameNext(4), count) }
         let told = try await named()
         #expect(Set(told.map(\.movementID)).count == 6 && told.map(\.amount).total == .roubles(130))
@@ -125,7 +125,7 @@ import Testing
         #expect(told.allSatisfy { $0.personID == school.masha && $0.soldOn == school.today && $0.what == "Обед № 2" })
 
         try await school.decide([school.charge(school.masha, 60)], at: school.now - 30)
-        _ = try await days.tell(at: school.now + 86_400)
+        _ = try await days.round(at: school.now + 86_400)
         try await expectEqual(list.round(), 7)
         try await expectEqual(list.round(), 0)
         let all = try await named()

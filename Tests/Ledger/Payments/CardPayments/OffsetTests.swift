@@ -20,7 +20,7 @@ import Testing
     }
 
     private func round(at now: Date) async throws {
-        try await OffsetAdvances(database: school.database, shops: shop.settle.shops, logger: shop.logger)
+        try await OffsetAdvances(context: JobContext(school.database, school.outbox, logger: shop.logger), shops: shop.settle.shops)
             .round(at: now)
     }
 

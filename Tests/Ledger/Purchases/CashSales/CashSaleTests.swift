@@ -96,11 +96,10 @@ extension SchoolOfTests {
 
     @Test("A day with nothing but cash is published too") func day() async throws {
         try await school.open()
-        let days: PublishBookedDays = PublishBookedDays(
-            database: school.database, outbox: school.outbox, logger: Logger(label: "test"))
+        let days: PublishBookedDays = PublishBookedDays(context: JobContext(school.database, school.outbox))
         for (minutes, roubles) in [(1.0, 40), (2.0, 25)] as [(Double, Int64)] {
             try await school.book(school.inCash(roubles, on: school.today))
-            try await expectEqual(days.tell(at: school.now + minutes * 60), 1)
+            try await expectEqual(days.round(at: school.now + minutes * 60), 1)
         }
         let told: [DayBooked] = try await school.database.read {
             try PublishBookedDays.told(after: nil, limit: 9, in: $0)

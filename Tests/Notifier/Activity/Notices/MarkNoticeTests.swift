@@ -53,13 +53,13 @@ import Testing
         try await hear(1, isAllowed: nil)
         try await expectEqual(waiting(head, on: today), [.controlWorkAsked])
         try await expectEqual(waiting(teacher, on: today), [])
-        try await expectEqual(errands.tell(at: later), 1)
+        try await expectEqual(errands.round(at: later), 1)
         try await hear(2, isAllowed: true)
         try await hear(1, isAllowed: nil)
         try await expectEqual(waiting(head, on: today), [])
         try await expectEqual(waiting(teacher, on: today), [.controlWorkAllowed])
         try await expectEqual(waiting(teacher, on: today + 4), [])
-        try await expectEqual(errands.tell(at: later), 1)
-        try await expectEqual(errands.tell(at: later), 0)
+        try await expectEqual(errands.round(at: later), 1)
+        try await expectEqual(errands.round(at: later), 0)
     }
 }

@@ -63,7 +63,7 @@ import Testing
 
     @Test("without a term nothing goes") func noTerm() async throws {
         try await write(mark("5"), daysAgo: 3000)
-        try await expectEqual(sweeper(days: nil).sweep(at: now), 0)
+        try await expectEqual(sweeper(days: nil).round(at: now), 0)
     }
 
     @Test("the shortest term is longer than what a letter looks back") func shortestTerm() async throws {
@@ -84,7 +84,7 @@ import Testing
             select gen_random_uuid(), \(school.school), '{}', \(school.masha), gen_random_uuid(), 'comes', at, at
             from unnest(\([daysAgo(61), daysAgo(59)])) as at
             """)
-        try await expectEqual(sweeper(days: 60).sweep(at: now), 4)
+        try await expectEqual(sweeper(days: 60).round(at: now), 4)
         try await expectEqual(values(), ["offered", "overdue", "recent"])
         try await expectEqual(
             school.database.rows("select count(*) from staff_notice where changed_at > \(daysAgo(60))", as: Int.self), [1])
@@ -93,7 +93,7 @@ import Testing
     @Test("today's correction of an old mark is kept for its letter") func correction() async throws {
         try await school.open()
         try await hearOldMark(.v7(), "5", version: 2, saidDaysAgo: 0)
-        try await expectEqual(sweeper(days: 60).sweep(at: now), 0)
+        try await expectEqual(sweeper(days: 60).round(at: now), 0)
         try await expectEqual(letters().map { $0.text.contains("Алгебра") }, [true])
     }
 
@@ -103,17 +103,17 @@ import Testing
         let sweeper = try await sweeper(days: 60)
         try await hearOldMark(mark, "2", version: 1, saidDaysAgo: 0)
         try await school.database.execute("update notice set changed_at = happened_at")
-        try await expectEqual(sweeper.sweep(at: now), 1)
+        try await expectEqual(sweeper.round(at: now), 1)
         try await hearOldMark(mark, "2", version: 1, saidDaysAgo: 100)
         try await expect(letters().isEmpty)
-        try await expectEqual(sweeper.sweep(at: now), 1)
+        try await expectEqual(sweeper.round(at: now), 1)
     }
 
     @Test("two copies share the work in small batches") func twoCopies() async throws {
         try await write(mark("old"), daysAgo: 100, count: 200)
         let sweeper = try await sweeper(days: 60, batch: 30)
-        async let first = sweeper.sweep(at: now)
-        async let second = sweeper.sweep(at: now)
+        async let first = sweeper.round(at: now)
+        async let second = sweeper.round(at: now)
         try await expectEqual(first + second, 200)
         try await expect(values().isEmpty)
     }

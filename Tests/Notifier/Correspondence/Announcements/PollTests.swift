@@ -6,6 +6,7 @@ import Hummingbird
 import JWTKit
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Support
 import Synchronization
@@ -207,7 +208,7 @@ import Testing
             }
             try await school.database.execute("update question set closes_at = now() - interval '1 minute'")
             try await expectEqual(counts(poll, head), [])
-            _ = try await SweepPolls(database: school.database, logger: Logger(label: "test")).round()
+            _ = try await SweepPolls(context: JobContext(school.database, Outbox(service: "test"))).round()
             try await expect(head.get(path(poll)).body.contains("меньше пяти"))
             try await expectEqual(number("cardinality(totals) from poll"), [0])
             try await expectEqual(number("count(*) from question_answered"), [0])

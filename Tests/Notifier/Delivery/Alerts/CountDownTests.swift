@@ -27,7 +27,7 @@ import Web
     /// Of how many contracts parents are reminded some days after the prolongation, at an hour.
     private func reminded(after days: Int, at hour: Int) async throws -> Int {
         let now = SchoolZone.moscow.date(school.day + days, TimeOfDay(hour: hour, minute: 0) ?? .midnight)
-        return try await CountDownProlongations(database: school.database, logger: Logger(label: "test")).remind(at: now)
+        return try await CountDownProlongations(context: JobContext(school.database, Outbox(service: "test"))).round(at: now)
     }
 
     @Test("BY-20, SE-17: parents are reminded on days 1, 4 and 6 of the seven, once each, by day and by mail") func steps() async throws {
@@ -73,12 +73,12 @@ import Web
     func nominal() async throws {
         try await school.open()
         for _ in 1...2 { try await certificate(1) }
-        let countdown = CountDownNominals(database: school.database, logger: Logger(label: "test"))
+        let countdown = CountDownNominals(context: JobContext(school.database, Outbox(service: "test")))
         var days: [Int] = []
         for day in 1...30 {
             for hour in [8, 10, 15] {
                 let now = SchoolZone.moscow.date(school.day - 20 + day, TimeOfDay(hour: hour, minute: 0) ?? .midnight)
-                if try await countdown.tell(at: now) == 1 { days.append(day) }
+                if try await countdown.round(at: now) == 1 { days.append(day) }
             }
         }
         #expect(days == [24, 27, 29])
@@ -94,7 +94,7 @@ import Web
         try await certificate(2, chosenOn: school.day)
         try await expect(school.database.rows("select id from notice where not ended", as: UUID.self).isEmpty)
         let december = SchoolZone.moscow.date(school.day + 35, TimeOfDay(hour: 10, minute: 0) ?? .midnight)
-        try await expectEqual(countdown.tell(at: december), 0)
+        try await expectEqual(countdown.round(at: december), 0)
     }
 
     @Test("every month has its last day") func months() throws {

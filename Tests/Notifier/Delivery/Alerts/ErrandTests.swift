@@ -58,7 +58,7 @@ import Testing
         }
     }
 
-    private func tellErrands() async throws -> Int { try await SendErrands(try await school.parts).tell(at: Date().addingTimeInterval(61)) }
+    private func tellErrands() async throws -> Int { try await SendErrands(try await school.parts).round(at: Date().addingTimeInterval(61)) }
 
     private func letters() async throws -> [UUID] {
         try await school.database.rows("select person_id from letter where kind = 'announcement' order by queued_at", as: UUID.self)
@@ -174,14 +174,14 @@ import Testing
         try await hear(1)
         // He stands at the door: nothing is gathered first.
         let errands = SendErrands(try await school.parts)
-        try await expectEqual(errands.tell(at: Date()), 1)
+        try await expectEqual(errands.round(at: Date()), 1)
         try await expectEqual(letters(), [teacher])
         try await expect(announcements(teacher).contains("Лосев Фёдор"))
         for other in [otherTeacher, cook, school.mother] { try await expect(!announcements(other).contains("Лосев Фёдор")) }
         try await hear(2, ended: true)
         try await hear(1)
         try await expect(!announcements(teacher).contains("Лосев Фёдор"))
-        try await expectEqual(errands.tell(at: Date()), 0)
+        try await expectEqual(errands.round(at: Date()), 0)
         try await expectEqual(school.database.rows("select count(about) from staff_errand", as: Int.self), [0])
     }
 

@@ -3,6 +3,7 @@ import Events
 import Foundation
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -55,7 +56,7 @@ import Web
         let pages = try await school.parts.pages
         let moment = noon + seconds
         let letters = SendAlerts(
-            database: school.database, pages: pages, publicAddress: "https://school.test", logger: Logger(label: "test"))
+            context: JobContext(school.database, Outbox(service: "test")), pages: pages, publicAddress: "https://school.test")
         _ = try await letters.send(at: moment)
         _ = try await school.database.transaction { try ComposePings(catalogue: pages.catalogue).compose(at: moment, in: $0) }
         return try await school.database.rows(

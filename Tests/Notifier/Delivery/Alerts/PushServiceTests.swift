@@ -45,7 +45,7 @@ import Testing
     }
 
     private func send(_ sender: SendPings, after seconds: TimeInterval = 0) async throws -> Int {
-        let count = try await sender.tell(at: Date() + seconds)
+        let count = try await sender.round(at: Date() + seconds)
         await sender.finish()
         return count
     }
@@ -71,11 +71,11 @@ import Testing
             try await queue(1, .absences, to: phone)
             try await queue(1, to: nil)
             let sender = SendPings(try await school.parts(settings))
-            try await expectEqual(sender.tell(at: Date()), 2 * PingQueue.perService + 1)
+            try await expectEqual(sender.round(at: Date()), 2 * PingQueue.perService + 1)
             let begun = try await school.database.rows("select attempts from ping where kind = 'absences'", as: Int.self)
             #expect(begun == [1], "an absence goes before what was queued earlier")
             try await eventually("the healthy service and the gateway have theirs") {
-                _ = try await sender.tell(at: Date())
+                _ = try await sender.round(at: Date())
                 return try healthy.told.count >= 200 && !gateway.lines.isEmpty
             }
             let untouched = try await school.database.rows("select distinct service from ping where attempts = 0", as: String.self)

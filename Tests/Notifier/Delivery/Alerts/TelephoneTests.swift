@@ -81,7 +81,7 @@ extension PushServer {
         let child = school.pupil(0)
         try await school.story(service.settings) { browsers in
             let sender = SendPings(try await school.parts(service.settings))
-            _ = try await sender.tell(at: Date())
+            _ = try await sender.round(at: Date())
             let browser = try await browsers.of(mother)
             try await expect(browser.get("/notifier/subscription").body.contains("data-push=\""))
             try await choose([(.passages, .push)], about: child.id, by: browser)
@@ -122,7 +122,7 @@ extension PushServer {
             let sender = SendPings(try await school.parts(service.settings))
             let browser = try await browsers.of(school.mother(0))
             for number in 1...4 { try await service.switchOn(number, by: browser) }
-            try await expectEqual(sender.tell(at: Date()), 4)
+            try await expectEqual(sender.round(at: Date()), 4)
             await sender.finish()
             try expectEqual(service.told.map(\.path).sorted(), ["/busy/3", "/gone/2", "/moved/4", "/taken/1"])
             func ways() async throws -> [String] {
@@ -132,7 +132,7 @@ extension PushServer {
                 return rows.sorted()
             }
             try await expectEqual(ways(), ["busy waiting", "moved refused", "taken sent"])
-            try await expectEqual(sender.tell(at: Date().addingTimeInterval(5)), 1)
+            try await expectEqual(sender.round(at: Date().addingTimeInterval(5)), 1)
             await sender.finish()
             try await expectEqual(ways(), ["busy sent", "moved refused", "taken sent"])
             let busy = try service.told.filter { $0.path == "/busy/3" }
@@ -154,7 +154,7 @@ extension PushServer {
             try await choose([(.passages, .push)], about: child.id, by: browser)
             try await service.switchOn(0, by: browser)
             try await service.switchOn(1, by: browser)
-            _ = try await sender.tell(at: Date())
+            _ = try await sender.round(at: Date())
             await sender.finish()
             let page = try await browser.get("/notifier/subscription").body
             let ways = page.matches(of: /\/notifier\/devices\/[0-9a-f-]+\/end/).map { String($0.output) }
@@ -167,7 +167,7 @@ extension PushServer {
                 try Directory.apply(ended: sessions.map { SessionEnded(sessionID: $0, personID: mother.id, at: Date()) }, in: tx)
             }
             try await comesIn(child, of: school)
-            try await expectEqual(sender.tell(at: Date()), 0)
+            try await expectEqual(sender.round(at: Date()), 0)
             try expectEqual(service.told.count, 2)
         }
     }
@@ -186,7 +186,7 @@ extension PushServer {
             try await choose(AlertKind.ofChildren.map { ($0, .push) }, about: child.id, by: browser)
             try await service.switchOn(0, by: try await browsers.of(child))
             try await service.switchOn(1, by: browser)
-            _ = try await sender.tell(at: Date())
+            _ = try await sender.round(at: Date())
             await sender.finish()
             var dice = SeededGenerator(seed: seed)
             let now = Date()
@@ -207,7 +207,7 @@ extension PushServer {
                     try PlanAlerts.plan([notice], at: now, in: tx)
                 }
                 // Each for itself, so that none hides among many.
-                _ = try await sender.tell(at: now.addingTimeInterval(61))
+                _ = try await sender.round(at: now.addingTimeInterval(61))
                 await sender.finish()
             }
             let told = try service.told
@@ -246,11 +246,11 @@ extension PushServer {
             try await expect(browser.get("/notifier/subscription").body.contains(">SMS<"))
             // It may cost money: nothing comes that nobody has chosen.
             try await comesIn(child, of: school)
-            try await expectEqual(sender.tell(at: Date()), 0)
+            try await expectEqual(sender.round(at: Date()), 0)
             try await choose([(.passages, .gateway)], about: child.id, by: browser)
             try await comesIn(child, of: school)
             for later in [0.0, 5, 10] {
-                _ = try await sender.tell(at: Date().addingTimeInterval(later))
+                _ = try await sender.round(at: Date().addingTimeInterval(later))
                 await sender.finish()
             }
             let all = try told()

@@ -2,6 +2,7 @@ import CoreMetrics
 import Foundation
 import Kernel
 import Logging
+import Messaging
 import Postgres
 import Service
 import Support
@@ -30,7 +31,7 @@ import Testing
         let round = LetterRound(
             database: database, worker: worker, width: 1, clock: { now }, logger: Logger(label: "test"),
             send: { outcomes[$0.name] ?? .sent }, tell: { _, _, _ in })
-        let work = MeasureLetters(database: database, logger: Logger(label: "test"))
+        let work = MeasureLetters(context: JobContext(database, Outbox(service: "test")))
         try await withMetricsFactory(metrics) {
             _ = await round.run(claimed, claimedUntil: now + LetterQueue.term)
             try await work.measure(at: now + 20)

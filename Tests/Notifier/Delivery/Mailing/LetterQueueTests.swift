@@ -203,9 +203,9 @@ private final class TestClock: Sendable {
             }
         }
         let before = LettersOfBefore(
-            database: database, access: AccessLetters(pages: try await school.parts.pages, zone: .moscow), logger: Logger(label: "test"))
-        try await expectEqual(before.takeOver(at: now), 3)
-        try await expectEqual(before.takeOver(at: now), 0)
+            context: JobContext(database, Outbox(service: "test")), access: AccessLetters(pages: try await school.parts.pages, zone: .moscow))
+        try await expectEqual(before.round(at: now), 3)
+        try await expectEqual(before.round(at: now), 0)
         let server = try await MailServer("plain")
         try await expectEqual(school.delivery(server).sendWaiting { now }.sent, 2)
         let taken = try await server.taken(2).sorted { $0.id < $1.id }
@@ -213,7 +213,7 @@ private final class TestClock: Sendable {
         #expect(taken[0].parts["text/plain"]?.contains("https://school.test/way") == true)
         #expect(taken[1].unsubscribe == "<https://school.test/notifier/unsubscribe/\(token.text)>")
         // The copy of before is at one still; when it has died, that one is taken over too.
-        try await expectEqual(before.takeOver(at: now.addingTimeInterval(61)), 1)
+        try await expectEqual(before.round(at: now.addingTimeInterval(61)), 1)
         try await expectEqual(database.rows("select state from digest order by day", as: String.self), ["sent", "sent", "queued"])
     }
 }

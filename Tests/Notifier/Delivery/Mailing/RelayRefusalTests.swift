@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Logging
 import Mail
+import Messaging
 import Postgres
 import Service
 import Support
@@ -40,7 +41,7 @@ import Testing
         #expect(complaint.contains("28 wait, paused until") && complaint.contains(answer.prefix(20)), "\(complaint)")
         let metrics = NotedMetrics()
         try await withMetricsFactory(metrics) {
-            try await MeasureLetters(database: school.database, logger: Logger(label: "test")).measure(at: now)
+            try await MeasureLetters(context: JobContext(school.database, Outbox(service: "test"))).measure(at: now)
         }
         #expect(metrics.values("notifier_letter_kinds_paused") == [2])
 

@@ -114,7 +114,7 @@ import Web
         let mailbox = try await ServingProgram(try TestServers.python, [script, folder.path])
         let collector = MailCollector(
             url: "pop3://127.0.0.1:\(mailbox.port)", user: "returned@school.test", password: "right horse", requiresTLS: false)
-        let returned = CollectReturned(database: school.database, mailbox: collector, logger: Logger(label: "test"))
+        let returned = CollectReturned(context: JobContext(school.database, Outbox(service: "test")), mailbox: collector)
         defer { withExtendedLifetime((mailbox, server)) {} }
         try await expectEqual(returned.collect(), 1)
         try await eventually { try FileManager.default.contentsOfDirectory(atPath: folder.path).isEmpty }

@@ -95,9 +95,9 @@ import Web
 
     /// Runs the round twice, and returns what it newly told of Маша.
     private func told(at now: Date) async throws -> [String] {
-        let round = TellOfUnusualDays(database: school.database, logger: Logger(label: "test"))
-        try await round.tell(at: now)
-        try await expectEqual(round.tell(at: now), 0)
+        let round = TellOfUnusualDays(context: JobContext(school.database, Outbox(service: "test")))
+        try await round.round(at: now)
+        try await expectEqual(round.round(at: now), 0)
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let notices: [Notice] = try await school.database.read { [school] in
             try Notice.of([school.masha], kind: .unusualDay, since: school.day - 1, in: $0)

@@ -73,8 +73,8 @@ import Testing
     private func tell(at now: Date) async throws -> Int {
         let letters: NewYearLetters = try await NewYearLetters(
             pages: town.parts().pages, publicAddress: "https://school.test")
-        return try await TellOfNewYear(database: town.database, letters: letters, logger: Logger(label: "test"))
-            .tell(at: now)
+        return try await TellOfNewYear(context: JobContext(town.database, Outbox(service: "test")), letters: letters)
+            .round(at: now)
     }
 
     private func letters(to person: UUID) async throws -> [String] {

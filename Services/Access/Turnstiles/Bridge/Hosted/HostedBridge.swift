@@ -12,7 +12,7 @@ struct HostedBridge: ServiceLifecycle.Service {
 
     func run() async throws {
         guard let options = try BridgeOptions(parts.configuration) else {
-            return try await TendBridge(database: parts.database, link: nil, logger: parts.logger).run()
+            return try await TendBridge(context: JobContext(parts), link: nil).run()
         }
         var broker = parts.broker
         broker.name += " bridge"
@@ -21,7 +21,7 @@ struct HostedBridge: ServiceLifecycle.Service {
         let link = HostedLink(
             database: parts.database, exchange: parts.outbox.prefix + SchoolExchange.edge.rawValue, logger: parts.logger,
             publish: { try await publisher.publish($0) })
-        let tending = TendBridge(database: parts.database, link: link, logger: parts.logger)
+        let tending = TendBridge(context: JobContext(parts), link: link)
         let listener = Bridge(link: link, options: options, logger: parts.logger).listener()
         try await ServiceGroup(configuration: .init(naming: [tending, listener], logger: parts.logger)).run()
         await publisher.close()
@@ -29,16 +29,15 @@ struct HostedBridge: ServiceLifecycle.Service {
 }
 
 /// A scheduled job that preloads the bridge's devices and deletes the memories of retired or silent ones.
-struct TendBridge: RepeatedWork {
+struct TendBridge: ScheduledJob {
     static let name = "memories of controllers"
 
-    let database: Database
+    let context: JobContext
     let link: HostedLink?
-    let logger: Logger
     var pause: Duration { .seconds(600) }
 
-    func round() async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         try await link?.readAllDevices()
-        return try await database.transaction { try StoredMemory.sweep(at: Date(), in: $0) }
+        return try await database.transaction { try StoredMemory.sweep(at: now, in: $0) }
     }
 }

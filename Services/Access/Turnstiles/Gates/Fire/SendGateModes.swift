@@ -6,13 +6,12 @@ import Service
 /// Sends a school's mode to all its gates after it has changed, and again until the broker has taken it.
 ///
 /// A gate that was away learns the mode in reply to its next status.
-struct SendGateModes: RepeatedWork {
+struct SendGateModes: ScheduledJob {
     static let name = "fire mode to gates"
 
     private static let changed = CommitSignal()
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     let send: @Sendable ([GatePost.Letter]) async throws -> Void
     /// The polling interval. The instance that changes a mode is woken at once; the others step in if it dies first.
     var pause: Duration { .seconds(5) }
@@ -23,7 +22,7 @@ struct SendGateModes: RepeatedWork {
         tx.afterCommit(changed)
     }
 
-    func round() async throws -> Int {
+    func round(at _: Date) async throws -> Int {
         let schools = try await database.rows("select school_id from unsent_gate_mode", as: UUID.self)
         guard !schools.isEmpty else { return 0 }
         for school in schools { await GateNews.tell(school, database) }
@@ -52,7 +51,7 @@ struct SendGateModes: RepeatedWork {
 extension SendGateModes {
     /// Creates the job with a broker connection for each sending, since a mode changes only a few times a year.
     init(_ parts: Parts) {
-        self.init(database: parts.database, logger: parts.logger) { letters in
+        self.init(context: JobContext(parts)) { letters in
             let post = GatePost(parts)
             do {
                 try await post.send(letters)

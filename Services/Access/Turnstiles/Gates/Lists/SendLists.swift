@@ -1,5 +1,4 @@
 import Foundation
-import Logging
 import Postgres
 import Service
 import Synchronization
@@ -8,20 +7,18 @@ import Synchronization
 ///
 /// A commit in this instance that changes a card wakes it.
 /// Other writes are noted by triggers, and found by the next run.
-struct SendLists: RepeatedWork {
+struct SendLists: ScheduledJob {
     static let name = "allow-lists"
 
-    let database: Database
+    let context: JobContext
     let post: GatePost
-    let logger: Logger
     let pause: Duration
     var itemRetryDelay: Duration { .seconds(30) }
     private let signal = ListSenders.newSignal()
 
-    init(database: Database, post: GatePost, logger: Logger, pause: Duration = .seconds(2)) {
-        self.database = database
+    init(context: JobContext, post: GatePost, pause: Duration = .seconds(2)) {
+        self.context = context
         self.post = post
-        self.logger = logger
         self.pause = pause
     }
 
@@ -31,8 +28,8 @@ struct SendLists: RepeatedWork {
     }
 
     /// - Returns: how many messages were sent.
-    func round() async throws -> Int {
-        let schools = try await DueLists.schools(at: Date(), in: database)
+    func round(at now: Date) async throws -> Int {
+        let schools = try await DueLists.schools(at: now, in: database)
         return try await Round.each("school", of: schools, in: database) { try await send(to: $0) }
     }
 

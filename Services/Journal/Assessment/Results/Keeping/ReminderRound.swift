@@ -1,7 +1,6 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -9,26 +8,17 @@ import Service
 /// Counts again what reminded teachers have left to do, and ends the reminders that have nothing left.
 ///
 /// Triggers note a reminder in `stale_reminder` when its teacher writes, in the transaction of the change.
-package struct ReminderRound: RepeatedWork {
+package struct ReminderRound: ScheduledJob {
     package static let name = "reminders of teachers"
 
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(5)
+    package let context: JobContext
+    package var pause: Duration { .seconds(5) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(5)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: how many reminders have changed.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         // The notes go before anything is counted: a change that commits later leaves its own.
         try await database.execute(
             """

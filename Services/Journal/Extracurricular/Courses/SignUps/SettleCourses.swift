@@ -2,7 +2,6 @@ import Directory
 import Foundation
 import JournalCore
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -155,25 +154,16 @@ struct SettleCourses {
 }
 
 /// Settles courses every minute, because pupils are shown exact deadlines for offered seats and for sign-up.
-package struct CourseRound: RepeatedWork {
+package struct CourseRound: ScheduledJob {
     package static let name = "courses"
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(60)
+    package let context: JobContext
+    package var pause: Duration { .seconds(60) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// Settles the courses of every school that is due, and returns how many sign-up lists have changed.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try SettleCourses.due(at: now, in: $0) }
         return try await Round.each("school", of: schools, in: database) { school in
             try await database.transaction { [outbox] in

@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -109,24 +108,15 @@ package enum TypedCertificates {
 }
 
 /// The scheduled job that publishes the typed numbers due for Ledger, including activations from before the upgrade.
-package struct TypedCertificateRound: RepeatedWork {
+package struct TypedCertificateRound: ScheduledJob {
     package static let name = "typed certificates"
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(60)
+    package let context: JobContext
+    package var pause: Duration { .seconds(60) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// Publishes all numbers that are due, and returns how many.
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         try await database.transaction { try TypedCertificates.takeLatecomers(in: $0) }
         var count = 0
         while true {

@@ -1,31 +1,21 @@
 import Directory
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
 
 /// The scheduled job that closes contracts whose parents did not consent in time, and resends requests to Ledger.
-package struct ContractRound: RepeatedWork {
+package struct ContractRound: ScheduledJob {
     package static let name = "contracts"
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(60)
+    package let context: JobContext
+    package var pause: Duration { .seconds(60) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(60)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// Runs the job once, and returns how many contracts were closed plus how many requests were sent.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let due = try await database.read { tx in
             // No school's day is ahead of Moscow's by more than one.
             try StudyContract.found(

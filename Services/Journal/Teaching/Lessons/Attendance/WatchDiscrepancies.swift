@@ -2,7 +2,6 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Messaging
 import Postgres
 import Service
@@ -116,25 +115,16 @@ struct WatchDiscrepancies {
 }
 
 /// Looks for discrepancies in every class, every five minutes of a school day.
-package struct DiscrepancyRound: RepeatedWork {
+package struct DiscrepancyRound: ScheduledJob {
     package static let name = "gate and register"
-    let database: Database
-    let outbox: Outbox
-    package let logger: Logger
-    package var pause = Duration.seconds(300)
+    package let context: JobContext
+    package var pause: Duration { .seconds(300) }
 
-    package init(database: Database, outbox: Outbox, logger: Logger, pause: Duration = Duration.seconds(300)) {
-        self.database = database
-        self.outbox = outbox
-        self.logger = logger
-        self.pause = pause
-    }
-
-    package func round() async throws -> Int { try await round(at: Date()) }
+    package init(context: JobContext) { self.context = context }
 
     /// - Returns: how many events were published.
     @discardableResult
-    func round(at now: Date) async throws -> Int {
+    package func round(at now: Date) async throws -> Int {
         let schools = try await database.read { try Directory.schools(in: $0) }
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)

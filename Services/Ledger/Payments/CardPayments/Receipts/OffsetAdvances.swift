@@ -5,19 +5,16 @@ import Postgres
 import Service
 
 /// When a month has ended, writes the receipts that offset advances, and asks the acquirer until each is made (54-ФЗ).
-struct OffsetAdvances: RepeatedWork {
+struct OffsetAdvances: ScheduledJob {
     static let name: String = "advances offset"
-    let database: Database
+    let context: JobContext
     let shops: CardShops
-    let logger: Logger
     var pause: Duration { .seconds(30) }
     var itemRetryDelay: Duration { .seconds(Self.retry + 60) }
 
     private static let retry: TimeInterval = 600
     /// How long a receipt that was not made keeps the payer's address.
     private static let addressWaits: TimeInterval = 90 * 86_400
-
-    func round() async throws -> Int { try await round(at: Date()) }
 
     @discardableResult
     func round(at now: Date) async throws -> Int {

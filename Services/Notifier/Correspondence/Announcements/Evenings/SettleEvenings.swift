@@ -8,21 +8,18 @@ import Service
 /// The scheduled job that frees slots which nobody will use, and gives free ones to the waiting lists (PO-5).
 ///
 /// Forms that take or free a slot do the same first, so nobody passes those who wait.
-struct SettleEvenings: RepeatedWork {
+struct SettleEvenings: ScheduledJob {
     static let name: String = "parents' evenings"
     /// A family that waits gets no slot that begins sooner than this.
     private static let notice: TimeInterval = 3600
 
-    let database: Database
+    let context: JobContext
     let messages: EveningMessages
-    let logger: Logger
     var pause: Duration { .seconds(60) }
-
-    func round() async throws -> Int { try await settle(at: Date()) }
 
     /// - Returns: how many slots were freed or given.
     @discardableResult
-    func settle(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let messages: EveningMessages = messages
         let schools: [UUID] = try await database.read { tx in
             try tx.rows("select distinct school_id from evening where ends_at > \(now) order by 1", as: UUID.self)
@@ -128,6 +125,6 @@ struct SettleEvenings: RepeatedWork {
 extension SettleEvenings {
     init(_ parts: Parts) {
         let copies: SendCopies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
-        self.init(database: parts.database, messages: EveningMessages(copies: copies), logger: parts.logger)
+        self.init(context: JobContext(parts), messages: EveningMessages(copies: copies))
     }
 }

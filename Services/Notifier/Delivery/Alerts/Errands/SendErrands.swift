@@ -2,33 +2,28 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 import Web
 
 /// The scheduled job that sends new tasks to staff over their announcement channels, one message per group.
-struct SendErrands: RepeatedWork {
+struct SendErrands: ScheduledJob {
     static let name = "errands of staff"
 
-    let database: Database
+    let context: JobContext
     let copies: SendCopies
-    let logger: Logger
     var pause: Duration { .seconds(20) }
 
     init(_ parts: Parts) {
-        database = parts.database
+        context = JobContext(parts)
         copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
-        logger = parts.logger
     }
 
     /// How long a task waits to be grouped with others, since a tutor confirms a whole class's meals at once.
     static let gathering: TimeInterval = 60
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// Sends the tasks that are due and returns their count.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let due: SQL = "select school_id from staff_errand where told_at is null and not ended"
         return try await Round.together("school", due: due, in: database) { try await tell(of: $0, at: now) }
     }

@@ -2,14 +2,13 @@ import Directory
 import Events
 import Foundation
 import Kernel
-import Logging
 import Postgres
 import Service
 
 /// The scheduled job that tells families of changed bells, holidays and the first day back on the evening before.
 ///
 /// What the school decides later than that is told at once, and so is the end of anything that was told.
-struct TellOfUnusualDays: RepeatedWork {
+struct TellOfUnusualDays: ScheduledJob {
     static let name: String = "unusual days"
 
     /// A school, with what it was when it was last looked at.
@@ -22,15 +21,12 @@ struct TellOfUnusualDays: RepeatedWork {
         let told: String?
     }
 
-    let database: Database
-    let logger: Logger
+    let context: JobContext
     var pause: Duration { .seconds(60) }
-
-    func round() async throws -> Int { try await tell(at: Date()) }
 
     /// - Returns: how many notices were written.
     @discardableResult
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         let schools: [School] = try await database.read { tx in
             let zones: [UUID: SchoolZone] = Dictionary(try Directory.schools(in: tx).map { ($0.id, $0.zone) }) { $1 }
             let day: Day = SchoolZone.moscow.day(of: now)

@@ -10,30 +10,28 @@ import Web
 ///
 /// Each run turns due alerts into pings and starts sending them without awaiting the responses. Each service has its
 /// own limit of open requests, so a slow one delays no other.
-struct SendPings: RepeatedWork {
+struct SendPings: ScheduledJob {
     static let name = "telephones"
     /// Fired when a ping or alert becomes due in this process; other instances poll every two seconds.
     static let asked = CommitSignal()
 
-    let database: Database
+    let context: JobContext
     let composing: ComposePings
     let pictures: PushService.Pictures
     let lost: LostDevices
     let push: PushService?
     let gateway: Gateway?
-    let logger: Logger
     private let underWay = PingsUnderWay()
     var pause: Duration { .seconds(2) }
 
     init(_ parts: Parts) {
-        database = parts.database
+        context = JobContext(parts)
         composing = ComposePings(catalogue: parts.pages.catalogue)
         pictures = PushService.Pictures(
             icon: parts.pages.assets.address(of: "icon-192.png"), badge: parts.pages.assets.address(of: "badge-96.png"))
         lost = LostDevices(pages: parts.pages, publicAddress: parts.publicAddress)
         push = PushService(parts.configuration)
         gateway = Gateway(parts.configuration)
-        logger = parts.logger
     }
 
     /// A claimed ping with the device, or the phone number and language, needed to send it.
@@ -44,10 +42,8 @@ struct SendPings: RepeatedWork {
         var language = Language.russian
     }
 
-    func round() async throws -> Int { try await tell(at: Date()) }
-
     /// Composes the due pings, starts sending them, and returns how many were started.
-    func tell(at now: Date) async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         try await Round.run(in: database) { round in
             let due: SQL = "select person_id from alert where state = 'waiting' and channel <> 'email' and due_at <= \(now)"
             try await round.together("reader", due: due) { readers in

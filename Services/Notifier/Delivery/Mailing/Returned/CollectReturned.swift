@@ -6,29 +6,27 @@ import Postgres
 import Service
 
 /// Reads the mailbox to which letters come back, and notes what became of each.
-struct CollectReturned: RepeatedWork {
+struct CollectReturned: ScheduledJob {
     static let name = "returned letters"
 
-    let database: Database
+    let context: JobContext
     let mailbox: MailCollector
-    let logger: Logger
     var pause: Duration { .seconds(60) }
 
     /// Nil where no mailbox is configured.
     init?(_ parts: Parts) {
         guard let mailbox = MailSettings(parts.configuration)?.returns else { return nil }
-        self.init(database: parts.database, mailbox: mailbox, logger: parts.logger)
+        self.init(context: JobContext(parts), mailbox: mailbox)
     }
 
-    init(database: Database, mailbox: MailCollector, logger: Logger) {
-        self.database = database
+    init(context: JobContext, mailbox: MailCollector) {
+        self.context = context
         self.mailbox = mailbox
-        self.logger = logger
     }
 
-    func round() async throws -> Int {
+    func round(at now: Date) async throws -> Int {
         // A mailbox lets one in at a time.
-        let isOurs = try await database.transaction { try Turn.take("returned letters", for: 55, at: Date(), in: $0) }
+        let isOurs = try await database.transaction { try Turn.take("returned letters", for: 55, at: now, in: $0) }
         return isOurs ? try await collect() : 0
     }
 
