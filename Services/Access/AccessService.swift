@@ -65,12 +65,12 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(CardChanged.self) { tx, after, limit in try Card.page(after: after, limit: limit, in: tx).map(\.changed) },
-        .of(DeviceChanged.self) { tx, after, limit in try Device.page(after: after, limit: limit, in: tx).map(\.changed) },
-        .of(SilenceChanged.self) { tx, after, limit in try Silence.page(after: after, limit: limit, in: tx) },
-        .of(LoanChanged.self) { tx, after, limit in try Loan.page(after: after, limit: limit, in: tx).map(\.changed) },
-        .of(PassageChanged.self) { tx, after, limit in try Passage.changed(after: after, limit: limit, in: tx) },
-        .of(VisitChanged.self) { tx, after, limit in try Visitor.visits(after: after, limit: limit, in: tx) },
+        .of(CardChanged.self) { page, tx in try Card.page(page, in: tx).map(\.changed) },
+        .of(DeviceChanged.self) { page, tx in try Device.page(page, in: tx).map(\.changed) },
+        .of(SilenceChanged.self, Silence.page),
+        .of(LoanChanged.self) { page, tx in try Loan.page(page, in: tx).map(\.changed) },
+        .of(PassageChanged.self, Passage.changed),
+        .of(VisitChanged.self, Visitor.visits),
     ]
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {

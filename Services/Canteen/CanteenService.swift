@@ -78,15 +78,15 @@ import Web
     static func routes(_ parts: Parts) -> RouteBook { CanteenRoutes(database: parts.database, outbox: parts.outbox, pages: parts.pages).book }
 
     static let republications: [Republication] = [
-        .of(MenuPublished.self, revision: 2) { tx, after, limit in try MenuOfDay.published(after: after, limit: limit, in: tx) },
-        .of(MenuDue.self) { tx, after, limit in try RemindOfMenu.told(after: after, limit: limit, in: tx) },
-        .of(TillChanged.self) { tx, after, limit in try Till.told(after: after, limit: limit, in: tx) },
-        .of(CashSaleChanged.self) { try CashSale.told(after: $1, limit: $2, in: $0) },
-        .of(MealCategoryChanged.self) { try MealCategory.told(after: $1, limit: $2, in: $0) },
-        .of(MealEntitlementChanged.self) { try MealEntitlement.told(after: $1, limit: $2, in: $0) },
-        .of(CompensationChanged.self) { try CompensationDue.told(after: $1, limit: $2, in: $0) },
-        .of(NewYearMealsChanged.self) { try PublishNewYearMeals.told(after: $1, limit: $2, in: $0) },
-        .of(BansChanged.self) { tx, after, limit in try ChangeBans.published(after: after, limit: limit, in: tx) },
+        .of(MenuPublished.self, revision: 2, MenuOfDay.published),
+        .of(MenuDue.self, RemindOfMenu.told),
+        .of(TillChanged.self, Till.told),
+        .of(CashSaleChanged.self, CashSale.told),
+        .of(MealCategoryChanged.self, MealCategory.told),
+        .of(MealEntitlementChanged.self, MealEntitlement.told),
+        .of(CompensationChanged.self, CompensationDue.told),
+        .of(NewYearMealsChanged.self, PublishNewYearMeals.told),
+        .of(BansChanged.self, ChangeBans.published),
     ]
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {

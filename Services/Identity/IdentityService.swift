@@ -88,21 +88,21 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(SchoolChanged.self, revision: 2) { try PeopleFacts.schools(.page(after: $1, limit: $2), in: $0) },
-        .of(ClassChanged.self) { try PeopleFacts.classes(.page(after: $1, limit: $2), in: $0) },
-        .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page(after: $1, limit: $2), in: $0) },
-        .of(PupilChanged.self, revision: 2) { try PeopleFacts.pupils(.page(after: $1, limit: $2), in: $0) },
-        .of(RightsChanged.self, revision: 3) { try PeopleFacts.rights(.page(after: $1, limit: $2), in: $0) },
-        .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page(after: $1, limit: $2), in: $0) },
-        .of(TransferChanged.self) { try TransferFacts.page(after: $1, limit: $2, in: $0) },
-        .of(PupilOrderChanged.self) { try Orders.page(after: $1, limit: $2, in: $0) },
-        .of(PersonalFileChanged.self) { try PublishPersonalFiles.page(after: $1, limit: $2, in: $0) },
-        .of(ConsentChanged.self) { try ConsentFacts.page(after: $1, limit: $2, in: $0) },
-        .of(YearChangeChanged.self) { try YearChangeFacts.page(after: $1, limit: $2, in: $0) },
-        .of(PersonErased.self) { try ErasePerson.facts(after: $1, limit: $2, in: $0) },
-        .of(ParticularsChanged.self) { try ParticularsFacts.page(after: $1, limit: $2, in: $0) },
-        .of(CertificatePrinted.self) { try PublishStoredCertificates.printed(after: $1, limit: $2, in: $0) },
-        .of(SigningKeyChanged.self) { try SigningKeys.facts(nil, after: $1, limit: $2, in: $0) },
+        .of(SchoolChanged.self, revision: 2) { try PeopleFacts.schools(.page($0), in: $1) },
+        .of(ClassChanged.self) { try PeopleFacts.classes(.page($0), in: $1) },
+        .of(PersonChanged.self, revision: 2) { try PeopleFacts.people(.page($0), in: $1) },
+        .of(PupilChanged.self, revision: 2) { try PeopleFacts.pupils(.page($0), in: $1) },
+        .of(RightsChanged.self, revision: 3) { try PeopleFacts.rights(.page($0), in: $1) },
+        .of(ContactChanged.self, revision: 2) { try PeopleFacts.contacts(.page($0), in: $1) },
+        .of(TransferChanged.self, TransferFacts.page),
+        .of(PupilOrderChanged.self, Orders.page),
+        .of(PersonalFileChanged.self, PublishPersonalFiles.page),
+        .of(ConsentChanged.self, ConsentFacts.page),
+        .of(YearChangeChanged.self, YearChangeFacts.page),
+        .of(PersonErased.self, ErasePerson.facts),
+        .of(ParticularsChanged.self, ParticularsFacts.page),
+        .of(CertificatePrinted.self, PublishStoredCertificates.printed),
+        .of(SigningKeyChanged.self, SigningKeys.page),
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {

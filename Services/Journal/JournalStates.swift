@@ -10,23 +10,21 @@ import Postgres
 /// What Journal can say again, state by state.
 enum JournalStates {
     static let all: [Republication] = [
-        .of(GroupChanged.self) { tx, after, limit in try GroupStates.page(after: after, limit: limit, in: tx) },
-        .of(EnrolmentChanged.self) { tx, after, limit in try EnrolmentStates.page(after: after, limit: limit, in: tx) },
-        .of(FundingRequested.self) { tx, after, limit in try FundingRequests.page(after: after, limit: limit, in: tx) },
-        .of(CourseSignUpChanged.self) { tx, after, limit in try SignUpStates.page(after: after, limit: limit, in: tx) },
-        .of(SchoolHoursChanged.self, revision: 2) { tx, after, limit in
-            try PublishSchoolHours.page(after: after, limit: limit, in: tx)
-        },
-        .of(SchoolDaysChanged.self) { tx, after, limit in try PublishSchoolDays.page(after: after, limit: limit, in: tx) },
-        .of(YearResultsChanged.self) { tx, after, limit in try PublishYearResults.page(after: after, limit: limit, in: tx) },
-        .of(CertificateTyped.self) { tx, after, limit in try TypedCertificates.page(after: after, limit: limit, in: tx) },
-        .of(AveragesChanged.self) { tx, after, limit in try PublishAverages.page(after: after, limit: limit, in: tx) },
-        .of(TermRiskChanged.self) { tx, after, limit in try WarnOfTermRisks.page(after: after, limit: limit, in: tx) },
-        .of(ClassDayChanged.self, revision: 2) { tx, after, limit in
+        .of(GroupChanged.self, GroupStates.page),
+        .of(EnrolmentChanged.self, EnrolmentStates.page),
+        .of(FundingRequested.self, FundingRequests.page),
+        .of(CourseSignUpChanged.self, SignUpStates.page),
+        .of(SchoolHoursChanged.self, revision: 2, PublishSchoolHours.page),
+        .of(SchoolDaysChanged.self, PublishSchoolDays.page),
+        .of(YearResultsChanged.self, PublishYearResults.page),
+        .of(CertificateTyped.self, TypedCertificates.page),
+        .of(AveragesChanged.self, PublishAverages.page),
+        .of(TermRiskChanged.self, WarnOfTermRisks.page),
+        .of(ClassDayChanged.self, revision: 2) { page, tx in
             try tx.records(
                 """
                 select id, class_id, school_id, day, version, lessons, term_name, moves from class_day
-                where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+                where \(page.rows(by: "id"))
                 """
             ) { row in
                 try ClassDayChanged(
@@ -35,14 +33,14 @@ enum JournalStates {
                     moves: row["moves", as: JSON<[LessonMove]>?.self]?.value, ended: false)
             }
         },
-        .of(MarkChanged.self, revision: 2) { tx, after, limit in
+        .of(MarkChanged.self, revision: 2) { page, tx in
             try tx.records(
                 """
                 select mark.id, mark.version, person_id, class_id, mark.lesson_id, day, number, subject, value,
                     \(LessonWork.joinedTenths) as tenths, \(LessonWork.joinedTitle) as work, comment, shown, previous, previous_shown,
                     given_by_name, given_at, ended, mark.place, attempt
                 from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined)
-                where \(after)::uuid is null or mark.id > \(after)::uuid order by mark.id limit \(limit)
+                where \(page.rows(by: "mark.id"))
                 """
             ) { row in
                 let mark = try GivenMark(
@@ -56,11 +54,11 @@ enum JournalStates {
                 ).changed(mark)
             }
         },
-        .of(LessonRecorded.self, revision: 2) { tx, after, limit in
+        .of(LessonRecorded.self, revision: 2) { page, tx in
             try tx.records(
                 """
                 select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson
-                where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
+                where \(page.rows(by: "id"))
                 """
             ) { row in
                 try LessonRecorded(
@@ -69,16 +67,16 @@ enum JournalStates {
                     groupID: row["group_id"], ended: false)
             }
         },
-        .of(HomeworkChanged.self) { tx, after, limit in
-            try ExtraHomework.told("(\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)", in: tx)
+        .of(HomeworkChanged.self) { page, tx in
+            try ExtraHomework.told(page.rows(by: "id"), in: tx)
         },
-        .of(AttendanceChanged.self) { tx, after, limit in
+        .of(AttendanceChanged.self) { page, tx in
             try tx.records(
                 """
                 select attendance.id, attendance.version, person_id, class_id, lesson_id, day, number, subject, state, late_minutes,
                     topic, noted_at, reason
                 from attendance join lesson on lesson.id = lesson_id
-                where (\(after)::uuid is null or attendance.id > \(after)::uuid) order by attendance.id limit \(limit)
+                where \(page.rows(by: "attendance.id"))
                 """
             ) { row in
                 let noted = try NotedAttendance(
@@ -91,19 +89,19 @@ enum JournalStates {
                 ).changed(noted)
             }
         },
-        .of(AbsenceNoteChanged.self) { tx, after, limit in
+        .of(AbsenceNoteChanged.self) { page, tx in
             var timetables: [UUID: SchoolTimetable] = [:]
-            return try AbsenceNote.rows("\(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: tx).map { note in
+            return try AbsenceNote.rows(page.rows(by: "id"), in: tx).map { note in
                 let timetable = try timetables[note.classID] ?? SchoolTimetable.of(school: note.schoolID, only: note.classID, in: tx)
                 timetables[note.classID] = timetable
                 return note.told(timetable)
             }
         },
-        .of(DiscrepancyChanged.self) { tx, after, limit in
+        .of(DiscrepancyChanged.self) { page, tx in
             try tx.records(
                 """
                 select id, version, person_id, school_id, day, kind, lessons, passed_at, found_at from discrepancy
-                where version > 0 and (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
+                where version > 0 and \(page.rows(by: "id"))
                 """
             ) { row in
                 let version: Int64 = try row["version"]
@@ -115,17 +113,17 @@ enum JournalStates {
                     passedAt: row["passed_at"], at: row["found_at"], ended: isSettled)
             }
         },
-        .of(ControlWorkRequestChanged.self) { tx, after, limit in
-            try ControlWorkRequest.events("(\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)", in: tx)
+        .of(ControlWorkRequestChanged.self) { page, tx in
+            try ControlWorkRequest.events(page.rows(by: "id"), in: tx)
         },
-        .of(GradebookReminderChanged.self) { tx, after, limit in
-            try GradebookReminder.events("(\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)", in: tx)
+        .of(GradebookReminderChanged.self) { page, tx in
+            try GradebookReminder.events(page.rows(by: "id"), in: tx)
         },
-        .of(ResultChanged.self) { tx, after, limit in
+        .of(ResultChanged.self) { page, tx in
             try tx.records(
                 """
                 select id, version, person_id, school_id, grade, year, part, title, subject, value, previous, set_on, set_by_name, set_at, ended
-                from result where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+                from result where \(page.rows(by: "id"))
                 """
             ) { row in
                 try ResultChanged(
@@ -135,16 +133,16 @@ enum JournalStates {
                     ended: row["ended"])
             }
         },
-        .of(RemarkChanged.self) { tx, after, limit in
-            try tx.records(words("remark", after, limit)) { row in
+        .of(RemarkChanged.self) { page, tx in
+            try tx.records(words("remark", page)) { row in
                 try RemarkChanged(
                     remarkID: row["id"], version: row["version"], personID: row["person_id"], day: row["day"],
                     subject: row["subject"], text: row["body"], by: row["written_by_name"], at: row["written_at"],
                     ended: row["ended"])
             }
         },
-        .of(CommentChanged.self) { tx, after, limit in
-            try tx.records(words("comment", after, limit)) { row in
+        .of(CommentChanged.self) { page, tx in
+            try tx.records(words("comment", page)) { row in
                 try CommentChanged(
                     commentID: row["id"], version: row["version"], personID: row["person_id"], day: row["day"],
                     subject: row["subject"], text: row["body"], by: row["written_by_name"], at: row["written_at"],
@@ -153,10 +151,10 @@ enum JournalStates {
         },
     ]
 
-    private static func words(_ table: String, _ after: UUID?, _ limit: Int) -> SQL {
+    private static func words(_ table: String, _ page: KeysetPage) -> SQL {
         """
         select id, version, person_id, day, subject, body, written_by_name, written_at, ended from \(unescaped: table)
-        where (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)
+        where \(page.rows(by: "id"))
         """
     }
 }

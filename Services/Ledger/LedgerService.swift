@@ -53,30 +53,30 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(AccountChanged.self, revision: 3) { tx, after, limit in
-            try tx.accounts(.page(after: after, limit: limit), at: Date()).map { AccountChanged(account: $0.state) }
+        .of(AccountChanged.self, revision: 3) { page, tx in
+            try tx.accounts(.page(page), at: Date()).map { AccountChanged(account: $0.state) }
         },
-        .of(SubscriptionChanged.self) { tx, after, limit in
+        .of(SubscriptionChanged.self) { page, tx in
             let today = SchoolZone.moscow.day(of: Date())
-            return try tx.subscriptions(.page(after: after, limit: limit)).compactMap { try tx.subscriptionChanged($0, on: today) }
+            return try tx.subscriptions(.page(page)).compactMap { try tx.subscriptionChanged($0, on: today) }
         },
-        .of(SubsidyChanged.self) { tx, after, limit in try tx.subsidiesTold(after: after, limit: limit) },
-        .of(CertificateChanged.self) { try CertificateNews.nominalsTold(after: $1, limit: $2, in: $0) },
-        .of(CertificateAccountChanged.self) { try CertificateStates.told(after: $1, limit: $2, in: $0) },
-        .of(CertificateTermsChanged.self) { try RegisterTerms.told(after: $1, limit: $2, in: $0) },
-        .of(AllowanceChanged.self) { tx, after, limit in
+        .of(SubsidyChanged.self) { page, tx in try tx.subsidiesTold(page) },
+        .of(CertificateChanged.self, CertificateNews.nominalsTold),
+        .of(CertificateAccountChanged.self, CertificateStates.told),
+        .of(CertificateTermsChanged.self, RegisterTerms.told),
+        .of(AllowanceChanged.self) { page, tx in
             try tx.allowances(
                 tx.rows(
-                    "select id from allowance where \(after)::uuid is null or id > \(after) order by id limit \(limit)",
+                    "select id from allowance where \(page.rows(by: "id"))",
                     as: UUID.self))
         },
-        .of(MealMonthChanged.self) { try PublishMealMonths.told(after: $1, limit: $2, in: $0) },
-        .of(NewYearServicesChanged.self) { try PublishNewYearServices.told(after: $1, limit: $2, in: $0) },
-        .of(FundingChanged.self) { try Funding.page(after: $1, limit: $2, in: $0).map(\.changed) },
-        .of(BankDetailsChanged.self, revision: 2) { try $0.bankDetails(after: $1, limit: $2) },
-        .of(DayBooked.self) { try PublishBookedDays.told(after: $1, limit: $2, in: $0) },
-        .of(TripPaymentChanged.self) { try TripPlace.payments(after: $1, limit: $2, in: $0) },
-        .facts(ChargesBooked.self) { try ListBookedCharges.told($1, after: $2, limit: $3, in: $0) },
+        .of(MealMonthChanged.self, PublishMealMonths.told),
+        .of(NewYearServicesChanged.self, PublishNewYearServices.told),
+        .of(FundingChanged.self) { try Funding.page($0, in: $1).map(\.changed) },
+        .of(BankDetailsChanged.self, revision: 2) { try $1.bankDetails($0) },
+        .of(DayBooked.self, PublishBookedDays.told),
+        .of(TripPaymentChanged.self, TripPlace.payments),
+        .facts(ChargesBooked.self, ListBookedCharges.told),
     ]
 
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {

@@ -28,7 +28,7 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(TripPlaceChanged.self) { tx, after, limit in try TripPlaces.page(after: after, limit: limit, in: tx) }
+        .of(TripPlaceChanged.self, TripPlaces.page)
     ]
 
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }

@@ -17,21 +17,21 @@ public struct Republication: Sendable {
     let say: @Sendable (Outbox, Database, _ queue: String?, DateInterval?) async throws -> Int
 
     typealias SendPage =
-        @Sendable (borrowing Transaction, Outbox, _ queue: String, _ run: UUID, _ after: UUID?) throws -> (count: Int, continuesAfter: UUID?)
+        @Sendable (borrowing Transaction, Outbox, _ queue: String?, _ run: UUID, _ after: UUID?) throws -> (count: Int, continuesAfter: UUID?)
 
     /// How many states are read and said in one transaction.
     private static let page = 500
 
     /// States, read in pages after an aggregate's identifier, in its order.
     public static func of<E: VersionedEvent>(
-        _ type: E.Type, revision: Int = 1, _ page: @escaping @Sendable (borrowing Transaction, _ after: UUID?, _ limit: Int) throws -> [E]
+        _ type: E.Type, revision: Int = 1, _ page: @escaping @Sendable (KeysetPage, borrowing Transaction) throws -> [E]
     ) -> Republication {
         let sendPage: SendPage = { transaction, outbox, queue, run, after in
-            let events = try page(transaction, after, Self.page)
+            let events = try page(KeysetPage(after: after, limit: Self.page), transaction)
             try outbox.republish(events, to: queue, run: run, in: transaction)
             guard let last = events.last?.aggregate else { return (0, nil) }
             // A page that leaves rows out is short without being the last.
-            let isLast = try events.count < Self.page && page(transaction, last, Self.page).isEmpty
+            let isLast = try events.count < Self.page && page(KeysetPage(after: last, limit: Self.page), transaction).isEmpty
             return (Set(events.map(\.aggregate)).count, isLast ? nil : last)
         }
         return Republication(name: E.name, revision: revision, sendPage: sendPage) { outbox, database, queue, _ in
@@ -43,14 +43,10 @@ public struct Republication: Sendable {
             var count = 0
             while true {
                 let last = after
-                let events = try await database.transaction { transaction -> [E] in
-                    let events = try page(transaction, last, Self.page)
-                    try outbox.republish(events, to: queue, run: run, in: transaction)
-                    return events
-                }
-                count += events.count
-                guard let end = events.last, events.count == Self.page else { break }
-                after = end.aggregate
+                let sent = try await database.transaction { try sendPage($0, outbox, queue, run, last) }
+                count += sent.count
+                guard let end = sent.continuesAfter else { break }
+                after = end
                 if queue == nil { try await Self.makeWay(in: database) }
             }
             let named = count
@@ -65,7 +61,7 @@ public struct Republication: Sendable {
     /// Facts of a period, read in pages.
     public static func facts<E: Event>(
         _ type: E.Type,
-        _ page: @escaping @Sendable (borrowing Transaction, _ period: DateInterval, _ after: UUID?, _ limit: Int) throws -> [E]
+        _ page: @escaping @Sendable (_ period: DateInterval, KeysetPage, borrowing Transaction) throws -> [E]
     ) -> Republication {
         Republication(name: E.name, sendPage: nil) { outbox, database, queue, period in
             guard let period else { return 0 }
@@ -75,7 +71,7 @@ public struct Republication: Sendable {
             while true {
                 let last = after
                 let events = try await database.transaction { transaction -> [E] in
-                    let events = try page(transaction, period, last, Self.page)
+                    let events = try page(period, KeysetPage(after: last, limit: Self.page), transaction)
                     try outbox.republish(events, to: queue, run: run, in: transaction)
                     return events
                 }

@@ -61,8 +61,8 @@ private struct Pair {
 
     /// Starts both services.
     init(_ owner: Database, _ consumer: Database, offered: Int = 1, needed: Int = 1) async throws {
-        let states = Republication.of(Pupil.self, revision: offered) { tx, after, limit in
-            try tx.records("select id, version from pupil where \(after)::uuid is null or id > \(after) order by id limit \(limit)") {
+        let states = Republication.of(Pupil.self, revision: offered) { page, tx in
+            try tx.records("select id, version from pupil where \(page.rows(by: "id"))") {
                 try Pupil(aggregate: $0["id"], version: $0["version"])
             }
         }
@@ -74,7 +74,7 @@ private struct Pair {
                 order by id, version desc on conflict (id) do update set version = greatest(excluded.version, known.version)
                 """)
         }
-        self.owner = Side("identity", owner, owns: [states, .of(PersonChanged.self) { _, _, _ in [.example] }])
+        self.owner = Side("identity", owner, owns: [states, .of(PersonChanged.self) { page, _ in page.after == nil ? [.example] : [] }])
         self.consumer = Side("ledger", consumer, hears: [Hearing(queue: "ledger.directory", [copies.needing(revision: needed)])])
         for side in [self.owner, self.consumer] { try await side.advance(hasJustStarted: true) }
     }

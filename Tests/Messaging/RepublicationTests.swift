@@ -10,12 +10,13 @@ import Testing
 
 /// Filling a new or restored reader.
 @Suite(.database(.messaging, School.table)) struct RepublicationTests {
-    @Test("a republication fills one queue, and what it does not name has ended") func republication() async throws {
+    @Test("a republication fills one queue, also from short pages, and what it does not name has ended", arguments: [0, 1])
+    func republication(leftOut: Int) async throws {
         let school = try School()
         let named = (0..<1200).map { UUID.v7(at: Date(timeIntervalSince1970: 1_790_000_000 + Double($0))) }
-        let states = Republication.of(BellRang.self) { _, after, limit in
-            let from = after.flatMap { named.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-            return named[from...].prefix(limit).map { BellRang(bell: $0, version: 7) }
+        let states = Republication.of(BellRang.self) { page, _ in
+            let from = page.after.flatMap { named.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
+            return named[from...].prefix(page.limit - leftOut).map { BellRang(bell: $0, version: 7) }
         }
         try await school.run([bells()]) {
             let gone = UUID.v7()

@@ -47,7 +47,7 @@ private struct Copy {
 
     /// Gives how many states were republished.
     func republish() async throws -> Int {
-        let states = Republication.of(PupilChanged.self) { _, _, _ in [.example] }
+        let states = Republication.of(PupilChanged.self) { page, _ in page.after == nil ? [.example] : [] }
         return try await RepublishStates(
             context: JobContext(database, outbox, logger: log.logger), republications: [states], copyID: watch.copyID).round()
     }

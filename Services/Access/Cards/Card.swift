@@ -72,9 +72,9 @@ struct Card: Sendable, Equatable {
     }
 
     /// A page of all cards, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Card] {
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [Card] {
         try transaction.records(
-            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: Card.self)
+            "\(columns) where \(page.rows(by: "id"))", as: Card.self)
     }
 
     /// The card as everyone else hears of it.

@@ -127,8 +127,8 @@ enum YearChangeFacts {
         return found.first
     }
 
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [YearChangeChanged] {
-        try facts("c.id > \(after ?? UUID.least)", limit: limit, in: tx)
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [YearChangeChanged] {
+        try facts(page.condition(on: "c.id"), limit: page.limit, in: tx)
     }
 
     private static func facts(_ which: SQL, limit: Int, in tx: borrowing Transaction) throws -> [YearChangeChanged] {

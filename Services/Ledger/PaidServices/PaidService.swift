@@ -190,7 +190,7 @@ enum SubscriptionKey {
     /// Those of a service in a class or of some children.
     case children([UUID], of: UUID)
     /// For republishing; without those of contracts and trips, which have events of their own.
-    case page(after: UUID?, limit: Int)
+    case page(KeysetPage)
 }
 
 /// Which dues to read.
@@ -253,13 +253,13 @@ extension Transaction {
             case .one(let id): "b.id = \(id)"
             case .children(let children, let service):
                 "b.service_id = \(service) and m.person_id = any(\(children)) order by b.ends_on is not null, b.subscribed_at desc, b.id"
-            case .page(let after, _):
+            case .page(let page):
                 """
-                (\(after)::uuid is null or b.id > \(after))
+                \(page.condition(on: "b.id"))
                     and (select \(PaidService.inCatalogue) from paid_service s where s.id = b.service_id) order by b.id
                 """
             }
-        let most = if case .page(_, let limit) = key { limit } else { 5_000 }
+        let most = if case .page(let page) = key { page.limit } else { 5_000 }
         return try records(
             """
             select b.id, b.service_id, b.account_id, m.person_id, b.school_id, b.starts_on, b.ends_on, b.subscribed_by, b.ended_by,

@@ -26,6 +26,7 @@ extension ScheduledJob {
     public var outbox: Outbox { context.outbox }
     public var logger: Logger { context.logger }
 
+    @discardableResult
     public func round() async throws -> Int { try await round(at: Date()) }
 }
 

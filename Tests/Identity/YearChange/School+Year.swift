@@ -113,7 +113,7 @@ struct TurningSchool: Sendable {
     }
 
     func fact() async throws -> YearChangeChanged {
-        try #require(try await database.read { try YearChangeFacts.page(after: nil, limit: 1, in: $0) }.first)
+        try #require(try await database.read { try YearChangeFacts.page(KeysetPage(limit: 1), in: $0) }.first)
     }
 
     /// The class of everybody who learns at the school, by his number.

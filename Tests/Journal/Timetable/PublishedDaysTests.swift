@@ -43,6 +43,6 @@ import Testing
         #expect(week(school.schoolClass) == [0, 1, 2, 3, 5, 7, 8, 9, 10, 11, 12])
         // A class without lessons on Saturdays comes only on the one that works as a Friday.
         #expect(week(.v7()) == [0, 1, 2, 3, 7, 8, 9, 10, 11, 12])
-        try await expectEqual(school.database.read { try PublishSchoolDays.page(after: nil, limit: 9, in: $0) }, Array(published.suffix(1)))
+        try await expectEqual(school.database.read { try PublishSchoolDays.page(KeysetPage(limit: 9), in: $0) }, Array(published.suffix(1)))
     }
 }

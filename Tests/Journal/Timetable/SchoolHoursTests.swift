@@ -42,7 +42,7 @@ import Testing
         }
         let told = try await announce()
         #expect(told.map(\.version) == [1, 2] && told.last?.holidays.first?.name == "Праздник")
-        let again = try await school.database.read { try PublishSchoolHours.page(after: nil, limit: 9, in: $0) }
+        let again = try await school.database.read { try PublishSchoolHours.page(KeysetPage(limit: 9), in: $0) }
         #expect(again == Array(told.suffix(1)))
     }
 }

@@ -57,7 +57,7 @@ import Testing
         for (days, expected) in [(0, [told]), (1, nil)] as [(Double, [ChangedBells]?)] {
             let hours: [SchoolHoursChanged] = try await school.database.transaction { [school] tx in
                 try AnnounceClassDays(school: school.school).run(at: School.noon + days * 86_400, in: tx, outbox: school.outbox)
-                return try PublishSchoolHours.page(after: nil, limit: 2, in: tx)
+                return try PublishSchoolHours.page(KeysetPage(limit: 2), in: tx)
             }
             #expect(hours.map(\.changedBells) == [expected])
         }

@@ -142,7 +142,7 @@ import Testing
         let ended = try #require(try await register.told(masha))
         #expect(ended.ended && ended.lastDay == nil && ended.request == nil && ended.number == "0512345678")
         try await expectEqual(register.decide(.issue, school.timur, "0512345678"), .numberTaken)
-        let again = try await school.database.read { try CertificateStates.told(after: nil, limit: 10, in: $0) }
+        let again = try await school.database.read { try CertificateStates.told(KeysetPage(limit: 10), in: $0) }
         for state in again { try await expectEqual(register.told(state.personID), state) }
         #expect(again.count == 3)
     }

@@ -118,7 +118,7 @@ import Testing
             try await database.transaction { try certificate.run(in: $0, outbox, at: now) }
         }
         var states: [CertificateChanged] = []
-        func look() async throws { states += try await database.read { try CertificateNews.nominalsTold(after: nil, limit: 10, in: $0) } }
+        func look() async throws { states += try await database.read { try CertificateNews.nominalsTold(KeysetPage(limit: 10), in: $0) } }
         try await enter(2026, 12_000)
         try await look()
         try await enter(2026, 10_000)

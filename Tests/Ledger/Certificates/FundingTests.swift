@@ -176,7 +176,7 @@ import Testing
         #expect(settlement.dueToProviders.map(\.amount.kopecks) == [93_010] && settlement.moved == .zero)
         // The reserve stays with the register that made it.
         try await expectEqual(town.register(of: town.robots, "2026-11").map(\.sum.kopecks), [83_788])
-        try await expect(town.database.read { try $0.subscriptions(.page(after: nil, limit: 10)) }.isEmpty)
+        try await expect(town.database.read { try $0.subscriptions(.page(KeysetPage(limit: 10))) }.isEmpty)
         try await expect(town.firstDifference() == nil)
     }
 
@@ -220,7 +220,7 @@ import Testing
             try WhenFundingIsAsked.endUnnamed(in: run, tx, at: town.noon("2026-10-12"))
         }
         try await town.round(on: "2026-10-12")
-        let told = try await town.database.read { try Funding.page(after: nil, limit: 10, in: $0) }.map(\.changed)
+        let told = try await town.database.read { try Funding.page(KeysetPage(limit: 10), in: $0) }.map(\.changed)
         #expect(contracts.map { contract in told.first { $0.contractID == contract.id }?.months.count } == [4, 2, 4])
         try await expect(town.firstDifference() == nil)
     }

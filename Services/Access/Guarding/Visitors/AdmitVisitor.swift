@@ -75,8 +75,8 @@ struct AdmitVisitor: Sendable {
 
 extension Visitor {
     /// A page of the visits that are kept and have a host, for republishing.
-    static func visits(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [VisitChanged] {
-        try visits("\(after)::uuid is null or visit.id > \(after)::uuid", limit: limit, in: tx)
+    static func visits(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [VisitChanged] {
+        try visits(page.condition(on: "visit.id"), limit: page.limit, in: tx)
     }
 
     /// The events that tell hosts of these visits.

@@ -115,8 +115,8 @@ struct Loan: Sendable, Equatable {
     }
 
     /// A page of all loans, for republishing.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [Loan] {
-        try found("where \(after)::uuid is null or l.id > \(after)::uuid order by l.id limit \(limit)", in: tx)
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [Loan] {
+        try found("where \(page.rows(by: "l.id"))", in: tx)
     }
 
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [Loan] {

@@ -73,9 +73,9 @@ struct Device: Sendable, Equatable {
     }
 
     /// A page of all devices, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Device] {
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [Device] {
         try transaction.records(
-            "\(columns) where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: Device.self)
+            "\(columns) where \(page.rows(by: "id"))", as: Device.self)
     }
 
     /// The school of a device; nil when there is no such device.

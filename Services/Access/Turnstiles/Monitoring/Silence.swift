@@ -69,8 +69,8 @@ enum Silence {
     }
 
     /// A page of the last silence of each device, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SilenceChanged] {
-        try found("\(after)::uuid is null or s.id > \(after)::uuid order by s.id limit \(limit)", in: transaction)
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [SilenceChanged] {
+        try found(page.rows(by: "s.id"), in: transaction)
     }
 
     /// The devices of a school through which people should have passed in the last hour.

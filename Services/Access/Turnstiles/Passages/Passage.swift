@@ -93,12 +93,12 @@ struct Passage: Sendable, Equatable {
     }
 
     /// Returns a page of the passages that were changed after they had been recorded, in the order of their identifiers.
-    static func changed(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [PassageChanged] {
-        let isOnPage: SQL = "version > 0 and (\(after)::uuid is null or id > \(after)::uuid)"
+    static func changed(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [PassageChanged] {
+        let isOnPage: SQL = "version > 0 and \(page.condition(on: "id"))"
         return try found(
             """
             select \(columns), false as is_ended from passage where \(isOnPage)
-            union all select \(columns), true from ended_passage where \(isOnPage) order by id limit \(limit)
+            union all select \(columns), true from ended_passage where \(isOnPage) order by id limit \(page.limit)
             """, in: transaction
         ).sorted { $0.id < $1.id }.map(\.changed)
     }

@@ -67,11 +67,10 @@ extension ChangeBans {
     }
 
     /// A page of everybody's bans, lists that have become empty too, for republishing.
-    static func published(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [BansChanged] {
+    static func published(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [BansChanged] {
         let children = try transaction.rows(
             """
-            select person_id from child_bans where version > 0 and (\(after)::uuid is null or person_id > \(after)::uuid)
-            order by person_id limit \(limit)
+            select person_id from child_bans where version > 0 and \(page.rows(by: "person_id"))
             """, as: UUID.self)
         return try told(children, in: transaction)
     }

@@ -41,8 +41,8 @@ struct MealCategory: Sendable, Equatable {
         try found("c.id = \(id) and c.school_id = \(school) and not c.ended", in: transaction).first
     }
 
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MealCategoryChanged] {
-        try found("\(after)::uuid is null or c.id > \(after) order by c.id limit \(limit)", in: transaction).map(\.changed)
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [MealCategoryChanged] {
+        try found(page.rows(by: "c.id"), in: transaction).map(\.changed)
     }
 
     /// Locks the school's categories and their documents against other changes until the transaction ends.

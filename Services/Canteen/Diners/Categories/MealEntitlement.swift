@@ -50,8 +50,8 @@ struct MealEntitlement: Sendable, Equatable {
         try found("id = \(id) and category_id = \(category) and not ended", in: transaction).first
     }
 
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MealEntitlementChanged] {
-        try found("\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: transaction).map { $0.changed() }
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [MealEntitlementChanged] {
+        try found(page.rows(by: "id"), in: transaction).map { $0.changed() }
     }
 
     /// Locks and returns the documents that ended before a day.

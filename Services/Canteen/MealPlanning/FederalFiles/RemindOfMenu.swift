@@ -67,11 +67,11 @@ struct RemindOfMenu: ScheduledJob {
     }
 
     /// Returns one page of all schools' reminders, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MenuDue] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [MenuDue] {
         try transaction.records(
             """
             select school_id, version, day, until, ended from menu_due
-            where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)
+            where \(page.rows(by: "school_id"))
             """
         ) { row in
             try MenuDue(schoolID: row["school_id"], version: row["version"], day: row["day"], until: row["until"], ended: row["ended"])

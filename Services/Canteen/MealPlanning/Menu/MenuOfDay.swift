@@ -140,13 +140,13 @@ enum MenuOfDay {
     }
 
     /// A page of all menus, for republishing.
-    static func published(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MenuPublished] {
+    static func published(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [MenuPublished] {
         try transaction.rows(
             """
             select id, version, school_id, day from (
                 select id, version, school_id, day from menu
                 union all select id, version, school_id, day from withdrawn_menu w where not exists (select from menu where menu.id = w.id)
-            ) every_menu where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+            ) every_menu where \(page.rows(by: "id"))
             """, as: UUID.self, Int64.self, UUID.self, Day.self
         ).map { menu, version, school, day in
             try told(

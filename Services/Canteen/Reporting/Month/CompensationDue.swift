@@ -36,8 +36,8 @@ enum CompensationDue {
     }
 
     /// Returns a page of all sums, for republishing.
-    static func told(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [CompensationChanged] {
-        try states(where: "\(after)::uuid is null or id > \(after) order by id limit \(limit)", in: tx)
+    static func told(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [CompensationChanged] {
+        try states(where: page.rows(by: "id"), in: tx)
     }
 
     /// Derives an id from the child's first document: the accountant cannot, and a restored database does it again.

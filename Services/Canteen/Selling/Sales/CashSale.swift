@@ -53,10 +53,10 @@ struct CashSale: Sendable, Equatable {
     }
 
     /// Returns a page of all cash sales, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CashSaleChanged] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CashSaleChanged] {
         try transaction.records(
             """
-            select \(list) from cash_sale where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+            select \(list) from cash_sale where \(page.rows(by: "id"))
             """, as: CashSale.self
         ).map(\.event)
     }

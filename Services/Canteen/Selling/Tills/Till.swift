@@ -49,11 +49,11 @@ struct Till: Sendable, Equatable {
     }
 
     /// As the others hear of them, those that have ended too, in the order of their ids, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [TillChanged] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [TillChanged] {
         try transaction.records(
             """
             select id, version, school_id, name, ended from till
-            where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)
+            where \(page.rows(by: "id"))
             """
         ) { row in
             try TillChanged(tillID: row["id"], version: row["version"], schoolID: row["school_id"], name: row["name"], ended: row["ended"])

@@ -115,17 +115,17 @@ final class SigningKeys: Sendable {
     }
 
     static func facts(_ ids: [UUID], in transaction: borrowing Transaction) throws -> [SigningKeyChanged] {
-        try facts(ids, after: nil, limit: ids.count, in: transaction)
+        try facts(where: "id = any(\(ids)) order by id", in: transaction)
     }
 
-    /// Page by page when `ids` is nil.
-    static func facts(
-        _ ids: [UUID]?, after: UUID?, limit: Int, in transaction: borrowing Transaction
-    ) throws -> [SigningKeyChanged] {
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [SigningKeyChanged] {
+        try facts(where: page.rows(by: "id"), in: transaction)
+    }
+
+    private static func facts(where condition: SQL, in transaction: borrowing Transaction) throws -> [SigningKeyChanged] {
         try transaction.records(
             """
-            select id, version, public_key, signs_from, valid_until, ended from signing_key
-            where (\(ids == nil) and id > \(after ?? UUID.least)) or id = any(\(ids ?? [])) order by id limit \(limit)
+            select id, version, public_key, signs_from, valid_until, ended from signing_key where \(condition)
             """
         ) { row in
             try SigningKeyChanged(

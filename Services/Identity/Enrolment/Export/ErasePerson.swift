@@ -70,12 +70,12 @@ struct ErasePerson: Sendable {
     }
 
     /// Who has been forgotten, to be said again.
-    static func facts(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [PersonErased] {
+    static func facts(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [PersonErased] {
         try transaction.rows(
             """
             select p.id, p.version, max(r.done_at) from deletion_request r join person p on p.id = r.person_id
-            where r.done_at is not null and (\(after)::uuid is null or p.id > \(after)::uuid)
-            group by p.id, p.version order by p.id limit \(limit)
+            where r.done_at is not null and \(page.condition(on: "p.id"))
+            group by p.id, p.version order by p.id limit \(page.limit)
             """, as: UUID.self, Int64.self, Date.self
         ).map { id, version, at in PersonErased(personID: id, version: version, at: at) }
     }

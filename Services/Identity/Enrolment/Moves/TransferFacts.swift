@@ -10,8 +10,8 @@ enum TransferFacts {
         try outbox.publish(try facts("id = any(\(ids))", limit: ids.count, in: transaction), in: transaction)
     }
 
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [TransferChanged] {
-        try facts("\(after)::uuid is null or id > \(after)::uuid", limit: limit, in: transaction)
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [TransferChanged] {
+        try facts(page.condition(on: "id"), limit: page.limit, in: transaction)
     }
 
     private static func facts(_ which: SQL, limit: Int, in transaction: borrowing Transaction) throws -> [TransferChanged] {

@@ -118,8 +118,8 @@ enum Orders {
     }
 
     /// Returns one page of the events of all lines, for republishing.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [PupilOrderChanged] {
-        try facts(where: "l.id > \(after ?? UUID.least)", limit: limit, in: tx)
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [PupilOrderChanged] {
+        try facts(where: page.condition(on: "l.id"), limit: page.limit, in: tx)
     }
 
     private static func facts(where condition: SQL, limit: Int, in tx: borrowing Transaction) throws -> [PupilOrderChanged] {

@@ -53,12 +53,12 @@ enum ConsentFacts {
     private static func id(_ person: UUID, _ purpose: ConsentPurpose) -> UUID { .derived(from: person, "consent \(purpose.rawValue)") }
 
     /// By person: whoever has decided anything, all his kinds together. The identifiers that follow are the persons'.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [ConsentChanged] {
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [ConsentChanged] {
         let decided = try transaction.rows(
             "select distinct c.person_id, t.purpose from consent c join consent_text t on t.id = c.text_id", as: UUID.self, String.self)
         let known = decided.compactMap { person, word in ConsentPurpose(rawValue: word).map { (id(person, $0), person, $0) } }
-            .sorted { $0.0.text < $1.0.text }.filter { one in after.map { $0.text < one.0.text } ?? true }
-        return try known.prefix(limit).compactMap { try fact($0.1, $0.2, in: transaction) }
+            .sorted { $0.0.text < $1.0.text }.filter { one in page.after.map { $0.text < one.0.text } ?? true }
+        return try known.prefix(page.limit).compactMap { try fact($0.1, $0.2, in: transaction) }
     }
 }
 

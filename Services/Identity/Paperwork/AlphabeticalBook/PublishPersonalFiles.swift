@@ -40,11 +40,11 @@ struct PublishPersonalFiles: ScheduledJob {
     }
 
     /// Returns one page of the published numbers, for republishing.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [PersonalFileChanged] {
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [PersonalFileChanged] {
         try files(
             """
             select \(columns) from book_entry
-            where told_version is not null and \(fileID) > \(after ?? .least) order by 1 limit \(limit)
+            where told_version is not null and \(page.rows(by: fileID))
             """, in: tx)
     }
 

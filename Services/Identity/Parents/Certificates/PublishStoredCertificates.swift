@@ -34,9 +34,9 @@ struct PublishStoredCertificates: ScheduledJob {
     }
 
     /// The numbers of printed statements, to be republished.
-    static func printed(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [CertificatePrinted] {
+    static func printed(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [CertificatePrinted] {
         try tx.rows(
-            "select child_id, number from certificate where child_id > \(after ?? .least) order by child_id limit \(limit)",
+            "select child_id, number from certificate where \(page.rows(by: "child_id"))",
             as: UUID.self, String.self
         ).map { CertificatePrinted(personID: $0, number: $1) }
     }

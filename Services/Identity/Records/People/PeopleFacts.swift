@@ -12,23 +12,22 @@ enum PeopleFacts {
     /// Which aggregates are asked for.
     enum Which {
         case ids([UUID])
-        case page(after: UUID?, limit: Int)
+        case page(KeysetPage)
 
-        /// As the bindings of a statement's `where`: ids or nil, lower end, limit.
-        fileprivate var bindings: (ids: [UUID], isPage: Bool, after: UUID, limit: Int) {
+        /// The end of a `where` clause that selects them, in the order of their identifiers.
+        fileprivate func rows(by column: SQL) -> SQL {
             switch self {
-            case .ids(let ids): (ids, false, UUID.least, Int(Int32.max))
-            case .page(let after, let limit): ([], true, after ?? UUID.least, limit)
+            case .ids(let ids): "\(column) = any(\(ids)) order by \(column)"
+            case .page(let page): page.rows(by: column)
             }
         }
     }
 
     static func schools(_ which: Which, in transaction: borrowing Transaction) throws -> [SchoolChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended from school
-            where (\(isPage) and id > \(after)) or id = any(\(ids)) order by id limit \(limit)
+            where \(which.rows(by: "id"))
             """
         ) { row in
             try SchoolChanged(
@@ -39,11 +38,10 @@ enum PeopleFacts {
     }
 
     static func classes(_ which: Which, in transaction: borrowing Transaction) throws -> [ClassChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select id, school_id, version, grade, letter, ended from class
-            where (\(isPage) and id > \(after)) or id = any(\(ids)) order by id limit \(limit)
+            where \(which.rows(by: "id"))
             """
         ) { row in
             try ClassChanged(
@@ -53,8 +51,7 @@ enum PeopleFacts {
     }
 
     static func people(_ which: Which, in transaction: borrowing Transaction) throws -> [PersonChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select p.id, p.version, p.surname, p.given_name, p.patronymic, p.gender, p.accent, p.roster_number,
                    (select jsonb_agg(jsonb_build_object('schoolID', n.school_id, 'number', n.number) order by n.school_id)
@@ -64,7 +61,7 @@ enum PeopleFacts {
                    u.class_id, u.person_id is not null as is_pupil, exists (select from login l where l.person_id = p.id) as is_registered, p.ended,
                    case when u.person_id is not null then p.birth_on end as birth_on
             from person p left join pupil u on u.person_id = p.id
-            where (\(isPage) and p.id > \(after)) or p.id = any(\(ids)) order by p.id limit \(limit)
+            where \(which.rows(by: "p.id"))
             """
         ) { row in
             try PersonChanged(
@@ -78,8 +75,7 @@ enum PeopleFacts {
     }
 
     static func pupils(_ which: Which, in transaction: borrowing Transaction) throws -> [PupilChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select u.person_id, u.version, u.school_id, u.class_id, u.account_number, u.pupil_code, p.roster_number,
                    u.ended, u.since_on,
@@ -87,8 +83,7 @@ enum PeopleFacts {
                            'schoolID', c.school_id, 'classID', c.class_id, 'from', c.from_on, 'until', c.until_on) order by c.until_on)
                        from past_class c where c.person_id = u.person_id), '[]'::jsonb) as past_classes
             from pupil u join person p on p.id = u.person_id
-            where (\(isPage) and u.person_id > \(after)) or u.person_id = any(\(ids))
-            order by u.person_id limit \(limit)
+            where \(which.rows(by: "u.person_id"))
             """
         ) { row in
             try PupilChanged(
@@ -100,8 +95,7 @@ enum PeopleFacts {
 
     /// The whole truth of what people may do; a guardianship that has ended is simply not in it any more.
     static func rights(_ which: Which, in transaction: borrowing Transaction) throws -> [RightsChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select p.id, p.rights_number,
                 coalesce((select jsonb_agg(distinct jsonb_build_object(
@@ -116,7 +110,7 @@ enum PeopleFacts {
                     from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb) as children,
                 p.ended
             from person p
-            where (\(isPage) and p.id > \(after)) or p.id = any(\(ids)) order by p.id limit \(limit)
+            where \(which.rows(by: "p.id"))
             """
         ) { row in
             try RightsChanged(
@@ -126,14 +120,12 @@ enum PeopleFacts {
     }
 
     static func contacts(_ which: Which, in transaction: borrowing Transaction) throws -> [ContactChanged] {
-        let (ids, isPage, after, limit) = which.bindings
-        return try transaction.records(
+        try transaction.records(
             """
             select c.person_id, c.version, c.email, c.email_confirmed, c.email_from_school, c.new_email, c.phone,
                    c.language, c.signature, p.ended
             from contact c join person p on p.id = c.person_id
-            where (\(isPage) and c.person_id > \(after)) or c.person_id = any(\(ids))
-            order by c.person_id limit \(limit)
+            where \(which.rows(by: "c.person_id"))
             """
         ) { row in
             try ContactChanged(
@@ -145,7 +137,7 @@ enum PeopleFacts {
 }
 
 extension UUID {
-    /// Smaller than every identifier we make: where reading page by page begins.
+    /// Smaller than every identifier we make.
     static let least = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 }
 

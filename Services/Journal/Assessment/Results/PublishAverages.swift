@@ -49,11 +49,11 @@ package struct PublishAverages: ScheduledJob {
     }
 
     /// Returns one page of the stored averages as events, ordered by pupil, for `republish`.
-    package static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [AveragesChanged] {
+    package static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [AveragesChanged] {
         try tx.rows(
             """
             select person_id, version, averages from pupil_average
-            where \(after)::uuid is null or person_id > \(after)::uuid order by person_id limit \(limit)
+            where \(page.rows(by: "person_id"))
             """, as: UUID.self, Int64.self, JSON<[SubjectAverage]>.self
         ).map { person, version, averages in AveragesChanged(personID: person, version: version, averages: averages.value) }
     }

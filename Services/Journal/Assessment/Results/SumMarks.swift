@@ -19,7 +19,6 @@ package struct SumMarks: ScheduledJob {
     package init(context: JobContext) { self.context = context }
 
     /// - Returns: the number of pupils whose notes were taken.
-    @discardableResult
     package func round(at _: Date) async throws -> Int {
         let due: SQL = "select distinct person_id from stale_mark_sum"
         return try await Round.together("pupil", due: due, in: database) { pupils in

@@ -47,9 +47,9 @@ package struct WarnOfTermRisks: ScheduledJob {
     }
 
     /// Returns one page of what was published last, for `republish`.
-    package static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [TermRiskChanged] {
+    package static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [TermRiskChanged] {
         try tx.rows(
-            "select told from term_risk where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)",
+            "select told from term_risk where \(page.rows(by: "id"))",
             as: JSON<TermRiskChanged>.self
         ).map(\.value)
     }

@@ -33,9 +33,9 @@ package struct PublishYearResults: ScheduledJob {
     }
 
     /// Returns one page of the last published events, ordered by change of year, for `republish`.
-    package static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [YearResultsChanged] {
+    package static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [YearResultsChanged] {
         try tx.rows(
-            "select told from year_change where told is not null and (\(after)::uuid is null or id > \(after)::uuid) order by id limit \(limit)",
+            "select told from year_change where told is not null and \(page.rows(by: "id"))",
             as: JSON<YearResultsChanged>.self
         ).map(\.value)
     }

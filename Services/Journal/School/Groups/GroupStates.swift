@@ -60,8 +60,8 @@ package enum GroupStates {
     }
 
     /// The events of all groups, paged by identifier, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [GroupChanged] {
-        try states("where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", in: transaction)
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [GroupChanged] {
+        try states("where \(page.rows(by: "id"))", in: transaction)
     }
 
     /// Raises the version of changed groups and updates this service's own Directory. `tell` publishes them.

@@ -61,9 +61,9 @@ package struct PublishSchoolDays {
     }
 
     /// A page of what was published last, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolDaysChanged] {
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [SchoolDaysChanged] {
         try transaction.rows(
-            "select days from school_days where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)",
+            "select days from school_days where \(page.rows(by: "school_id"))",
             as: JSON<SchoolDaysChanged>.self
         ).map(\.value)
     }

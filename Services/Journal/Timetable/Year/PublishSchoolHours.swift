@@ -58,11 +58,11 @@ package struct PublishSchoolHours {
     }
 
     /// A page of what was published last, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [SchoolHoursChanged] {
         try transaction.records(
             """
             select school_id, version, bells, holidays, changed_bells from school_hours
-            where \(after)::uuid is null or school_id > \(after)::uuid order by school_id limit \(limit)
+            where \(page.rows(by: "school_id"))
             """, event)
     }
 

@@ -70,7 +70,7 @@ enum AccountKey {
     /// The same as a person types it: the number's digits may stand in groups, and the ИДН may be in either case or keyboard layout.
     case typed(String)
     /// In the order of ids, for republishing: after this one, so many.
-    case page(after: UUID?, limit: Int)
+    case page(KeysetPage)
 }
 
 extension Transaction {
@@ -82,7 +82,7 @@ extension Transaction {
             case .children(let children): "m.person_id = any(\(children))"
             case .code(let code): "m.number = \(code) or m.pupil_code = \(code)"
             case .typed(let text): "m.number = \(text.groupedDigits ?? text) or m.pupil_code = any(\(RussianTyping.latinSpellings(of: text)))"
-            case .page(let after, let limit): "\(after)::uuid is null or m.id > \(after) order by m.id limit \(limit)"
+            case .page(let page): page.rows(by: "m.id")
             }
         // Found first and sorted then: to save the sorting, the planner would walk through all accounts in the order of their ids.
         return try records(

@@ -29,11 +29,10 @@ struct PublishNewYearServices: ScheduledJob {
     }
 
     /// Returns one page of the last published events, for `republish`.
-    static func told(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [NewYearServicesChanged] {
+    static func told(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [NewYearServicesChanged] {
         try tx.rows(
             """
-            select told from year_change where told is not null and (\(after)::uuid is null or id > \(after)::uuid)
-            order by id limit \(limit)
+            select told from year_change where told is not null and \(page.rows(by: "id"))
             """, as: JSON<NewYearServicesChanged>.self
         ).map(\.value)
     }

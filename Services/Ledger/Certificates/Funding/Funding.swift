@@ -114,8 +114,8 @@ extension Funding {
     }
 
     /// Returns a page of all fundings in the order of their IDs, for republishing.
-    static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [Funding] {
-        try read("\(after)::uuid is null or contract_id > \(after) order by contract_id limit \(limit)", in: transaction)
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [Funding] {
+        try read(page.rows(by: "contract_id"), in: transaction)
     }
 
     private static func read(_ condition: SQL, in transaction: borrowing Transaction) throws -> [Funding] {

@@ -71,11 +71,11 @@ enum CertificateNews {
     }
 
     /// A page of all `CertificateChanged`, for republishing.
-    static func nominalsTold(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateChanged] {
+    static func nominalsTold(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CertificateChanged] {
         try transaction.records(
             """
             select \(columns) from certificate_told
-            where \(after)::uuid is null or person_id > \(after)::uuid order by person_id limit \(limit)
+            where \(page.rows(by: "person_id"))
             """, event)
     }
 

@@ -39,11 +39,11 @@ enum CertificateStates {
     }
 
     /// Returns a page of all published certificates, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateAccountChanged] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CertificateAccountChanged] {
         let children = try transaction.rows(
             """
             select person_id from certificate_account
-            where version > 0 and (\(after)::uuid is null or person_id > \(after)::uuid) order by person_id limit \(limit)
+            where version > 0 and \(page.rows(by: "person_id"))
             """, as: UUID.self)
         return try of(children, in: transaction).map(\.event)
     }

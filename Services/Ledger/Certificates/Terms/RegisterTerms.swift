@@ -45,9 +45,9 @@ enum RegisterTerms {
     }
 
     /// Returns a page of all registers' published terms, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTermsChanged] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CertificateTermsChanged] {
         try events(
-            where: "g.version > 0 and (\(after)::uuid is null or g.register_id > \(after)::uuid) order by g.register_id limit \(limit)",
+            where: "g.version > 0 and \(page.rows(by: "g.register_id"))",
             in: transaction)
     }
 

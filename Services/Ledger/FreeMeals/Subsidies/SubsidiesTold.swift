@@ -20,8 +20,8 @@ extension Transaction {
     }
 
     /// Returns a page of all subsidies' events, for republishing.
-    func subsidiesTold(after: UUID?, limit: Int) throws -> [SubsidyChanged] {
+    func subsidiesTold(_ page: KeysetPage) throws -> [SubsidyChanged] {
         try subsidiesTold(
-            rows("select id from subsidy where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)", as: UUID.self))
+            rows("select id from subsidy where \(page.rows(by: "id"))", as: UUID.self))
     }
 }

@@ -77,8 +77,8 @@ struct PublishMealMonths: ScheduledJob {
     }
 
     /// Returns a page of all published months, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [MealMonthChanged] {
-        try states(where: "\(after)::uuid is null or t.id > \(after)::uuid order by t.id limit \(limit)", in: transaction)
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [MealMonthChanged] {
+        try states(where: page.rows(by: "t.id"), in: transaction)
     }
 
     private static func states(where condition: SQL, in transaction: borrowing Transaction) throws -> [MealMonthChanged] {

@@ -41,16 +41,16 @@ struct ListBookedCharges: ScheduledJob {
     }
 
     /// Returns a page of a period's movements, republished for a consumer that was restored from backup.
-    static func told(_ period: DateInterval, after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [ChargesBooked] {
+    static func told(_ period: DateInterval, _ page: KeysetPage, in transaction: borrowing Transaction) throws -> [ChargesBooked] {
         try transaction.records(
             """
             with line as materialized (
                 select l.id, l.made_at, b.school_id, (l.made_at at time zone b.time_zone)::date as day, sum(l.moved)::bigint as moved
                 from organisation_line l join school_books b on b.supplier_id = l.line_of
                 where l.kind in ('charge', 'reversal') and l.made_at >= \(period.start) and l.made_at < \(period.end)
-                    and (\(after)::uuid is null or l.id > \(after)::uuid)
+                    and \(page.condition(on: "l.id"))
                 group by l.id, l.made_at, b.school_id, b.time_zone
-                order by l.id limit \(limit)
+                order by l.id limit \(page.limit)
             )
             select line.school_id, line.day, \(columns) from line \(charge) order by line.id
             """

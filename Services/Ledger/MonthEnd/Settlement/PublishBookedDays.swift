@@ -94,9 +94,9 @@ struct PublishBookedDays: ScheduledJob {
     }
 
     /// Returns a page of all published days, for republishing.
-    static func told(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [DayBooked] {
+    static func told(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [DayBooked] {
         try transaction.records(
-            "select \(columns) from booked_day where \(after)::uuid is null or id > \(after)::uuid order by id limit \(limit)",
+            "select \(columns) from booked_day where \(page.rows(by: "id"))",
             Self.event)
     }
 }

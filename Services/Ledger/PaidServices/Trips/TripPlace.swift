@@ -44,11 +44,11 @@ struct TripPlace: Sendable {
     }
 
     /// Returns the published payments in the order of their places' ids, for republishing.
-    static func payments(after last: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [TripPaymentChanged] {
+    static func payments(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [TripPaymentChanged] {
         try tx.records(
             """
             select id, payment_version, person_id, paid, unpaid, told_at from trip_place
-            where payment_version > 0 and (\(last)::uuid is null or id > \(last)) order by id limit \(limit)
+            where payment_version > 0 and \(page.rows(by: "id"))
             """
         ) { try payment(in: $0) }
     }

@@ -71,8 +71,8 @@ extension Transaction {
     }
 
     /// As the others hear of them, in the order of schools, for republishing.
-    func bankDetails(after school: UUID?, limit: Int) throws -> [BankDetailsChanged] {
-        try bankDetails("\(school)::uuid is null or school_id > \(school) order by school_id limit \(limit)")
+    func bankDetails(_ page: KeysetPage) throws -> [BankDetailsChanged] {
+        try bankDetails(page.rows(by: "school_id"))
     }
 
     private func bankDetails(_ condition: SQL) throws -> [BankDetailsChanged] {

@@ -46,7 +46,7 @@ import Testing
     /// Who is silent after both rounds at a time.
     private func silent(at time: Date, in tx: borrowing Transaction) throws -> [String] {
         _ = try Silence.end(in: tx, outbox: outbox) + Silence.begin(at: time, in: tx, outbox: outbox)
-        return try Silence.page(after: nil, limit: 100, in: tx).filter { !$0.ended }.map(\.name).sorted()
+        return try Silence.page(KeysetPage(limit: 100), in: tx).filter { !$0.ended }.map(\.name).sorted()
     }
 
     @Test("a device that sends signs of life is told once when they stop, at any hour, and withdrawn when it speaks or leaves")

@@ -159,9 +159,9 @@ import Testing
         let said = try await told()
         #expect(said.map(\.version) == [1, 2, 3] && said.allSatisfy { $0.personID == canteen.masha && !$0.ended })
         #expect(said.map { $0.bans.map(\.name) } == [["Чай"], ["Напитки", "Чай"], ["Напитки"]])
-        let again = try await canteen.database.read { try ChangeBans.published(after: nil, limit: 10, in: $0) }
+        let again = try await canteen.database.read { try ChangeBans.published(KeysetPage(limit: 10), in: $0) }
         expectEqual(again, [try #require(said.last)])
-        let rest = try await canteen.database.read { [canteen] in try ChangeBans.published(after: canteen.masha, limit: 10, in: $0) }
+        let rest = try await canteen.database.read { [canteen] in try ChangeBans.published(KeysetPage(after: canteen.masha, limit: 10), in: $0) }
         #expect(rest == [])
     }
 

@@ -107,7 +107,7 @@ extension CanteenOfTests {
         ).compactMap { try EventCoding.decoder.decode(Message.self, from: Data($0.utf8)).data.edit }
         #expect(edits.map(\.takesAway) == [false, true, false, true])
         #expect(edits.map(\.by) == [nil, clerk, clerk, clerk])
-        let republished = try await canteen.database.read { try MealEntitlement.told(after: nil, limit: 9, in: $0) }
+        let republished = try await canteen.database.read { try MealEntitlement.told(KeysetPage(limit: 9), in: $0) }
         #expect(republished.map(\.edit) == [nil])
     }
 

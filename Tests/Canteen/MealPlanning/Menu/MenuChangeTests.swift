@@ -100,7 +100,7 @@ import Web
             let path = Self.path
             let mother = try await counter.mother()
             func told() async throws -> [String] {
-                try await canteen.database.read { try MenuOfDay.published(after: nil, limit: 9, in: $0) }.map {
+                try await canteen.database.read { try MenuOfDay.published(KeysetPage(limit: 9), in: $0) }.map {
                     "\($0.version) \($0.ended)"
                 }
             }

@@ -139,12 +139,12 @@ import Testing
         }
         _ = try await bring(table(30))
         _ = try await bring(table(31))
-        let published = try await canteen.database.read { try MenuOfDay.published(after: nil, limit: 10, in: $0) }
+        let published = try await canteen.database.read { try MenuOfDay.published(KeysetPage(limit: 10), in: $0) }
         #expect(published.map(\.version) == [2])
         #expect(published.first?.meals.map(\.price) == [Money(kopecks: 3_100)])
         try await expectEqual(announced(), 2)
         let last = published.first?.menuID
-        try await expect(canteen.database.read { try MenuOfDay.published(after: last, limit: 10, in: $0) }.isEmpty)
+        try await expect(canteen.database.read { try MenuOfDay.published(KeysetPage(after: last, limit: 10), in: $0) }.isEmpty)
     }
 
     @Test("CA-03: a meal is sold as one bundle that unfolds into its dishes")

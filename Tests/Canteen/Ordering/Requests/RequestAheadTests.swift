@@ -102,7 +102,7 @@ import Testing
         try await expectEqual(round.round(at: canteen.now), 1)
         try await expectEqual(round.round(at: canteen.now + 3600), 0)
         let told: [NewYearMealsChanged] = try await canteen.database.read {
-            try PublishNewYearMeals.told(after: nil, limit: 9, in: $0)
+            try PublishNewYearMeals.told(KeysetPage(limit: 9), in: $0)
         }
         #expect(told.first?.children == [ChildMealsChange(personID: canteen.masha, noLongerFree: ["lunch"])])
     }

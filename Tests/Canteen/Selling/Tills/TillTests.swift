@@ -70,12 +70,12 @@ import Testing
         for (till, changes) in Dictionary(grouping: said, by: \.tillID) {
             #expect(changes.map(\.version) == Array(1...Int64(changes.count)) && changes.last == tills[till], "seed \(seed)")
         }
-        let again = try await canteen.database.read { try Till.told(after: nil, limit: 500, in: $0) }
+        let again = try await canteen.database.read { try Till.told(KeysetPage(limit: 500), in: $0) }
         #expect(Dictionary(uniqueKeysWithValues: again.map { ($0.tillID, $0) }) == tills, "seed \(seed)")
         let pages = try await canteen.database.read { tx in
             var pages: [TillChanged] = []
             while true {
-                let page = try Till.told(after: pages.last?.tillID, limit: 2, in: tx)
+                let page = try Till.told(KeysetPage(after: pages.last?.tillID, limit: 2), in: tx)
                 guard !page.isEmpty else { return pages }
                 pages += page
             }

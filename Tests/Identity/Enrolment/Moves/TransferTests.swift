@@ -235,7 +235,7 @@ struct TwoSchools: Sendable {
         let stranger = UUID.v7()
         await #expect(throws: Unacceptable.self) { try await two.answer(stranger, .ledger, .done) }
         // Everything can be said again.
-        let page = try await two.school.database.read { try TransferFacts.page(after: nil, limit: 10, in: $0) }
+        let page = try await two.school.database.read { try TransferFacts.page(KeysetPage(limit: 10), in: $0) }
         #expect(page.map(\.state) == [.done])
     }
 

@@ -202,7 +202,7 @@ import Testing
         let ids = try await school.database.read { transaction -> [UUID] in
             var all: [UUID] = []
             while true {
-                let page = try PeopleFacts.people(.page(after: all.last, limit: 3), in: transaction)
+                let page = try PeopleFacts.people(.page(KeysetPage(after: all.last, limit: 3)), in: transaction)
                 if page.isEmpty { return all }
                 all += page.map(\.personID)
             }

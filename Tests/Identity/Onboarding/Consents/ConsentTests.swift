@@ -112,10 +112,10 @@ import Testing
         #expect(said.map(\.kind) == [.photos, .photos, .personalData] && said.map(\.holds) == [true, false, false])
         #expect(said[0].consentID == said[1].consentID && said[0].version < said[1].version)
         let database = school.database
-        let again = try await database.read { try ConsentFacts.page(after: nil, limit: 100, in: $0) }
+        let again = try await database.read { try ConsentFacts.page(KeysetPage(limit: 100), in: $0) }
         #expect(again.count == 2 && again.allSatisfy { one in said.contains(one) })
-        let first = try await database.read { try ConsentFacts.page(after: nil, limit: 1, in: $0) }
-        let rest = try await database.read { try ConsentFacts.page(after: first.last?.consentID, limit: 100, in: $0) }
+        let first = try await database.read { try ConsentFacts.page(KeysetPage(limit: 1), in: $0) }
+        let rest = try await database.read { try ConsentFacts.page(KeysetPage(after: first.last?.consentID, limit: 100), in: $0) }
         #expect(first + rest == again)
     }
 

@@ -51,7 +51,7 @@ import Testing
             try await expectEqual(browser.post(entry, ["file": "К-50", "address": "пер. Тихий, 1"]).status, .seeOther)
             try await expect(office.told().contains { $0.fileNumber == "К-50" })
             try await expectEqual([round.round(), round.round()], [1, 0])
-            let files = try await school.database.read { try PublishPersonalFiles.page(after: nil, limit: 100, in: $0) }
+            let files = try await school.database.read { try PublishPersonalFiles.page(KeysetPage(limit: 100), in: $0) }
             #expect(Set(files.map(\.number)).intersection(["В-1", "К-43", "К-50"]) == ["В-1", "К-50"])
 
             let found = try await browser.get("\(office.path)/alphabetical-book?q=50").body

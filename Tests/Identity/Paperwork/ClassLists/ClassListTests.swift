@@ -52,7 +52,7 @@ import Web
         try await school.open()
         let people = try await school.database.transaction { tx in
             try tx.execute("update person set birth_on = '1980-01-01' where kind <> 'pupil'")
-            return try PeopleFacts.people(.page(after: nil, limit: 100), in: tx)
+            return try PeopleFacts.people(.page(KeysetPage(limit: 100)), in: tx)
         }
         #expect(people.compactMap(\.birthDate?.iso).sorted() == ["2013-03-07", "2013-06-15", "2017-09-01"])
     }

@@ -94,7 +94,7 @@ import Testing
             try MergeAccounts(keptID: olga, extraID: misha, by: curator, now: now).run(in: $0, outbox)
         }
         try await expectOne(misha, anna, version: 2, ended: true)
-        let again = try await school.database.read { try ParticularsFacts.page(after: nil, limit: 10, in: $0) }
+        let again = try await school.database.read { try ParticularsFacts.page(KeysetPage(limit: 10), in: $0) }
         #expect(again.count == 4 && again.filter(\.ended).map(\.guardianID) == [misha] && again.count { $0.passport != nil } == 3)
         try await school.database.transaction { try UndoMerging(id: merging, by: curator, now: now).run(in: $0, outbox) }
         try await expectOne(misha, anna, version: 3, ended: false)
@@ -126,7 +126,7 @@ import Testing
         try await expectEqual(work.round(), 6)
         try await expectEqual(work.round(), 0)
         let printed = try await school.take(CertificatePrinted.self)
-        let again = try await school.database.read { try PublishStoredCertificates.printed(after: nil, limit: 10, in: $0) }
+        let again = try await school.database.read { try PublishStoredCertificates.printed(KeysetPage(limit: 10), in: $0) }
         #expect(printed.count == 3 && again.allSatisfy(printed.contains))
         let number = try await school.database.rows("select number from certificate where child_id = \(anna)", as: String.self)
         #expect(printed.filter { $0.personID == anna }.map(\.number) == number)

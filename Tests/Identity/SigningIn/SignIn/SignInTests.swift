@@ -268,7 +268,7 @@ import Testing
         async let second = two.current(now: now)
         try await expectEqual(first.id, second.id)
         try await expectEqual(school.said(SigningKeyChanged.name), 1)
-        let facts = try await school.database.read { try SigningKeys.facts(nil, after: nil, limit: 10, in: $0) }
+        let facts = try await school.database.read { try SigningKeys.page(KeysetPage(limit: 10), in: $0) }
         #expect(facts.count == 1)
         #expect(facts.first?.publicKey.contains("BEGIN PUBLIC KEY") == true)
         #expect(facts.first?.algorithm == "ES256")

@@ -33,7 +33,7 @@ import Testing
             at: now)
         let (events, card) = try await school.database.read { [school] tx in
             try (
-                PublishAverages.page(after: nil, limit: 10, in: tx),
+                PublishAverages.page(KeysetPage(limit: 10), in: tx),
                 ReportCard(of: school.masha, period: nil, today: SchoolZone.moscow.day(of: now), in: tx)
             )
         }

@@ -35,7 +35,7 @@ import Testing
         let round = WarnOfTermRisks(context: JobContext(school.database, school.outbox, logger: logger))
         try await round.round(at: now)
         try await expectEqual(round.round(at: now), 0)
-        let all: [TermRiskChanged] = try await school.database.read { try WarnOfTermRisks.page(after: nil, limit: 9, in: $0) }
+        let all: [TermRiskChanged] = try await school.database.read { try WarnOfTermRisks.page(KeysetPage(limit: 9), in: $0) }
         return all.first { $0.personID == school.masha }
     }
 

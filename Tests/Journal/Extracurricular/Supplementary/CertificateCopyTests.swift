@@ -94,7 +94,7 @@ import Testing
         try await expectEqual(round(afterHours: 0), 1)
         try await palace.hear(account(1, .active, number: "4702118635", claims: [CertificateClaim(source: .journal, number: "0512345678")]))
         try await expectEqual(round(afterHours: 48), 0)
-        let again = try await school.database.read { try TypedCertificates.page(after: nil, limit: 10, in: $0) }
+        let again = try await school.database.read { try TypedCertificates.page(KeysetPage(limit: 10), in: $0) }
         try await expectEqual(told(), again)
     }
 

@@ -131,7 +131,7 @@ struct TurningSchool: Sendable {
 
     /// The last `YearResultsChanged`.
     func told() async throws -> YearResultsChanged? {
-        try await school.database.read { tx in try PublishYearResults.page(after: nil, limit: 100, in: tx).first { $0.changeID == change } }
+        try await school.database.read { tx in try PublishYearResults.page(KeysetPage(limit: 100), in: tx).first { $0.changeID == change } }
     }
 
     /// All that a change and its proposals may touch, as text.

@@ -14,8 +14,9 @@ import Testing
 
     /// A copy that has just started.
     private func copy(_ metrics: NotedMetrics = NotedMetrics()) -> VerifyNightly {
-        withMetricsFactory(metrics) { VerifyNightly(
-            context: JobContext(school.database, school.outbox, logger: log.logger), zone: .moscow) }
+        withMetricsFactory(metrics) {
+            VerifyNightly(context: JobContext(school.database, school.outbox, logger: log.logger), zone: .moscow)
+        }
     }
 
     @Test("BY-02: one copy verifies each night, and a night on which none ran is made up at the start")

@@ -197,7 +197,7 @@ private struct ChangingSchool: Sendable {
         let round: PublishNewYearServices = PublishNewYearServices(context: JobContext(school.database, school.outbox))
         func told() async throws -> Set<ChildServicesChange> {
             try await Set(
-                school.database.read { try PublishNewYearServices.told(after: nil, limit: 9, in: $0) }
+                school.database.read { try PublishNewYearServices.told(KeysetPage(limit: 9), in: $0) }
                     .flatMap(\.children))
         }
         let scheduled: YearChangeChanged = YearChangeChanged(

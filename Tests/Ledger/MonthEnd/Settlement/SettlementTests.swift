@@ -96,7 +96,7 @@ import Testing
         try await expectEqual(days.round(at: school.now + 120), 0)
         try await expectEqual(days.round(at: school.now + 86_400), 1)
         try await expectEqual(days.round(at: school.now + 86_460), 0)
-        let told = try await school.database.read { try PublishBookedDays.told(after: nil, limit: 9, in: $0) }
+        let told = try await school.database.read { try PublishBookedDays.told(KeysetPage(limit: 9), in: $0) }
         #expect(told.map(\.count) == [1] && told.map(\.amount) == [.roubles(128)] && told.map(\.version) == [2])
         #expect(told.first?.until == SchoolZone.moscow.start(of: school.today + 1))
         try await expectEqual(school.said().filter { $0 == DayBooked.name }.count, 2)
@@ -131,7 +131,7 @@ import Testing
         let all = try await named()
         #expect(all.count == 13 && Set(all.map(\.movementID)).count == 7)
         let period = DateInterval(start: school.now - 60, duration: 120)
-        let again = try await school.database.read { try ListBookedCharges.told(period, after: nil, limit: 9, in: $0) }
+        let again = try await school.database.read { try ListBookedCharges.told(period, KeysetPage(limit: 9), in: $0) }
         #expect(Set(again.flatMap(\.charges).map(\.movementID)) == Set(all.map(\.movementID)))
     }
 

@@ -102,7 +102,7 @@ extension SchoolOfTests {
             try await expectEqual(days.round(at: school.now + minutes * 60), 1)
         }
         let told: [DayBooked] = try await school.database.read {
-            try PublishBookedDays.told(after: nil, limit: 9, in: $0)
+            try PublishBookedDays.told(KeysetPage(limit: 9), in: $0)
         }
         #expect(told.count == 1 && told.first?.cash == .roubles(65) && told.first?.amount == .zero)
     }

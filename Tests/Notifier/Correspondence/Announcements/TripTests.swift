@@ -51,7 +51,7 @@ import Testing
             }
             try await expect(trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
             let again: [TripPlaceChanged] = try await trip.school.database.read {
-                try TripPlaces.page(after: nil, limit: 100, in: $0)
+                try TripPlaces.page(KeysetPage(limit: 100), in: $0)
             }
             let sent: [UUID] = places.map(\.placeID).sorted()
             #expect(again.map(\.placeID).sorted() == sent)

@@ -57,11 +57,11 @@ enum ParticularsFacts {
             ended.map { ParticularsChanged(particularsID: $0, guardianID: $1, childID: $2, version: $3, ended: true) }, in: tx)
     }
 
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [ParticularsChanged] {
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [ParticularsChanged] {
         try tx.records(
             """
             select id, guardian_id, child_id, version, address, passport, passport_issued, registered_at, child_document, told_as_of
-            from particulars where id > \(after ?? .least) and version > 0 order by id limit \(limit)
+            from particulars where \(page.condition(on: "id")) and version > 0 order by id limit \(page.limit)
             """, as: Fact.self
         ).map(\.event)
     }

@@ -50,8 +50,8 @@ package enum SignUpStates {
     }
 
     /// The events of all sign-ups, paged by identifier, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
-        try states("where \(after)::uuid is null or s.id > \(after)::uuid order by s.id limit \(limit)", in: transaction)
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CourseSignUpChanged] {
+        try states("where \(page.rows(by: "s.id"))", in: transaction)
     }
 
     /// Publishes every sign-up and group that has changed since it was last published.

@@ -92,11 +92,11 @@ package enum TypedCertificates {
 
     /// Returns one event for each child, paged by child, for republishing.
     /// An activation takes precedence over a request, which the family can make again.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [CertificateTyped] {
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CertificateTyped] {
         try transaction.records(
             """
-            select distinct on (person_id) \(columns) from typed_certificate where \(after)::uuid is null or person_id > \(after)::uuid
-            order by person_id, was_activated desc limit \(limit)
+            select distinct on (person_id) \(columns) from typed_certificate where \(page.condition(on: "person_id"))
+            order by person_id, was_activated desc limit \(page.limit)
             """, event)
     }
 

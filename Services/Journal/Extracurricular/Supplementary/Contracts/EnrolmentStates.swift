@@ -74,8 +74,8 @@ package enum EnrolmentStates {
     }
 
     /// The events of all enrolments, paged by identifier, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
-        try states("\(after)::uuid is null or e.id > \(after)::uuid order by e.id limit \(limit)", in: transaction)
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [EnrolmentChanged] {
+        try states(page.rows(by: "e.id"), in: transaction)
     }
 
     /// Publishes the enrolments and groups changed since their last publication, and their funding requests.

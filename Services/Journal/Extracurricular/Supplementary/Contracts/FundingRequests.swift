@@ -33,8 +33,8 @@ package enum FundingRequests {
     }
 
     /// All requests, paged by contract, for republishing.
-    package static func page(after: UUID?, limit: Int, in transaction: borrowing Transaction) throws -> [FundingRequested] {
-        try states("(\(after)::uuid is null or f.contract_id > \(after)::uuid) order by f.contract_id limit \(limit)", in: transaction)
+    package static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [FundingRequested] {
+        try states(page.rows(by: "f.contract_id"), in: transaction)
     }
 
     /// Publishes the requests of these contracts that have changed since they were last sent.

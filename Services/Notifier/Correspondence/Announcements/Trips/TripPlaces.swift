@@ -81,8 +81,8 @@ struct TripPlaces: Sendable {
     }
 
     /// A page of all places, to be sent again.
-    static func page(after: UUID?, limit: Int, in tx: borrowing Transaction) throws -> [TripPlaceChanged] {
-        try states(where: after.map { "p.id > \($0)" } ?? "true", limit: limit, in: tx)
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [TripPlaceChanged] {
+        try states(where: page.condition(on: "p.id"), limit: page.limit, in: tx)
     }
 
     private static func states(where condition: SQL, limit: Int, in tx: borrowing Transaction) throws
