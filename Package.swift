@@ -196,7 +196,8 @@ let journalModules: [Target] = [
         exclude: foldersOverJournalCore + [
             "Overviews/MyClass", "Placement/GroupPages", "Placement/Moves", "ImportExport/Exchange", "Migrations", "Views",
             "HourlyRound.swift", "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
-            "JournalStates.swift", "WhatIsKept.swift", "Family/Statistics/stamp_marks.sql", "Timetable/stamp_timetable.sql",
+            "JournalService+Export.swift", "JournalStates.swift", "WhatIsKept.swift", "Family/Statistics/stamp_marks.sql",
+            "Timetable/stamp_timetable.sql",
         ] + readmes(below: "Services/Journal"),
         swiftSettings: .strict),
     .overJournalCore("Extracurricular/Portfolio", ["Files"]),

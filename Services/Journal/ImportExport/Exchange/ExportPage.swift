@@ -3,6 +3,7 @@ import Foundation
 import JournalCore
 import Kernel
 import Postgres
+import Service
 import Web
 
 /// The page for exporting a school's data: Journal's two ZIP files, and links to the other services' exports.
@@ -93,7 +94,7 @@ struct ExportPage: Page {
         hasFailed = export?.hasFailed ?? false
         ready = export.flatMap { Self.ready($0, visit) }
         parts = Self.parts(of: record, year: export?.year, visit)
-        omitted = ExportInventory.omissions.map { $0.words(visit) }.map { Omitted(what: $0.what, why: $0.why) }
+        omitted = ExportOmission.allCases.map { $0.words(visit) }.map { Omitted(what: $0.what, why: $0.why) }
     }
 
     private static func title(of year: Int) -> String { "\(year)/\(String("\(year + 1)".suffix(2)))" }

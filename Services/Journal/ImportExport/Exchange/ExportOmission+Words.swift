@@ -1,9 +1,8 @@
+import Service
 import Web
 
-/// Why a table is in no export. The page shows each reason with what it covers: a new table may need a new word.
-enum ExportOmission: CaseIterable, Sendable {
-    case secrets, personal, papers, details, unfinished, teaching, records, settings, working
-
+extension ExportOmission {
+    /// What the export page says is left out for this reason, and why.
     func words(_ visit: Visit) -> (what: String, why: String) {
         switch self {
         case .secrets:

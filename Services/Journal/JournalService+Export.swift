@@ -1,0 +1,57 @@
+import Service
+
+extension JournalService {
+    /// Each table of Journal with its file in a school's export, or the reason why it has none.
+    static let exportInventory = ExportInventory(
+        exported: [
+            "classes.csv": "study_group",
+            "enrollments.csv": "study_group_member study_group_teacher",
+            "demographics.csv": "pupil_birthday",
+            "marks.csv": "mark further_work",
+            "absences.csv": "attendance",
+            "results.csv": "result",
+            "corrections.csv": "mark_change result_change",
+            "lessons.csv": "lesson",
+            "homework.csv": "homework_task homework_task_pupil",
+            "timetable.csv": "timetable_line class_shift",
+            "club-hours.csv": "club_hours",
+            "bells.csv": "bell special_bell",
+            "calendar.csv": "term unusual_day",
+            "owed-marks.csv": "owed_mark",
+            "debts.csv": "debt_attempt debt_term",
+            "earlier-marks.csv": "earlier_mark",
+            "releases.csv": "lesson_release",
+            "substitutions.csv": "lesson_change",
+            "class-tests.csv": "control_work",
+            "lesson-plans.csv": "lesson_plan plan_line",
+            "achievements.csv": "achievement achievement_result achievement_section",
+            "programmes.csv": "programme programme_group",
+            "study-contracts.csv": "study_contract",
+        ],
+        omitted: [
+            .secrets: "calendar_link application_data child_certificate typed_certificate presence_try",
+            .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating",
+            .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
+            .unfinished: """
+            waiting_line timetable_file control_work_request study_application course_sign_up
+            club_answer planned_teacher year_change new_class
+            """,
+            .teaching: """
+            quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark
+            quiz_list course_offer course_period
+            """,
+            .records: "absent_teacher closed_period period_opening closed_year",
+            .settings: """
+            assessment_rule timetable_name bell_variant variant_bell short_day week_count homework_limit archive_terms
+            organisation programme_time plan_use
+            """,
+            .working: """
+            trip_place
+            timetable_slot class_day past_place gate_passage discrepancy term_standing meal_cut_off school_hours
+            school_days calendar_event marks_stamp timetable_stamp pupil_average stale_average certificate_account
+            certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
+            study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
+            mark_sum stale_mark_sum
+            """,
+        ])
+}

@@ -1,0 +1,28 @@
+import Service
+
+extension NotifierService {
+    /// Each table of Notifier with its file in a school's export, or the reason why it has none.
+    static let exportInventory = ExportInventory(
+        exported: [:],
+        omitted: [
+            .secrets: "push_device push_key access_letter",
+            .personal: """
+            message message_copy appeal appeal_entry letter_choice alert_choice alert_reader information_application
+            evening evening_offer evening_meeting evening_wait
+            """,
+            .records: """
+            announcement announcement_reading news_story school_event
+            trip trip_answer trip_contact trip_place trip_payment
+            question question_answered
+            poll poll_answer
+            """,
+            .settings: "school_page",
+            .working: """
+            notice class_day lesson_record child_account contact digest staff_notice consent letter alert ping
+            returned_address mail_domain turn absence_note homework_task homework_task_pupil staff_errand
+            child_certificate school_hours published_menu child_average digest_due mail_relay mail_pause
+            unclear_return certificate_heard year_change class_word unusual_days_told mailed
+            new_year_source new_year_fact new_year_letter
+            """,
+        ])
+}
