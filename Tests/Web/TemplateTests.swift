@@ -31,7 +31,9 @@ import Testing
     static func drawn(_ text: String, _ value: some Sendable = Whole(), _ others: [String: String] = [:]) throws -> String {
         var templates = [FieldKey("main"): try Template(text)]
         for (name, text) in others { templates[FieldKey(name)] = try Template(text) }
-        return try #require(Drawing.text(of: value, template: FieldKey("main"), in: templates))
+        let drawn = Drawing.text(of: value, template: FieldKey("main"), in: templates, by: .offsets)
+        #expect(Drawing.text(of: value, template: FieldKey("main"), in: templates, by: .mirror) == drawn)
+        return try #require(drawn)
     }
 
     @Test(
@@ -79,6 +81,15 @@ import Testing
         let swapped: KeyValuePairs<String, PartialKeyPath<Value>> = ["flag": \.off]
         let offset = #expect(throws: ReflectionCheck.Failure.self) { try ReflectionCheck.compareOffsets(of: swapped) }
         #expect(offset?.description.contains("«flag»") == true)
+    }
+
+    @Test("a runtime that fails the check draws through Mirror, with a warning") func fallback() throws {
+        let log = NotedLog()
+        let warning = "pages are drawn through Mirror, which is slower: build with the Swift version that the README names"
+        try expectEqual(ReflectionCheck.fieldAccess(logger: log.logger), .offsets)
+        #expect(log.count(of: warning) == 0)
+        try expectEqual(ReflectionCheck.fieldAccess(logger: log.logger) { try ReflectionCheck.run(drawing: .init(small: 8)) }, .mirror)
+        #expect(log.values(of: "reason", with: warning).map { $0.contains("escaped|8|") } == [true])
     }
 
     @Test("TemplateCheck knows the section for «not empty»: its name, and the names inside it as those around it") func checked() {
