@@ -3,7 +3,7 @@ public import Kernel
 
 /// What a closed month's list of compensation at home gives one child's family (SM-10). Ledger records its payment.
 public struct CompensationChanged: VersionedEvent {
-    public static let name: String = "canteen.compensation.changed.v1"
+    public static let name = "canteen.compensation.changed.v1"
 
     /// It does not follow from `personID`, so it does not lead from the list's name to the child's account.
     public let compensationID: UUID

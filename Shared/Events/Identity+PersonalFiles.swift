@@ -3,7 +3,7 @@ import Kernel
 
 /// The number of a pupil's personal file in one school's alphabetical book (MV-1). Only Journal consumes it.
 public struct PersonalFileChanged: VersionedEvent {
-    public static let name: String = "identity.personal-file.changed.v1"
+    public static let name = "identity.personal-file.changed.v1"
 
     /// The same for one pupil and school, whatever the number.
     public let fileID: UUID

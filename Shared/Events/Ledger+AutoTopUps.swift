@@ -39,7 +39,7 @@ public enum AutoTopUpCause: String, DescribedEnum {
 
 /// A step of an automatic top-up, for its payer alone.
 public struct AutoTopUpStepped: Event {
-    public static let name: String = "ledger.auto-top-up.stepped.v1"
+    public static let name = "ledger.auto-top-up.stepped.v1"
 
     /// The same whenever this step is published; of a warning, the debit's id.
     public let stepID: UUID
@@ -88,7 +88,7 @@ public struct AutoTopUpStepped: Event {
 
 /// Notifier has queued the warning of a debit for its payer, in time and by at least one channel.
 public struct DebitWarningQueued: Event {
-    public static let name: String = "notifier.debit-warning.queued.v1"
+    public static let name = "notifier.debit-warning.queued.v1"
 
     public let debitID: UUID
     public let at: Date

@@ -15,7 +15,7 @@ public enum MovementKind: String, DescribedEnum {
 
 /// Money moved on a child's account. Purchases, top-ups, refunds and paid services have events of their own.
 public struct MoneyMoved: Event {
-    public static let name: String = "ledger.money.moved.v1"
+    public static let name = "ledger.money.moved.v1"
 
     /// The movement's id; a family transfer is published once for each of its two children.
     public let movementID: UUID

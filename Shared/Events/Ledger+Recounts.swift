@@ -53,7 +53,7 @@ public struct MealCorrection: Codable, Sendable, Equatable {
 
 /// The accountant has recounted who pays a child's meals, after a document or a rate was changed for past days.
 public struct MealsRecounted: Event {
-    public static let name: String = "ledger.meals.recounted.v1"
+    public static let name = "ledger.meals.recounted.v1"
 
     public let recountID: UUID
     public let personID: UUID
@@ -80,7 +80,7 @@ public struct MealsRecounted: Event {
     public var aggregate: UUID { account.accountID }
 
     public static var example: MealsRecounted {
-        let correction: MealCorrection = MealCorrection(
+        let correction = MealCorrection(
             correctionID: Example.topUp, chargeID: Example.charge, saleID: Example.sale, day: Example.day,
             month: Example.month, cause: .raised, family: Money(kopecks: 6_200), subsidies: .zero,
             claimed: [BudgetPart(categoryID: Example.mealEntitlement, meal: "lunch", amount: Money(kopecks: 8_200))],

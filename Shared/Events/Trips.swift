@@ -6,7 +6,7 @@ public import Kernel
 /// It is first published when a parent agrees. Ledger charges for it, Journal excuses the missed lessons, Canteen
 /// cancels the meals and Access lets the pupil out.
 public struct TripPlaceChanged: VersionedEvent {
-    public static let name: String = "notifier.trip-place.changed.v1"
+    public static let name = "notifier.trip-place.changed.v1"
 
     /// One for a trip and a pupil, however often the answer changes.
     public let placeID: UUID
@@ -78,7 +78,7 @@ public struct TripPlaceChanged: VersionedEvent {
 
 /// How much of a place on a trip is paid. Payment stands apart from consent (PO-2).
 public struct TripPaymentChanged: VersionedEvent {
-    public static let name: String = "ledger.trip-payment.changed.v1"
+    public static let name = "ledger.trip-payment.changed.v1"
 
     public let placeID: UUID
     /// Grows with every change of this one; only a higher one applies.

@@ -17,9 +17,9 @@ public struct MoneyForecast: Sendable, Equatable {
     }
 
     /// How many of the latest days with purchases are averaged.
-    public static let countedDays: Int = 5
+    public static let countedDays = 5
     /// Purchases of this many days ago, and older ones, say nothing about today's habits.
-    public static let horizon: Int = 30
+    public static let horizon = 30
 
     /// What the family pays for a school day: its share of the meals, and the buffet. Always above zero.
     public let dailyCost: Money

@@ -23,8 +23,8 @@ public struct TextPattern: Sendable {
 
     public func replacingMatches(in text: String, with replacement: (Match) -> String) -> String {
         let units: [UInt16] = Array(text.utf16)
-        var replaced: String = ""
-        var start: Int = 0
+        var replaced = ""
+        var start = 0
         for result in results(in: text) {
             replaced += String(decoding: units[start..<result.range.lowerBound], as: UTF16.self)
             replaced += replacement(Self.match(result, in: units))

@@ -39,9 +39,9 @@ public struct ExportTable: Sendable {
     }
 
     /// The title of the column by which the files of all services are joined.
-    public static let personCode: String = "Код человека"
+    public static let personCode = "Код человека"
     /// What a README says of a table that comes in two forms.
-    public static let aboutWorkbooks: String = """
+    public static let aboutWorkbooks = """
         Файл XLSX повторяет CSV с тем же именем. В Excel и LibreOffice открывайте XLSX: \
         в CSV они теряют ведущие нули и округляют длинные номера.
         """
@@ -81,14 +81,14 @@ public struct ExportTable: Sendable {
         _ name: String, about: String, of person: SQL, _ columns: [Column], from source: SQL,
         in tx: borrowing Transaction
     ) throws {
-        let table: ExportTable = try ExportTable(
+        let table = try ExportTable(
             name, about: about, columns + [.text(Self.personCode, person)], from: source, in: tx)
         let byCode: [String: [[String]]] = Dictionary(grouping: table.rows) { $0.last ?? "" }
         let codes: [(text: String, id: UUID)] = byCode.keys.compactMap { text in
             UUID(uuidString: text).map { (text, $0) }
         }
         let people: [UUID: PersonRecord] = try Directory.people(codes.map(\.id), in: tx)
-        let nobody: PersonName = PersonName(surname: KeptBook.nobody, given: "")
+        let nobody = PersonName(surname: KeptBook.nobody, given: "")
         let ordered: [(text: String, id: UUID)] = codes.sortedByName { NameOrder(people[$0.id]?.name ?? nobody, id: $0.id) }
         let rows: [[String]] = ordered.flatMap { code -> [[String]] in
             (byCode[code.text] ?? []).map { [people[code.id]?.name.full ?? KeptBook.nobody] + $0 }

@@ -46,7 +46,7 @@ public struct ListDoor: Sendable {
         /// What it means to choose nothing, where that is allowed. ``Context/about`` is empty then.
         let unchosen: String?
         /// Whether the titles are English ones of the catalogue, and not a school's own.
-        private(set) var isTranslated: Bool = false
+        private(set) var isTranslated = false
         let choices: @Sendable (UUID, borrowing Transaction) throws -> [Choice]
 
         /// - Parameter choices: of a school, each with the value that ``Context/about`` has then.

@@ -18,7 +18,7 @@ struct ListImporter: TableImporter {
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ImportListPage {
         let form = try await FormRenderer(for: visit, errors: errors)
-        var page: ImportListPage = try ImportListPage(visit, door, try await choices(visit), form)
+        var page = try ImportListPage(visit, door, try await choices(visit), form)
         page.zipSchool = try await SchoolInZip.field(beside: ListInputs(door).file, visit, errors: errors)
         return page
     }

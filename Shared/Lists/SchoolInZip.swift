@@ -10,7 +10,7 @@ public enum SchoolInZip {
     public static let input: Input<String> =
         Input.line("zip-school", .tr("Your school in the ZIP"), maximumLength: 2000, keepsSpaces: true).or("")
 
-    private static let prefix: String = "school "
+    private static let prefix = "school "
 
     /// Returns the `about` of an upload, which is empty unless its form names a school.
     public static func about(in reader: FormReader) -> String {
@@ -41,7 +41,7 @@ public enum SchoolInZip {
         beside file: Input<FormFile>, _ visit: Visit, errors: FieldErrors
     ) async throws -> Field? {
         guard errors[input] != nil else { return nil }
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         guard let sent: FormFile = form.reader?[file] else { return nil }
         let schools: [OneRoster.Row] = try await OneRoster.schools(in: sent.content)
         let entries: [(value: String, title: String)] = schools.map { ($0.id, "\($0["name"]) (\($0.id))") }

@@ -3,8 +3,8 @@ struct OfficialLayout {
     /// What the left margin has beyond `Sheet.side`.
     private static let gutter: Double = 43
     private static let indent: Double = 35
-    private static let plain: Font = Font(size: 12)
-    private static let bold: Font = Font(size: 12, isBold: true)
+    private static let plain = Font(size: 12)
+    private static let bold = Font(size: 12, isBold: true)
 
     private var flow: SheetFlow
 
@@ -22,7 +22,7 @@ struct OfficialLayout {
 
     var sheets: [Sheet] {
         flow.sheets.enumerated().map { place, narrow in
-            var sheet: Sheet = Sheet(.portrait)
+            var sheet = Sheet(.portrait)
             sheet.drawings = narrow.drawings.map { $0.moved(right: Self.gutter) }
             let middle: Double = Self.gutter + narrow.width / 2
             if place > 0 { sheet.write([String(place + 1)], Font(size: 10), x: middle, y: Sheet.top) }
@@ -70,7 +70,7 @@ struct OfficialLayout {
         guard let first = flow.type.lines(of: text, Self.plain, within: width - Self.indent).first else { return }
         flow.need(3 * Self.plain.lineHeight)
         write(first, Self.plain, at: Self.indent)
-        let rest: String = String(text.dropFirst(first.count).drop { $0 == " " })
+        let rest = String(text.dropFirst(first.count).drop { $0 == " " })
         for line in flow.type.lines(of: rest, Self.plain, within: width) { write(line, Self.plain) }
         flow.y += 6
     }

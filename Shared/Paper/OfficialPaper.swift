@@ -65,7 +65,7 @@ public struct OfficialPaper: Sendable, Equatable {
 
     /// Returns the paper as a PDF to download.
     public func answer(named name: String, _ visit: Visit) async throws -> Answer {
-        let words: PaperWords = PaperWords(visit: visit)
+        let words = PaperWords(visit: visit)
         let bytes = try await Press.shared.pdf(titled: name) { OfficialLayout(self, $0, words).sheets }
         return Paper.File.pdf.answer(bytes, name: name.replacing("/", with: "-"))
     }

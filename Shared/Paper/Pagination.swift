@@ -31,7 +31,7 @@ struct Pagination {
 
     /// A book's first side. It is counted, and shows no number.
     private var titleSheet: Sheet {
-        var sheet: Sheet = Sheet(.portrait)
+        var sheet = Sheet(.portrait)
         let texts: [(text: String, font: Font, top: Double)] = [
             (paper.school, Font(size: 13), 70), (paper.title, Font(size: 24, isBold: true), 300),
             (paper.period, Font(size: 15), 0),

@@ -5,16 +5,16 @@ import Foundation
 
 /// Draws sheets into a PDF, by cairo. A book takes seconds, so it works on a thread of its own, one paper at a time.
 actor Press {
-    static let shared: Press = Press()
+    static let shared = Press()
 
-    private let executor: QueueExecutor = QueueExecutor(label: "paper")
+    private let executor = QueueExecutor(label: "paper")
     /// The font map, cached because finding the fonts takes longer than drawing a sheet.
     private lazy var fonts: UnsafeMutablePointer<PangoFontMap> = pango_cairo_font_map_new()
 
     nonisolated var unownedExecutor: UnownedSerialExecutor { executor.asUnownedSerialExecutor() }
 
     private final class Output {
-        var bytes: Data = Data()
+        var bytes = Data()
     }
 
     /// - Throws: `PaperFailed` with the library's words; `CancellationError` when nobody waits for it any more.

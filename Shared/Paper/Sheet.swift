@@ -22,7 +22,7 @@ struct Sheet {
     let height: Double
     var drawings: [Drawing] = []
     /// Whether it has the page number of the sheet before.
-    var sharesNumber: Bool = false
+    var sharesNumber = false
     /// The line of the contents that leads here.
     var entry: String?
 

@@ -6,7 +6,7 @@ struct TableBand {
         let texts: [String]
         let kind: TableRow.Kind
         /// Whether it goes on with the row above, as a pupil's further rows do, which have no number of their own.
-        var continues: Bool = false
+        var continues = false
     }
 
     private struct SetCell {

@@ -3,9 +3,9 @@ import Spreadsheet
 /// Fits a table to the width of a sheet: by wrapping its words, then by a smaller font, then by putting columns on further sheets.
 struct TableFit {
     /// Between a cell's frame and its text.
-    static let padding: Double = 2.5
+    static let padding = 2.5
     /// The extra space after a number that a text column follows, so that the two do not read as one.
-    private static let gapBeforeWords: Double = 3.5
+    private static let gapBeforeWords = 3.5
     /// How far a turned title may reach up before it wraps.
     static let turnedLength: Double = 92
     static let fontSizes: [Double] = [9, 8, 7]

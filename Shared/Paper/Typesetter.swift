@@ -3,7 +3,7 @@ import CPango
 struct Font: Hashable {
     /// In points.
     let size: Double
-    var isBold: Bool = false
+    var isBold = false
 
     var lineHeight: Double { size * 1.25 }
 }

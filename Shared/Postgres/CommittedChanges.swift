@@ -12,7 +12,7 @@ public final class CommittedChanges: Sendable {
         var noted: Set<UUID> = []
         /// The waiters' callbacks, by the id that they wait for; under nil are those that wait for any change.
         var waiting: [UUID?: [UUID: @Sendable () -> Void]] = [:]
-        var recent: RecentChanges = RecentChanges(at: .now)
+        var recent = RecentChanges(at: .now)
     }
 
     /// The maximum number of ids in a notification: it carries 8000 bytes, and an id with its comma takes 37.

@@ -42,7 +42,7 @@ enum Opening {
         }
     }
 
-    private static let timeoutOption: TextPattern = TextPattern("statement[_-]timeout=([0-9.]+)([a-z]*)")
+    private static let timeoutOption = TextPattern("statement[_-]timeout=([0-9.]+)([a-z]*)")
 
     /// The timeout that the server takes from these options: the last one, which may be the operator's. Nil for none.
     static func statementTimeout(in options: String) -> Duration? {

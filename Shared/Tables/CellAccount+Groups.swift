@@ -48,7 +48,7 @@ extension CellAccount {
             }
             var others: [String] = guess.values
             others.remove(at: row)
-            let key: Sentence = Sentence(guess.text, all: others)
+            let key = Sentence(guess.text, all: others)
             if let index = places[key] {
                 joined[index].rows.append(guess.values[row])
             } else {

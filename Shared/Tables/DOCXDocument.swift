@@ -5,12 +5,12 @@ import Kernel
 ///
 /// A table that goes on with the one before it joins its sheet, and the paragraphs between them become headings.
 struct DOCXDocument {
-    static let oldFormat: FileRefused = FileRefused(
+    static let oldFormat = FileRefused(
         Sentence("This is an old Word file (DOC): open it, save it as DOCX and bring it again."))
-    private static let noTable: FileRefused = FileRefused(
+    private static let noTable = FileRefused(
         Sentence("This Word document has no table: put the list into a table, or save it as XLSX or CSV."))
     /// How many paragraphs above a table may be its titles.
-    private static let maximumTitles: Int = 6
+    private static let maximumTitles = 6
 
     private var sheets: [Sheet] = []
     private var builder: SheetBuilder
@@ -35,9 +35,9 @@ struct DOCXDocument {
     }
 
     static func sheets(_ part: String, of archive: Archive, noting account: inout CellAccount) throws(FileRefused) -> [Sheet] {
-        let text: WordText = WordText(archive.budget)
+        let text = WordText(archive.budget)
         try XMLReader.read(part, of: archive, by: text, limit: .max)
-        var document: DOCXDocument = DOCXDocument(builder: SheetBuilder(archive.budget))
+        var document = DOCXDocument(builder: SheetBuilder(archive.budget))
         try document.add(text.blocks)
         try document.addClosingRows()
         try document.endSheet()

@@ -115,7 +115,7 @@ struct Header {
         guard filled.count > 1 || lower.cells.prefix(upper.cells.prefix(while: \.isEmpty).count).contains(where: { !$0.isEmpty }) else {
             return nil
         }
-        var group: String = ""
+        var group = ""
         var groups: Set<String> = []
         let titles = (0..<width).map { column -> String in
             if !upper[column].isEmpty {

@@ -106,7 +106,7 @@ struct Layout {
                 rows.contains(where: { !$0[column].isEmpty })
             else { continue }
             let title: String = header.titles[column]
-            let sentence: Sentence = Sentence("The column «%@» may be «%@». It is not read.", title, field.title)
+            let sentence = Sentence("The column «%@» may be «%@». It is not read.", title, field.title)
             doubts.append(Table.Doubt(titles: [title], sentence: sentence))
         }
     }

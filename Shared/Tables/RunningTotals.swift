@@ -10,9 +10,9 @@ struct RunningTotals {
     private let summed: [TableKind.Column]
     private let blocks: [String]
     private let columns: [TableKind.Column]
-    private var count: RunningSum = RunningSum()
+    private var count = RunningSum()
     /// The rows that begin a person: a merged name may stand beside a row for each parent.
-    private var people: RunningSum = RunningSum()
+    private var people = RunningSum()
     /// The rows that have a value in a column, by its key: «Итого льготников» counts the cells of «Льгота».
     private var filled: [String: RunningSum] = [:]
     private var sums: [String: RunningSum] = [:]

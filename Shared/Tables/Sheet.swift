@@ -107,7 +107,7 @@ extension String {
         guard let first = unicodeScalars.first, let last = unicodeScalars.last, isNothing(first) || isNothing(last) else { return self }
         let start = unicodeScalars.drop(while: isNothing)
         guard let end = start.lastIndex(where: { !isNothing($0) }) else { return "" }
-        let trimmed: String = String(start.prefix(through: end))
+        let trimmed = String(start.prefix(through: end))
         return trimmed.unicodeScalars.contains("\u{feff}") ? trimmed.replacing("\u{feff}", with: "") : trimmed
     }
 

@@ -50,7 +50,7 @@ public struct StatedTotal: Sendable, Equatable {
 }
 
 extension CellAccount {
-    static let differingTotal: String = "The total in row %@ says %@, but what was read comes to %@."
+    static let differingTotal = "The total in row %@ says %@, but what was read comes to %@."
 
     /// Records a total as unused, and says whether it agrees with what was read.
     ///
@@ -68,7 +68,7 @@ extension CellAccount {
         row: Int, of sheet: String = "", cells: [String], compared: [(stated: Decimal, read: Decimal)]
     ) {
         guard let (stated, read) = compared.first(where: { $0.stated != $0.read }) else {
-            let agrees: Sentence = Sentence("It is a total. It agrees with what was read.")
+            let agrees = Sentence("It is a total. It agrees with what was read.")
             return skip(row: row, of: sheet, cells: cells, why: compared.isEmpty ? Sentence("It is a total.") : agrees)
         }
         skip(row: row, of: sheet, cells: cells, why: Sentence("It is a total. It differs from what was read."))

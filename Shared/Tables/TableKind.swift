@@ -63,7 +63,7 @@ public struct TableKind: Sendable {
     /// Whether the list goes on in every visible sheet that has its header. Otherwise it does so only where each sheet is a class's.
     let takesEverySheet: Bool
     /// Whether its importer reads ``Table/headings`` itself, and names those that it does not use.
-    var readsHeadings: Bool = false
+    var readsHeadings = false
     /// The titles that fill their column only where no other title of the file does.
     var lesser: Set<HeaderName> = []
     /// A school's own column keys, by title; an empty key skips the column.

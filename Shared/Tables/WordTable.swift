@@ -3,11 +3,11 @@ struct WordTable {
     struct Cell {
         var blocks: [WordText.Block] = []
         /// How many columns of the grid it covers.
-        var span: Int = 1
-        var continuesAbove: Bool = false
-        var continuesLeft: Bool = false
+        var span = 1
+        var continuesAbove = false
+        var continuesLeft = false
         /// The list by which Word numbers its paragraph; 0 for none.
-        var list: Int = 0
+        var list = 0
 
         /// Its paragraphs, a line each. A table within it gives a line for each of its rows.
         var text: String {
@@ -25,8 +25,8 @@ struct WordTable {
     struct Row {
         var cells: [Cell] = []
         /// How many columns of the grid are left out before its first cell.
-        var before: Int = 0
-        var isDeleted: Bool = false
+        var before = 0
+        var isDeleted = false
 
         var texts: [String] { cells.map(\.text) }
 

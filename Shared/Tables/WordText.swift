@@ -7,14 +7,14 @@ final class WordText: XMLHandler {
 
     /// The document's paragraphs that have text, and its outermost tables.
     private(set) var blocks: [Block] = []
-    private(set) var hasDeletions: Bool = false
+    private(set) var hasDeletions = false
     /// The tables that have begun and not ended, the innermost last.
     private var open: [WordTable] = []
     private var text: [UInt8] = []
-    private var isText: Bool = false
+    private var isText = false
     /// How many elements are open within one that is left out.
-    private var skipped: Int = 0
-    private var isInRowProperties: Bool = false
+    private var skipped = 0
+    private var isInRowProperties = false
     /// Spent on what is held until the document ends, empty cells included.
     private var budget: TableBudget
 

@@ -40,7 +40,7 @@ enum XLSXWorkbook {
         guard bytes.contains(UInt8(ascii: "_")) || bytes.contains(13) else { return String(decoding: bytes, as: UTF8.self) }
         let source = Array(String(decoding: bytes, as: UTF8.self).utf16)
         var units: [UInt16] = []
-        var place: Int = 0
+        var place = 0
         while place < source.count {
             if source[place...].starts(with: "_x".utf16), place + 6 < source.count, source[place + 6] == 95,
                 let unit = UInt16(String(decoding: source[(place + 2)..<(place + 6)], as: UTF16.self), radix: 16)
@@ -171,9 +171,9 @@ enum XLSXWorkbook {
         private var hasFormula = false
         private var hasValue = false
         /// Whether the cell has an inline string. A cached value beside it is the same text again.
-        private var isInline: Bool = false
+        private var isInline = false
         /// Whether what is being read is an inline string, and not a value.
-        private var isText: Bool = false
+        private var isText = false
 
         init(_ builder: SheetBuilder, texts: [String], formats: [WrittenNumber.Format], startsIn1904: Bool) {
             self.builder = builder

@@ -11,7 +11,7 @@ public final class ZipWriter: Sendable {
 
     private let folder: URL
     /// The names in the archive; each file's temporary copy is named by its index in this list.
-    private let names: Mutex<[String]> = Mutex([])
+    private let names = Mutex<[String]>([])
 
     public init() throws {
         folder = FileManager.default.temporaryDirectory.appending(path: "zip-\(UUID().uuidString)")

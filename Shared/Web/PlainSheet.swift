@@ -4,7 +4,7 @@
 /// stands in an `@layer`; those from before 2021 know no `inset` and no `margin-inline`.
 enum PlainSheet {
     /// A selector that matches everything with an id's specificity, above any number of classes; our sheets use no ids.
-    private static let weight: String = ":not(#_)"
+    private static let weight = ":not(#_)"
     /// The physical side for each logical one; both languages are written from left to right.
     private static let sides: [Substring: String] = [
         "inset-block-start": "top", "inset-block-end": "bottom", "inset-inline-start": "left", "inset-inline-end": "right",

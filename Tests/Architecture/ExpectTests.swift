@@ -24,7 +24,7 @@ import Testing
         #expect(Self.intercepted.withLock { $0 } == said.map { "Expectation failed: \($0)" })
     }
 
-    private static let intercepted: Mutex<[String]> = Mutex([])
+    private static let intercepted = Mutex<[String]>([])
 
     /// Notes what the plain functions record in this file, and lets only other issues fail the test.
     @Sendable private static func intercept(_ issue: Issue) -> Bool {

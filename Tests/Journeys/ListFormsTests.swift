@@ -45,7 +45,7 @@ import Testing
     /// In this form spreadsheets have dropped zeros: whom its numbers mean is known where the clean list was brought before.
     private static let lostZeros = "18"
     /// The form that has the titles of schools, and every cell as text.
-    private static let allText: String = "14"
+    private static let allText = "14"
 
     /// Brings files in one after another and takes it all back.
     private func made(_ list: FormedList, of paths: [URL], in database: Database) async throws -> Made {
@@ -106,7 +106,7 @@ import Testing
         let sheet: Sheet = try #require(try TableFile(contentsOfFile: sample.path).grids().first)
         let seed: Int = list.name.utf8.reduce(0) { $0 + Int($1) }
         let misread: [String] = try await OtherShapes.misread(sheet.rows.map(\.cells), seed: seed) { data, name in
-            let file: TableFile = try TableFile(data, name: name)
+            let file = try TableFile(data, name: name)
             let made: Made = try await made(list, from: [file], in: database)
             return OtherShapes.Outcome(stored: made.there, refused: made.refused, said: (try? list.account(of: file)) ?? [])
         }

@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test("A federal menu", arguments: Seeds.of(0..<8)) func menu(seed: Int) async throws {
-        let sample: String = """
+        let sample = """
             Неделя;День недели;Прием пищи;Раздел меню;Блюда;Вес блюда, г;Калорийность;Цена
             1;1;Завтрак;гор.блюдо;Каша;200;150;20
             1;2;Обед;1 блюдо;Щи;250;90;24
@@ -47,7 +47,7 @@ import Testing
             "Класс;День;Урок;Предмет;Учитель\n5А;Пн;2;Химия;Ольхова\n5А;Вт;2;Право;Ясенев",
         ] {
             let misread: [String] = try await misread(sample, seed: seed) { data, name in
-                let file: FileTimetable = try FileTimetable(data, name: name)
+                let file = try FileTimetable(data, name: name)
                 return Outcome(
                     stored: file.lessons.map { "\($0.classes) \($0.weekday) \($0.number) \($0.subject) \($0.teachers)" },
                     refused: file.left.map(\.what), said: file.account.lines)
@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test("Questions of a test", arguments: Seeds.of(0..<8)) func questions(seed: Int) async throws {
-        let sample: String = "Вопрос;Верный ответ;Неверные ответы;Баллы\nСтолица Перу?;Лима;Кито;1\nСтолица Чили?;Сантьяго;Лима;2"
+        let sample = "Вопрос;Верный ответ;Неверные ответы;Баллы\nСтолица Перу?;Лима;Кито;1\nСтолица Чили?;Сантьяго;Лима;2"
         let misread: [String] = try await misread(sample, seed: seed) { data, name in
             let list: QuestionList = try await QuestionList.read(data, name: name)
             return Outcome(
@@ -68,9 +68,9 @@ import Testing
     }
 
     @Test("A lesson plan", arguments: Seeds.of(0..<8)) func plan(seed: Int) async throws {
-        let sample: String = "№;Тема;Часов;Домашнее задание\n1;Дроби;1;§ 1\n2;Доли;1;§ 2"
+        let sample = "№;Тема;Часов;Домашнее задание\n1;Дроби;1;§ 1\n2;Доли;1;§ 2"
         let misread: [String] = try await misread(sample, seed: seed, keepsSections: true) { data, name in
-            let plan: PlanFile = try PlanFile(data, name: name, grade: 7)
+            let plan = try PlanFile(data, name: name, grade: 7)
             return Outcome(stored: plan.lines.map { "\($0)" }, refused: [], said: plan.account.lines)
         }
         #expect(misread == [])
@@ -85,7 +85,7 @@ import Testing
         ]
         for (kind, sample) in samples {
             let misread: [String] = try await misread(sample, seed: seed) { data, name in
-                let table: Table = try Table(try TableFile(data, name: name), as: [kind])
+                let table = try Table(try TableFile(data, name: name), as: [kind])
                 let stored: [String] = table.rows.map { row in kind.columns.map { row[$0.key] }.joined(separator: "|") }
                 return Outcome(stored: stored, refused: table.damage.map(\.reason), said: table.account.lines)
             }

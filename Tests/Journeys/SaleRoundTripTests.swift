@@ -32,7 +32,7 @@ private struct Stop: Sendable {
     func said() async throws -> [Delivery] {
         try await database.records("delete from outbox returning event_id, type, body") { row in
             let type: String = try row["type"]
-            var properties: MessageProperties = MessageProperties()
+            var properties = MessageProperties()
             properties.messageID = try row["event_id", as: UUID.self].text
             properties.type = type
             return Delivery(
@@ -43,7 +43,7 @@ private struct Stop: Sendable {
 
     /// Hears messages as one batch, and gives the round trips until its commit and after it.
     func hear(_ deliveries: [Delivery]) async throws -> [Int] {
-        let broker: BrokerConfiguration = try BrokerConfiguration(url: TestServers.amqp, name: "test")
+        let broker = try BrokerConfiguration(url: TestServers.amqp, name: "test")
         let loop = HearingLoop(
             hearing, outbox: outbox, database: database, broker: broker, logger: Logger(label: "test"))
         // What is to be told after a commit is kept for the whole process, and earlier tests leave theirs there.
@@ -56,7 +56,7 @@ private struct Stop: Sendable {
 }
 
 private func roundTrips(of work: () async throws -> Void) async throws -> Int {
-    let log: StatementLog = StatementLog()
+    let log = StatementLog()
     try await log.noting(work)
     return log.roundTrips
 }
@@ -65,7 +65,7 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
 @Suite("A sale's round trips to the database") struct SaleRoundTripTests {
     private let school: UUID = .v7()
     private let child: UUID = .v7()
-    private let card: String = "04A2B3C4D5"
+    private let card = "04A2B3C4D5"
 
     @Test("A purchase at the buffet makes five at the till, two in Ledger, four to end, and four in Notifier")
     func purchase() async throws {
@@ -84,12 +84,12 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
     private func sell(_ canteen: Stop, _ ledger: Stop, _ notifier: Stop) async throws {
         let key: String = try await open(canteen, ledger, notifier)
         let tea: [UUID] = try await canteen.database.rows("select id from product", as: UUID.self)
-        let basket: Basket = Basket(lines: tea.map { Basket.Line(item: $0, quantity: 1) })
+        let basket = Basket(lines: tea.map { Basket.Line(item: $0, quantity: 1) })
         let id: UUID = .v7()
-        let awaited: AwaitedSale = AwaitedSale(id)
+        let awaited = AwaitedSale(id)
         let atTill: Int = try await roundTrips {
             let till: Till? = try await Till.presenting(key, canteen.database)
-            let sell: SellGoods = SellGoods(
+            let sell = SellGoods(
                 saleID: id, school: school, till: till, buyer: .card(card), basket: basket, kind: .personal,
                 soldAt: nil, localSequence: nil, soldBy: nil)
             // An hour ahead, so that the charge is in time on any machine.
@@ -115,12 +115,12 @@ private func roundTrips(of work: () async throws -> Void) async throws -> Int {
 
     /// A pupil with a card and 100 roubles, and tea for 15; gives the key of the till.
     private func open(_ canteen: Stop, _ ledger: Stop, _ notifier: Stop) async throws -> String {
-        let place: SchoolChanged = SchoolChanged(
+        let place = SchoolChanged(
             schoolID: school, version: 1, name: "Школа № 7", timeZone: "Europe/Moscow", modules: [], contacts: [])
-        let pupil: PupilChanged = PupilChanged(
+        let pupil = PupilChanged(
             personID: child, version: 1, schoolID: school, accountNumber: "0270000001", pupilCode: "I44F2EUE1",
             ended: false)
-        let issued: CardChanged = CardChanged(
+        let issued = CardChanged(
             cardID: .v7(), version: 1, personID: child, number: card, kind: .serviceCard, status: .active,
             validUntil: nil, ended: false)
         for stop in [canteen, notifier] {

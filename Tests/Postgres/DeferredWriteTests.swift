@@ -54,7 +54,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
     @Test("they cost no round trip, and the next statement sees them, on a new connection as on a used one")
     func travel() async throws {
         for first in [10, 20] {
-            let log: StatementLog = StatementLog()
+            let log = StatementLog()
             let seen: Int? = try await log.noting {
                 try await database.transaction { tx in
                     try tx.executeLater(insert(first))
@@ -74,7 +74,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
     @Test("writes alone are answered before COMMIT is sent, and many go in parts") func alone() async throws {
         try await database.execute(insert(0))
         for (ids, trips) in [(1...1, 2), (2...201, 4)] {
-            let log: StatementLog = StatementLog()
+            let log = StatementLog()
             try await log.noting {
                 try await database.transaction { tx in for id in ids { try tx.executeLater(insert(id)) } }
             }
@@ -88,7 +88,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
     {
         try await database.execute(insert(1))
         let before: [Int] = try await session()
-        let signals: Tally = Tally()
+        let signals = Tally()
         let followers: [@Sendable (borrowing Transaction) throws -> Void] = [
             { _ in }, { try $0.execute(insert(3)) }, { try $0.execute("select 'new to the connection'") },
             { try $0.pipeline([insert(3), insert(4)]) }, { try $0.script("select 1") }, { try $0.savepoint {} },
@@ -187,7 +187,7 @@ private func insert(_ id: Int, late: Int? = nil) -> SQL { "insert into thing val
     @Test("a connection that is lost on the way to COMMIT is no commit, and nothing runs twice") func lost()
         async throws
     {
-        let runs: Tally = Tally()
+        let runs = Tally()
         _ = try await session()
         let error: PostgresError? = try await failure { tx in
             runs.value.add(1, ordering: .relaxed)

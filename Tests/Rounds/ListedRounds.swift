@@ -16,7 +16,7 @@ import Support
 /// Every `RepeatedWork`: how it is run over its seed, or why it has none.
 enum ListedRounds {
     /// Noon in Moscow on a Friday, in the last week of a month.
-    static let now: Date = Date(timeIntervalSince1970: 1_795_770_000)
+    static let now = Date(timeIntervalSince1970: 1_795_770_000)
 
     static let services: [any SchoolService.Type] = [
         AccessService.self, CanteenService.self, IdentityService.self, JournalService.self, LedgerService.self, NotifierService.self,
@@ -64,7 +64,7 @@ enum ListedRounds {
 
     /// Work that is started only with an acquirer or a mail server. Here neither answers.
     private static func unconfigured(_ name: String, _ parts: Parts) throws -> (any RepeatedWork)? {
-        let nobody: String = "127.0.0.1:\(try freePorts(1)[0])"
+        let nobody = "127.0.0.1:\(try freePorts(1)[0])"
         let site: String = parts.publicAddress
         switch name {
         case "AskAboutPayments", "TopUpAutomatically":

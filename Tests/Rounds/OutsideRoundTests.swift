@@ -11,7 +11,7 @@ import Testing
 @testable import Notifier
 
 @Suite("A poisoned item at another server") struct OutsideRoundTests {
-    private let logger: Logger = Logger(label: "test")
+    private let logger = Logger(label: "test")
 
     @Test("a device that the broker refuses keeps no other from its user, and stays due", .database(AccessService.migrations))
     func brokerUsers() async throws {

@@ -31,7 +31,7 @@ import Testing
         var declared: Set<String> = []
         for folder in ["Services", "Shared"].map({ RoundSeed.folder.appending(path: "../../\($0)") }) {
             for path in try FileManager.default.subpathsOfDirectory(atPath: folder.path) where path.hasSuffix(".swift") {
-                let text: String = try String(contentsOf: folder.appending(path: path), encoding: .utf8)
+                let text = try String(contentsOf: folder.appending(path: path), encoding: .utf8)
                 guard text.withCString({ strstr($0, "RepeatedWork") != nil || strstr($0, "ScheduledJob") != nil }) else { continue }
                 let found = text.matches(of: declaration)
                 declared.formUnion(found.map { String($0.1) })

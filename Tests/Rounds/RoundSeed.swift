@@ -6,8 +6,8 @@ import Testing
 /// Rows that make a round's work due at one school. `Seeds/helpers.sql` describes the files that they are read from.
 struct RoundSeed: Sendable, CustomTestStringConvertible {
     /// The poisoned school sorts first, and its rows are written first.
-    static let poisoned: String = "11111111-0000-4000-8000-000000000001"
-    static let healthy: String = "22222222-0000-4000-8000-000000000001"
+    static let poisoned = "11111111-0000-4000-8000-000000000001"
+    static let healthy = "22222222-0000-4000-8000-000000000001"
     static let folder: URL = URL(filePath: #filePath).deletingLastPathComponent()
 
     let service: String

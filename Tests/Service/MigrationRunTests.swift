@@ -7,10 +7,10 @@ import Testing
 @testable import Service
 
 @Suite("Migrating beside a running service", .database(), .newConnections) struct MigrationRunTests {
-    private static let waits: String = "a migration waits for a lock"
-    private static let retries: String = "a migration was rolled back and is tried again"
+    private static let waits = "a migration waits for a lock"
+    private static let retries = "a migration was rolled back and is tried again"
     private let database: Database = TestDatabase.current.database
-    private let log: NotedLog = NotedLog()
+    private let log = NotedLog()
 
     private func migrate(_ second: String) async throws -> [String] {
         let series = Migrations("bell", files: [("001-first", "create table first ()"), ("002-second", second)])
@@ -30,13 +30,13 @@ import Testing
             """
         }
         // The request holds `b` and then wants `a`. The migration takes `a`, and asks for `b` only when the request waits.
-        let script: String = """
+        let script = """
             set local application_name = 'old copy'; set local deadlock_timeout = '1h'; lock b; select pg_advisory_lock(7);
             \(until("exists (select from go_on)")) select pg_advisory_unlock(7); lock a; delete from go_on
             """
         async let request: Void = database.transaction { try $0.script(script) }
         try await eventually { try await database.rows("select not pg_try_advisory_xact_lock(7)", as: Bool.self) == [true] }
-        let file: String = """
+        let file = """
             set local deadlock_timeout = '10ms'; alter table a add x int; select pg_advisory_xact_lock(7);
             \(until("not exists (select from go_on) or " + isLocked("a", granted: false))) alter table b add x int
             """

@@ -54,7 +54,7 @@ import Testing
 
     @Test("a database that is away ends the round, and no item is blamed") func outage() async throws {
         let away = Database(DatabaseConfiguration(conninfo: "host=127.0.0.1 port=\(try freePorts(1)[0])"), logger: Logger(label: "test"))
-        var tried: Int = 0
+        var tried = 0
         await #expect(throws: PostgresError.self) {
             try await Round.each("school", of: ids, in: away) { _ in
                 tried += 1
@@ -94,7 +94,7 @@ import Testing
     }
 
     private struct HalfBroken: RepeatedWork {
-        static let name: String = "w"
+        static let name = "w"
         let pause: Duration = .seconds(3600)
         let logger: Logger = NotedLog().logger
 

@@ -38,7 +38,7 @@ public enum OtherShapes {
         _ rows: [[String]], seed: Int, keepsSections: Bool = false, bring: (Data, String) async throws -> Outcome
     ) async throws -> [String] {
         func book(_ rows: [[String]]) -> SampleBook {
-            var book: SampleBook = SampleBook("")
+            var book = SampleBook("")
             book.sheets[0].rows = rows
             return book
         }
@@ -78,7 +78,7 @@ public enum OtherShapes {
 
     /// A row of each kind with the index at which it is inserted; nil for the end.
     private static func added(to rows: [[String]], seed: Int, keepsSections: Bool) -> [(row: [String], place: Int?)] {
-        var random: SeededGenerator = SeededGenerator(seed: seed)
+        var random = SeededGenerator(seed: seed)
         func one(of texts: [String]) -> String { texts[random.below(texts.count)] }
         let width: Int = rows[0].count
         var added: [(row: [String], place: Int?)] = [

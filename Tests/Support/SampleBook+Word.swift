@@ -6,7 +6,7 @@ extension SampleBook {
 
     /// A Word document with this XML as its body.
     public static func docx(_ body: String) -> Data {
-        let space: String = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
+        let space = "http://schemas.openxmlformats.org/wordprocessingml/2006/main"
         return zip([("word/document.xml", "<w:document xmlns:w=\"\(space)\"><w:body>\(body)</w:body></w:document>")])
     }
 

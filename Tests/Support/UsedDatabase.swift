@@ -15,7 +15,7 @@ struct UsedDatabase: Sendable {
     /// The connections of the case that has it, or had it last.
     private(set) var pool: Database
     /// Changes with every table, function, trigger, grant and statistic: what emptying does not take back.
-    private var outline: String = ""
+    private var outline = ""
 
     /// A clone that nobody has used yet.
     init(name: String, template: String, role: String?, poolSize: Int) async throws {
@@ -40,7 +40,7 @@ struct UsedDatabase: Sendable {
     }
 
     /// `discard all` without its `deallocate all` and `discard plans`.
-    private static let sessionReset: String = """
+    private static let sessionReset = """
         close all; set session authorization default; reset all; unlisten *; select pg_advisory_unlock_all();
         discard temp; discard sequences
         """
@@ -89,7 +89,7 @@ struct UsedDatabase: Sendable {
     private static let firstOwn: SQL = "16384"
 
     /// The planner takes a table that was never vacuumed to have at least this many pages, so a smaller one looks new to it.
-    private static let assumedPages: Int = 10
+    private static let assumedPages = 10
 
     private static func writtenTables(in tx: borrowing Transaction) throws -> [(name: String, pages: Int)] {
         try tx.rows(

@@ -54,7 +54,7 @@ import Testing
     }
 
     @Test("An inline string is read once, wherever a cached value stands beside it") func inlineAndCached() throws {
-        let inline: String = "<is><r><t>Про</t></r><r><t>бина</t></r></is>"
+        let inline = "<is><r><t>Про</t></r><r><t>бина</t></r></is>"
         let cells: [String] = [
             "<c t='inlineStr'><v>Пробина</v>\(inline)</c>", "<c t='inlineStr'>\(inline)<v>Пробина</v></c>",
             "<c t='s'><v>0</v>\(inline)</c>", "<c t='inlineStr'><v>Пробина</v><is><t/></is></c>",

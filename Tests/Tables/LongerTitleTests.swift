@@ -3,7 +3,7 @@ import Tables
 import Testing
 
 @Suite("Longer titles of known columns") struct LongerTitleTests {
-    private static let meals: TableKind = TableKind(
+    private static let meals = TableKind(
         "meals",
         [
             .init("name", "ФИО", "ученик", value: .fullName, isRequired: true), .init("class", "класс", value: .className),
@@ -37,13 +37,13 @@ import Testing
     }
 
     @Test("A pupil's telephone is not the parent's") func pupilsPhone() throws {
-        let parents: TableKind = TableKind(
+        let parents = TableKind(
             "parents", [.init("name", "ФИО родителя", isRequired: true), .init("child", "ученик"), .init("phone", "телефон")])
         try expectEqual(table("ФИО родителя полностью;Телефон ученика\nАгеева Ада;1", as: parents).places, ["name": 0])
     }
 
     @Test("A title with unknown further words is asked about until the school has answered") func asked() throws {
-        let text: String = "ФИО;Категория по приказу\nАгеев Иван;ОВЗ"
+        let text = "ФИО;Категория по приказу\nАгеев Иван;ОВЗ"
         let read: Table = try table(text)
         #expect(read.places["category"] == nil && read.doubts.map(\.titles) == [["Категория по приказу"]])
         for key in ["category", ""] {

@@ -4,7 +4,7 @@ import Tables
 import Testing
 
 @Suite("Rows that are no data") struct SideRowsTests {
-    private static let books: TableKind = TableKind(
+    private static let books = TableKind(
         "books",
         [
             .init("title", "название", value: .line, isRequired: true), .init("author", "автор", value: .line),
@@ -59,7 +59,7 @@ import Testing
     }
 
     @Test("A joined warning names each row once, and their common sheet once") func joinedPlaces() {
-        var account: CellAccount = CellAccount()
+        var account = CellAccount()
         let entries: [(why: String, sheet: String, row: Int)] = [
             ("a", "5А", 1), ("a", "5А", 2), ("a", "5А", 2), ("b", "5А", 3), ("b", "5А", 3), ("c", "5А", 4),
             ("c", "5Б", 4),
@@ -70,9 +70,9 @@ import Testing
     }
 
     @Test("A total may count the filled cells of a column that it names") func filledCells() throws {
-        let kind: TableKind = TableKind(
+        let kind = TableKind(
             "meals", [.init("name", "ФИО", value: .line), .init("category", "категория", "льгота", value: .line)])
-        let rows: String = "ФИО;Льгота\nАгеев Иван;м/д\nБелов Олег;нет\nГусев Лев;ОВЗ\n"
+        let rows = "ФИО;Льгота\nАгеев Иван;м/д\nБелов Олег;нет\nГусев Лев;ОВЗ\n"
         try expect(table(rows + "Итого льготников;2", as: kind).account.guesses.isEmpty)
         try expectEqual(table(rows + "Итого;2", as: kind).account.guesses.count, 1)
     }
@@ -96,7 +96,7 @@ import Testing
     }
 
     @Test("Guesses that differ only in their row are one") func repeated() {
-        var account: CellAccount = CellAccount()
+        var account = CellAccount()
         for (row, hours) in [("3", "2"), ("5", "4"), ("8", "2")] { account.guess(Sentence("Row %@ has %@ h.", row, hours)) }
         #expect(account.repeatedGuesses.map(\.sentence.description) == ["Row 3 has 2 h.", "Row 5 has 4 h."])
         #expect(account.repeatedGuesses.map(\.rows) == [["8"], []])
@@ -111,7 +111,7 @@ import Testing
         ]
         for (kind, text) in samples {
             let misread: [String] = try await OtherShapes.misread(SampleBook(text).sheets[0].rows, seed: seed) { data, name in
-                let table: Table = try Table(try TableFile(data, name: name), as: [kind])
+                let table = try Table(try TableFile(data, name: name), as: [kind])
                 let stored: [String] = table.rows.map { row in kind.columns.map { row[$0.key] }.joined(separator: "|") }
                 return OtherShapes.Outcome(stored: stored, refused: table.damage.map(\.reason), said: table.account.lines)
             }

@@ -21,13 +21,13 @@ import Testing
     }
 
     private func pupils(_ body: String) throws -> (rows: [String], said: String) {
-        let table: Table = try Table(try file(body), as: [ShapesTests.family])
+        let table = try Table(try file(body), as: [ShapesTests.family])
         return (table.rows.map { "\($0["class"]) \($0["name"])" }, table.account.lines.joined(separator: "\n"))
     }
 
     @Test("Merged cells, skipped columns and a border that was dragged in one row") func merges() throws {
         let grid: String = [1000, 3000, 40, 2000].map { "<w:gridCol w:w='\($0)'/>" }.joined()
-        let two: String = "<w:gridSpan w:val='2'/>"
+        let two = "<w:gridSpan w:val='2'/>"
         let rows: [String] = [
             cell("Класс") + cell("ФИО", two) + cell("Телефон"),
             cell("7Б", "<w:vMerge w:val='restart'/>") + cell("Лосев Ян") + cell("1", two),
@@ -42,12 +42,12 @@ import Testing
     }
 
     @Test("Paragraphs, breaks, automatic numbers, tracked changes and tables within a cell") func texts() throws {
-        let number: String = "<w:p><w:pPr><w:numPr><w:numId w:val='4'/></w:numPr></w:pPr></w:p>"
+        let number = "<w:p><w:pPr><w:numPr><w:numId w:val='4'/></w:numPr></w:pPr></w:p>"
         let broken: String = paragraph("а") + "<w:p><w:r><w:t>б</w:t><w:br/><w:t>в</w:t><w:tab/><w:t>г</w:t></w:r></w:p>"
         let changed: String =
             "<w:p><w:del><w:r><w:delText>было</w:delText><w:br/></w:r></w:del><w:ins><w:r><w:t>стало</w:t></w:r></w:ins>"
             + "<w:moveFrom><w:r><w:t>ушло</w:t></w:r></w:moveFrom><w:r><w:instrText>PAGE</w:instrText></w:r></w:p>"
-        let deleted: String = "<w:tr><w:trPr><w:del/></w:trPr>\(cell("9"))\(cell("удалена"))</w:tr></w:tbl>"
+        let deleted = "<w:tr><w:trPr><w:del/></w:trPr>\(cell("9"))\(cell("удалена"))</w:tr></w:tbl>"
         let body: String =
             SampleBook.wordTable([[number, broken], [number, changed], [number, table("д;е\nж")], [number, ""]])
             .dropLast("</w:tbl>".count) + deleted
@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test("A paragraph names the class of its table, and a table may go on with or without its header") func split() throws {
-        let header: String = "ФИО;Дата рождения\n"
+        let header = "ФИО;Дата рождения\n"
         let body: [String] = [
             paragraph("Список 7 «Б» класса"), table(header + "Лосев Ян;02.03.2013"), "<w:p/>", table("Котов Лев;03.03.2013"),
             paragraph("Продолжение таблицы 1"), table(header + "Ли Мэй;04.03.2013"), paragraph("Всего: 3 человека"),
@@ -76,11 +76,11 @@ import Testing
             do { return "\(try TableFile(data, name: name).form)" } catch { return error.description }
         }
         #expect(refusal(SampleBook.docx(paragraph("Лосев Ян"))).contains("has no table"))
-        let old: Data = Data([0xD0, 0xCF, 0x11, 0xE0] + "WordDocument".utf8.flatMap { [$0, 0] })
+        let old = Data([0xD0, 0xCF, 0x11, 0xE0] + "WordDocument".utf8.flatMap { [$0, 0] })
         #expect(refusal(old, "list.doc").contains("old Word file"))
-        let rows: String = String(repeating: "<w:tr/>", count: 50_001)
+        let rows = String(repeating: "<w:tr/>", count: 50_001)
         #expect(refusal(SampleBook.docx("<w:tbl>\(rows)</w:tbl>")) == TableBudget.page.refusal.description)
-        let huge: String = "<w:gridSpan w:val='9223372036854775807'/>"
+        let huge = "<w:gridSpan w:val='9223372036854775807'/>"
         #expect(refusal(SampleBook.docx("<w:tbl><w:tr>\(cell("а", huge) + cell("б", huge))</w:tr></w:tbl>")) == "docx")
     }
 }

@@ -47,9 +47,9 @@ struct CardRoutes {
     }
 
     private func row(_ book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let form: CardRowForm = CardRowForm(database: database, outbox: outbox)
+        let form = CardRowForm(database: database, outbox: outbox)
         let school: RouteSubject = .school(parameter: "school")
-        let path: String = "/access/schools/{school}/card-row"
+        let path = "/access/schools/{school}/card-row"
         book.page(path, .manageCards, about: school, inputs: CardRow.query) { try await CardRowPage(for: $0, database) }
         book.form(
             path, .manageCards, about: school, inputs: CardForm.inputs.number.and(CardRowForm.person),

@@ -8,7 +8,7 @@ struct ListRoutes: Sendable {
     let pages: Pages
 
     func add(to book: inout RouteBook) {
-        let importer: PeopleImporter = PeopleImporter(database: cabinet.database, outbox: cabinet.outbox)
+        let importer = PeopleImporter(database: cabinet.database, outbox: cabinet.outbox)
         // Before the importer's own routes, which mark these as heavy with them.
         book.post(
             "/identity/schools/{school}/lists/{upload}/posts", .administer, about: .school(parameter: "school"),

@@ -30,7 +30,7 @@ struct MissingCells: Sendable {
         let label: String
         let lacksBirthDate: Bool
         let lacksGender: Bool
-        var lacksClass: Bool = false
+        var lacksClass = false
         let typed: TypedCells
 
         var isOpen: Bool {
@@ -39,9 +39,9 @@ struct MissingCells: Sendable {
         }
     }
 
-    static let fields: Fields = Fields()
+    static let fields = Fields()
     /// More than a class has.
-    private static let maximumAsked: Int = 40
+    private static let maximumAsked = 40
 
     private var rows: [Row] = []
 
@@ -135,7 +135,7 @@ struct MissingCells: Sendable {
             "select taken_at is null from brought_list where id = \(upload) for update", as: Bool.self)
         guard isWaiting == true else { return }
         var all: [Int: TypedCells] = try typed(for: upload, in: transaction)
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         let named: Set<String> = namedRows(in: reader)
         for line in roster.tables.flatMap(\.rows).map(\.line) where named.contains("\(line)") {
             let birthDate: Input<Day?> = fields.birthDate.row(line)

@@ -27,7 +27,7 @@ struct PeopleImporter: TableImporter {
     }
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ListsPage {
-        var page: ListsPage = ListsPage(visit, school: try await school(visit), errors: errors)
+        var page = ListsPage(visit, school: try await school(visit), errors: errors)
         page.zipSchool = try await SchoolInZip.field(beside: UploadInputs.file, visit, errors: errors)
         return page
     }
@@ -78,8 +78,8 @@ struct PeopleImporter: TableImporter {
         var tried: TriedList?
         if upload.outcome == nil, progress.loading == nil { tried = try await self.tried(upload, roster, visit) }
         let school: (id: UUID, name: String) = try await school(visit)
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        var page: ListPage = ListPage(
+        let form = try await FormRenderer(for: visit, errors: errors)
+        var page = ListPage(
             visit, school: school, upload, roster, tried: tried, loading: progress.loading, alarm: progress.failure,
             form: form)
         if let tried {
@@ -136,7 +136,7 @@ struct PeopleImporter: TableImporter {
         let reader: FormReader = try await visit.formReader()
         // A file whose columns are not chosen yet has no posts, and its preview leads to that question.
         if upload.outcome == nil, let roster: Roster = try await readableRoster(upload, visit) {
-            let posts: UnknownPosts = UnknownPosts(in: roster, at: school)
+            let posts = UnknownPosts(in: roster, at: school)
             try await database.transaction { try posts.store(reader, in: $0) }
         }
         return .seeOther(endpoint.address(of: upload.id, at: school))

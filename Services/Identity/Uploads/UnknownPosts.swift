@@ -27,7 +27,7 @@ struct UnknownPosts: Sendable {
     private static let roles: [Role] =
         [.employee] + Role.ofSchools.filter { !(Role.administering + [.classTeacher, .employee]).contains($0) }
     /// A list with more has something else in that column.
-    private static let maximumAsked: Int = 40
+    private static let maximumAsked = 40
     static let role: Input<Role> = Input.choice("role-{row}", of: roles)
 
     private let school: UUID
@@ -58,7 +58,7 @@ struct UnknownPosts: Sendable {
     /// Returns the form, with the least of the roles proposed; nil when every post is known.
     func question(sentTo address: String, _ visit: Visit) -> Question? {
         guard !posts.isEmpty else { return nil }
-        let form: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let form = FormRenderer(for: visit, typed: nil)
         let choices: [(value: Role, title: String)] = Self.roles.map { ($0, visit.tr($0.english)) }
         return Question(
             address: address,

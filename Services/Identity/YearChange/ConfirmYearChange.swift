@@ -8,7 +8,7 @@ import Postgres
 struct ConfirmYearChange: Sendable {
     let school: UUID
     let day: Day
-    var papers: YearChange.Papers = YearChange.Papers()
+    var papers = YearChange.Papers()
     let by: UUID
     let today: Day
     let now: Date

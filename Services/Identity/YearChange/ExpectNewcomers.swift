@@ -15,10 +15,10 @@ struct ExpectNewcomers: Sendable {
     let today: Day
     let now: Date
     /// Whether parents are taken whom ``DoubtfulParents`` would hold back.
-    var trustsNumbers: Bool = false
+    var trustsNumbers = false
 
     /// A page that finds this refusal in the report asks for the child's birth date.
-    static let noSuchChild: String = "This child is not among the newcomers, or several of them are called so."
+    static let noSuchChild = "This child is not among the newcomers, or several of them are called so."
 
     /// What became of the lines.
     struct Outcome: Sendable {

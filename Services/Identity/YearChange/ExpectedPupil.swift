@@ -26,11 +26,11 @@ struct ExpectedPupil: Sendable, Equatable {
     /// The child's person ID: that of an existing or former pupil, or the one created for the enrolment order.
     var personID: UUID?
     /// Whether the child already attends the school, and so is not enrolled again.
-    var isPresent: Bool = false
+    var isPresent = false
     /// Why one of his adults was not taken.
     var refusal: Sentence?
     /// Whether his adults have been entered as they stand here.
-    var isEntered: Bool = false
+    var isEntered = false
     /// The home address, which goes into the alphabetical book when he comes.
     var address: String?
 

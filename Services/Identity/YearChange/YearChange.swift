@@ -36,10 +36,10 @@ struct YearChange: Sendable {
     /// The school year that ends: 2026 for 2026/27.
     let year: Int
     /// Whether the school has begun the change; until then nothing is stored.
-    var isBegun: Bool = false
+    var isBegun = false
     var state: YearChangeState = .prepared
     var day: Day?
-    var papers: Papers = Papers()
+    var papers = Papers()
     var confirmedBy: UUID?
     var applied: Applied?
     /// The year's results as Journal published them; nil until they arrive.

@@ -39,7 +39,7 @@ struct YearOrders {
     let change: YearChange
     let now: Date
     /// Whether a number that is taken is refused. Otherwise its lines wait for another.
-    var refusesNumbers: Bool = false
+    var refusesNumbers = false
 
     /// Rewrites the orders of a scheduled change to match its plan, and publishes what differs.
     static func follow(_ change: YearChange, now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {

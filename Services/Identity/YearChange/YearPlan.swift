@@ -45,7 +45,7 @@ struct YearPlan: Sendable {
         /// Those of both who had their role before this year's last pupil left the class.
         var formerStaff: Set<UUID> = []
         /// Whether this change opened the class; such a class is ignored in finding which grades the school has.
-        var isNew: Bool = false
+        var isNew = false
         var chosen: Destination?
     }
 
@@ -65,7 +65,7 @@ struct YearPlan: Sendable {
         var birthDate: Day?
         var debts: [String] = []
         /// Whether the pupil came or changed grade during the summer, and so is already in next year's class.
-        var isPlaced: Bool = false
+        var isPlaced = false
         /// The class in which he finished the year, if he has been moved into the next grade since.
         var formerClassID: UUID?
         /// An order outside the change that settles his next year.

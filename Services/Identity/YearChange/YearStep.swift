@@ -9,9 +9,9 @@ struct YearStep: Encodable, Sendable {
     /// The URL of the step's page; nil if the step is another role's or cannot be done now.
     let address: String?
     let sentence: String
-    var isDone: Bool = false
+    var isDone = false
     /// Whether the step needs the user's attention.
-    var isOpen: Bool = false
+    var isOpen = false
 
     static func all(of desk: YearDesk, isJournalDone: Bool, _ visit: Visit) -> [YearStep] {
         let change = desk.change

@@ -5,19 +5,19 @@ import Kernel
 struct YearTally: Codable, Sendable, Equatable {
     struct SchoolClass: Codable, Sendable, Equatable {
         let name: ClassName
-        var before: Int = 0
-        var after: Int = 0
+        var before = 0
+        var after = 0
     }
 
-    private(set) var graduates: Int = 0
+    private(set) var graduates = 0
     /// How many pupils leave having finished a level of school, as after grade 9.
-    private(set) var finished: Int = 0
-    private(set) var leavers: Int = 0
-    private(set) var promoted: Int = 0
-    private(set) var conditional: Int = 0
-    private(set) var repeating: Int = 0
-    private(set) var awaiting: Int = 0
-    private(set) var placed: Int = 0
+    private(set) var finished = 0
+    private(set) var leavers = 0
+    private(set) var promoted = 0
+    private(set) var conditional = 0
+    private(set) var repeating = 0
+    private(set) var awaiting = 0
+    private(set) var placed = 0
     let firstGraders: Int
     let arrivals: Int
     private(set) var classes: [SchoolClass] = []

@@ -13,9 +13,9 @@ struct ControlWork: Sendable, Equatable {
     /// Who planned it; nil for one that was written without a plan.
     let by: String?
     /// Whether it is a line of a lesson plan, which nobody has announced or written yet.
-    var isOfLessonPlan: Bool = false
+    var isOfLessonPlan = false
     /// Whether the gradebook has it as a work of its lesson.
-    var isRecorded: Bool = false
+    var isRecorded = false
 
     var id: UUID { Self.id(key) }
     var day: Day { key.day }

@@ -6,7 +6,7 @@ import Web
 /// The notice that subgroups have no pupils, with the button that fills them; for the partial `groups/empty`.
 package struct EmptySubgroups: Encodable, Sendable, Equatable {
     /// How many divisions the notice names.
-    private static let maximumNamed: Int = 6
+    private static let maximumNamed = 6
 
     let words: String
     /// The classes and subjects: `5 «А» История, 5 «Б» История`.

@@ -17,7 +17,7 @@ extension SchoolTimetable {
 
 extension SchoolCalendar {
     /// For how many days after a term there are holidays for certain, though the next term has not been entered.
-    private static let usualHolidays: Int = 13
+    private static let usualHolidays = 13
 
     /// Returns «Каникулы по 8 января», or their first day where the last is not known; nil outside holidays.
     func holidayWords(on day: Day, _ visit: Visit) -> String? {

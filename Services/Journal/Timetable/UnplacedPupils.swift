@@ -35,7 +35,7 @@ package struct UnplacedPupils: Sendable {
     package init(_ timetable: SchoolTimetable, only: UUID? = nil, today: Day, in tx: borrowing Transaction) throws {
         yearBegins = timetable.calendar.firstDay(ofYearWith: today)
         let day: Day = max(today, yearBegins)
-        let hours: SubgroupHours = SubgroupHours(timetable, from: day)
+        let hours = SubgroupHours(timetable, from: day)
         let groups: [GroupRecord] = try Directory.groups(hours.groups, in: tx).values
             .filter { $0.kind == .subgroup }.sorted { ($0.title, $0.id) < ($1.title, $1.id) }
         memberships = try GroupPeople.learners(of: groups.map(\.id), in: tx)

@@ -5,7 +5,7 @@ import Service
 
 /// `ledger reseal-secrets`
 struct ResealSecretsCommand: AsyncParsableCommand {
-    static let configuration: CommandConfiguration = CommandConfiguration(
+    static let configuration = CommandConfiguration(
         commandName: "reseal-secrets",
         abstract: "After rotating secrets.key: seal the shops' secrets with it.",
         discussion: "Restart every copy of Ledger with both keys first. Ends with 1 when neither key opens a secret.")

@@ -13,7 +13,7 @@ struct CountDownProlongations: ScheduledJob {
     static let name = "prolonged contracts"
     static let steps = [1, 4, 6]
     /// How far back a prolongation may still be open: the New Year holidays make its week up to 18 days long.
-    private static let daysOpen: Int = 21
+    private static let daysOpen = 21
     /// The earliest hour for reminders: not at night, and in time for that day's digest.
     private static let firstHour = 9
 

@@ -17,7 +17,7 @@ enum WhenPupilChangesMeal {
         let undone: Notice? = try Notice.these([id], in: tx).first {
             !$0.isEnded && $0.facts == facts(isWanted: !change.isWanted)
         }
-        let notice: Notice = Notice(
+        let notice = Notice(
             id: id, childID: change.personID, schoolID: change.schoolID, day: today, at: undone?.at ?? change.at,
             audience: .guardians, topic: .meals, facts: undone?.facts ?? facts(isWanted: change.isWanted),
             // The event has no version; its time orders the changes of one meal.

@@ -44,9 +44,9 @@ enum Guide: CaseIterable, Sendable {
 
 /// The page of one guide. The instructions link to it for those who do its work; anybody may open its address.
 struct GuidePage: Page {
-    static let template: String = "help/guide"
+    static let template = "help/guide"
     let title: String
-    let section: String = ""
+    let section = ""
     let isYearChange: Bool
     let isOrders: Bool
     let isMealMonth: Bool

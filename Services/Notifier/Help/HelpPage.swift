@@ -83,9 +83,9 @@ struct HelpPage: Page {
         }
     }
 
-    static let template: String = "help/show"
+    static let template = "help/show"
     let title: String
-    let section: String = ""
+    let section = ""
     let parts: LinkRow
     let isInstructions: Bool
     let isVideos: Bool

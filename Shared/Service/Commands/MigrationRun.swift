@@ -5,7 +5,7 @@ import Postgres
 /// Applies migrations beside a running service: tries a file again after a deadlock, and logs whose locks it waits for.
 struct MigrationRun: Sendable {
     /// How often one file is tried.
-    static let maximumAttempts: Int = 10
+    static let maximumAttempts = 10
     /// The same wait is logged again after this time.
     private static let logInterval: Duration = .seconds(30)
 
@@ -20,7 +20,7 @@ struct MigrationRun: Sendable {
         var own: DatabaseConfiguration = configuration
         // One connection migrates. The other watches it, and finds it by this name.
         own.poolSize = 2
-        let name: String = "\(own.applicationName) migrate \(UUID().uuidString.prefix(8).lowercased())"
+        let name = "\(own.applicationName) migrate \(UUID().uuidString.prefix(8).lowercased())"
         // At the end of the connection string, where it outranks a name that the operator has given to all of the service's sessions.
         if own.conninfo.hasPrefix("postgres") {
             own.conninfo += (own.conninfo.contains("?") ? "&" : "?") + "application_name=" + name.replacing(" ", with: "%20")

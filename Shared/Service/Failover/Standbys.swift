@@ -10,7 +10,7 @@ public struct Standbys: Sendable, Equatable {
     /// The `synchronous_commit` of the service's sessions.
     let synchronousCommit: String
     /// How many `pg_receivewal` are connected. A commit may wait for one of them instead of a standby.
-    var logReceivers: Int = 0
+    var logReceivers = 0
 
     /// Programs that stream the log and are never promoted.
     private static let backupPrograms = ["pg_basebackup", "pg_receivewal"]

@@ -4,7 +4,7 @@ import Metrics
 /// Reports the items that fail in the runs of one scheduled job, in the log and the metrics, until they recover.
 struct FailingItems {
     /// The maximum number of items with a metric series of their own; the rest are counted as `others`. All are logged.
-    static let maximumNamed: Int = 20
+    static let maximumNamed = 20
     /// An item that keeps failing is logged again after this time.
     private static let logInterval: Duration = .seconds(3600)
 

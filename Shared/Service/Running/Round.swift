@@ -9,7 +9,7 @@ import Synchronization
 /// failed item stays due, and none is done twice.
 public final class Round: Sendable {
     private let database: Database
-    private let outcome: Mutex<ItemsFailed> = Mutex(ItemsFailed())
+    private let outcome = Mutex<ItemsFailed>(ItemsFailed())
 
     private init(_ database: Database) { self.database = database }
 
@@ -128,7 +128,7 @@ extension Round {
 /// Which items a statement may take; see ``Round/together(_:due:_:)``.
 public struct ItemFilter: Sendable {
     /// Lets every item through.
-    public static let all: ItemFilter = ItemFilter(ids: nil)
+    public static let all = ItemFilter(ids: nil)
 
     let ids: [UUID]?
 
@@ -144,7 +144,7 @@ public struct ItemsFailed: Error, CustomStringConvertible {
     /// The errors, by the item's name.
     public internal(set) var errors: [String: any Error] = [:]
     /// The number of changes that the other items made.
-    public internal(set) var changed: Int = 0
+    public internal(set) var changed = 0
 
     public var description: String {
         "\(errors.count) failed: " + errors.sorted { $0.key < $1.key }.prefix(3).map { "\($0.key): \($0.value)" }.joined(separator: "; ")

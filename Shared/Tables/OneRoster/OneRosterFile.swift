@@ -22,7 +22,7 @@ public enum OneRosterFile: String, CaseIterable, Sendable {
     }
 
     /// What our manifests call their source.
-    static let system: String = "Zvonok"
+    static let system = "Zvonok"
     public static let manifestName = "manifest.csv"
     public static let manifestColumns = ["propertyName", "value"]
 

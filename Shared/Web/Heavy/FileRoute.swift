@@ -8,7 +8,7 @@ import Postgres
 /// Records in the school's log the downloads from a route that serves a file.
 struct FileRoute: Sendable {
     struct Undeclared: Error, CustomStringConvertible {
-        let description: String = "a route that answers with a file is declared by RouteBook.file"
+        let description = "a route that answers with a file is declared by RouteBook.file"
     }
 
     /// Whom a file is about.

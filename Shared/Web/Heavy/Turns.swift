@@ -15,12 +15,12 @@ final class Turns: Sendable {
         var waiting: [Waiter] = []
     }
 
-    static let busy: Problem = Problem(.tooManyRequests, "Too many files and reports are being made just now")
+    static let busy = Problem(.tooManyRequests, "Too many files and reports are being made just now")
 
     private let places: Int
     private let maximumWaiting: Int
     private let patience: Duration
-    private let queue: Mutex<Queue> = Mutex(Queue())
+    private let queue = Mutex<Queue>(Queue())
 
     /// - Parameters:
     ///   - places: how many accounts work at once.

@@ -28,7 +28,7 @@ public struct CorrectionPreview: Encodable, Sendable, Equatable {
         public let seen: Input<String> = Input.line("seen", maximumLength: 36)
     }
 
-    public static let inputs: Confirmation = Confirmation()
+    public static let inputs = Confirmation()
 
     public let rows: [Row]
     /// The heading of the column of sums.
@@ -58,5 +58,5 @@ public struct CorrectionPreview: Encodable, Sendable, Equatable {
         UUID.derived(from: namespace, differences.sorted().joined(separator: "\n")).text
     }
 
-    private static let namespace: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+    private static let namespace = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 }

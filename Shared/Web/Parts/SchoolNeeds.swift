@@ -7,7 +7,7 @@ public import Postgres
 ///
 /// The partial `needs/list` gathers them from all services on the first page of curator and director.
 public struct SchoolNeeds: Page {
-    public static let template: String = "needs/lines"
+    public static let template = "needs/lines"
 
     /// The things that a school sets up, in the order of the list.
     public enum Kind: String, CaseIterable, Sendable {
@@ -86,7 +86,7 @@ public struct SchoolNeeds: Page {
     }
 
     public let title: String
-    public let section: String = ""
+    public let section = ""
     public let lines: [Line]
 
     /// Reads the lines about the route's `{school}`.
@@ -102,7 +102,7 @@ public struct SchoolNeeds: Page {
             guard let school: SchoolRecord = try Directory.school(id, in: tx) else { throw Problem.notFound }
             let found: [(kind: Kind, gap: Gap?)] = try find(school, tx)
             guard !found.isEmpty else { return [] }
-            let posts: Posts = try Posts(at: id, reader: visit.viewer.personID, in: tx)
+            let posts = try Posts(at: id, reader: visit.viewer.personID, in: tx)
             return found.map { Self.line($0.kind, $0.gap, posts, visit) }
         }
     }

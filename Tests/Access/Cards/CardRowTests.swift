@@ -11,7 +11,7 @@ import Testing
 @testable import Access
 
 @Suite("Cards in a row", .serialized, .database(AccessService.migrations)) struct CardRowTests {
-    private let school: SchoolWithLibrary = SchoolWithLibrary()
+    private let school = SchoolWithLibrary()
     private var place: String { "/access/schools/\(school.school.text)" }
 
     private static func next(on page: String) -> String? {
@@ -20,8 +20,8 @@ import Testing
 
     private func appoint(_ role: Role) async throws -> UUID {
         let id: UUID = .v7()
-        let held: RoleHeld = RoleHeld(schoolID: school.school, role: role)
-        let person: PersonChanged = PersonChanged(
+        let held = RoleHeld(schoolID: school.school, role: role)
+        let person = PersonChanged(
             personID: id, version: 1, name: PersonName(surname: "Зуева", given: "Вера"), gender: .female, accent: .sea,
             rosterNumber: nil, schoolID: school.school, isPupil: false, ended: false)
         try await school.database.transaction { tx in
@@ -34,7 +34,7 @@ import Testing
     @Test("AX-02: each card goes to the name that is shown; a slip is refused or undone") func row() async throws {
         try await school.story { [school, place] client in
             let secretary: Browser = try await school.browser(client, school.secretary)
-            let row: String = "\(place)/card-row?class=\(school.schoolClass.text)"
+            let row = "\(place)/card-row?class=\(school.schoolClass.text)"
             try await expectEqual(Self.next(on: secretary.get("\(place)/card-row").body), "Волков Егор")
             let form: [String: String] = ["person": school.pupils[1].text, "number": "0007000001"]
             let location: String? = try await secretary.post(row, form).location
@@ -83,7 +83,7 @@ import Testing
             let led: String = try await curator.get("\(place)/needs").body
             #expect(led.contains("\(place)/card-row") && led.contains("\(place)/devices"))
 
-            let changed: SchoolChanged = SchoolChanged(
+            let changed = SchoolChanged(
                 schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow",
                 modules: ["library"], contacts: [], ended: false)
             try await school.database.transaction { try Directory.apply([Told(changed)], in: $0) }

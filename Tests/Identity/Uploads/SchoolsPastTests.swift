@@ -9,7 +9,7 @@ import Testing
 @testable import Identity
 
 @Suite("Lists as a school has them", .database(School.migrations)) struct SchoolsPastTests {
-    let school: School = School(database: TestDatabase.current.database)
+    let school = School(database: TestDatabase.current.database)
 
     /// The curator is signed in; the path of her school's lists is handed on.
     private func story(_ tell: @escaping @Sendable (Browser, String) async throws -> Void) async throws {
@@ -33,7 +33,7 @@ import Testing
     func past() async throws {
         try await story { browser, place in
             let today: Day = SchoolZone.moscow.day(of: Date())
-            let list: String = """
+            let list = """
                 Идентификатор обучающегося;Дата зачисления;Класс;ФИО;Дата рождения;Адрес проживания
                 7000001;01.09.2022;5а;Пробин Ян Ильич;04.03.2015;Тверь, Речная, 5
                 7000002;\(today.iso);5а;Мерина Ада Львовна;07.06.2015;
@@ -69,7 +69,7 @@ import Testing
     func identifier() async throws {
         try await story { _, _ in
             let code: String = try #require(try await texts("select code from school").first)
-            let anna: String = "\(code);7Б;Ветрова Анна Михайловна;07.03.2013"
+            let anna = "\(code);7Б;Ветрова Анна Михайловна;07.03.2013"
             let lists: [String] = [
                 "Идентификатор;Номер личного дела;Школа;Класс;ФИО;Дата рождения\n7000001;P1;\(anna)",
                 "Идентификатор;Школа;Класс;ФИО;Дата рождения\n7000001;\(anna)",
@@ -78,7 +78,7 @@ import Testing
             let numbers: SQL = "select p.roster_number from pupil u join person p on p.id = u.person_id order by 1"
             let before: [String] = try await texts(numbers)
             for list in lists {
-                let roster: Roster = try Roster(files: [("list.csv", list)])
+                let roster = try Roster(files: [("list.csv", list)])
                 let report = try await ImportRoster(roster: roster).run(school.database, school.outbox)
                 #expect(report.badLines.isEmpty && !roster.hasDoubts)
                 try await expectEqual(texts(numbers), before)
@@ -88,14 +88,14 @@ import Testing
 
     @Test("Names beside classes are a list of pupils", arguments: ["ФИО", "Фамилия, имя обучающегося", "Ученик"])
     func classList(title: String) throws {
-        let file: TableFile = try TableFile(text: "\(title);Класс\nПробин Ян;5А\n", name: "list.csv")
+        let file = try TableFile(text: "\(title);Класс\nПробин Ян;5А\n", name: "list.csv")
         try expect(Roster(file, as: ListUpload.kinds).isClassList)
     }
 
     @Test("A pupil who has changed classes gets the day of admission for his first class")
     func moved() async throws {
         try await story { browser, place in
-            let list: String =
+            let list =
                 "Номер;Класс;ФИО;Дата рождения;Дата зачисления\nP1;8Б;Ветрова Анна Михайловна;07.03.2013;01.09.2020\n"
             _ = try await browser.post(try await bring(list, to: place, browser))
             let stays: SQL = """
@@ -141,11 +141,11 @@ import Testing
         ])
     func phones(cell: String, endings: String) throws {
         for title in ["Телефон", "Телефоны родителей"] {
-            let list: String = """
+            let list = """
                 ФИО ребёнка;Класс;Дата рождения;ФИО матери;ФИО отца;\(title)
                 Пробин Ян Ильич;5А;04.03.2015;Пробина Ада Львовна;Пробин Илья Львович;\(cell)
                 """
-            let roster: Roster = try Roster(TableFile(text: list, name: "list.csv"), as: ListUpload.kinds)
+            let roster = try Roster(TableFile(text: list, name: "list.csv"), as: ListUpload.kinds)
             let given: [String] = roster.guardians.map { String($0.content.contact.phone?.suffix(2) ?? "-") }
             #expect(given.joined(separator: " ") == endings && !roster.hasDoubts, "\(title)")
         }

@@ -12,7 +12,7 @@ import Testing
 @testable import Identity
 
 @Suite("A change of year before its day", .database(School.migrations)) struct YearAheadTests {
-    let school: School = School(database: TestDatabase.current.database)
+    let school = School(database: TestDatabase.current.database)
 
     private var round: DueYearChanges {
         DueYearChanges(context: JobContext(school.database, school.outbox))

@@ -63,7 +63,7 @@ import Testing
 
     @Test("The preview names a teacher with two classes, and its own form mends that") func twoClasses() async throws {
         try await story { browser, school, id in
-            let place: String = "/identity/schools/\(id.text)/year-change"
+            let place = "/identity/schools/\(id.text)/year-change"
             let teacher: String = try await school.id("S2").text
             let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
             try await expectEqual(browser.post("\(place)/classes", both).status, .seeOther)
@@ -77,7 +77,7 @@ import Testing
 
     @Test("A deputy head reads who will lead a class, and is offered no choice") func deputyHead() async throws {
         try await story { browser, school, id in
-            let place: String = "/identity/schools/\(id.text)/year-change"
+            let place = "/identity/schools/\(id.text)/year-change"
             let teacher: String = try await school.id("S2").text
             let both: [String: String] = ["teacher-4А": teacher, "teacher-8Б": teacher]
             try await expectEqual(browser.post("\(place)/classes", both).status, .seeOther)

@@ -15,7 +15,7 @@ import Testing
 
 /// On Friday Masha has biology from 10:30 to 11:15 and history from 12:20 to 13:05.
 @Suite("A trip in the journal", .serialized, .database(JournalService.migrations)) struct TripTests {
-    private let school: School = School()
+    private let school = School()
     private let id: UUID = .v7()
     private var friday: Day { SchoolZone.moscow.day(of: School.noon) }
 

@@ -151,12 +151,12 @@ extension FileTimetable {
 
     @Test("One class's week in blocks by day gets its class from the file's name, or is asked about")
     func weekOfOneClass() throws {
-        let head: String = "Номер;Название;Кабинет;Учитель"
-        let text: String =
+        let head = "Номер;Название;Кабинет;Учитель"
+        let text =
             "Понедельник\n\(head)\n1;Алгебра;16;Громова А. И.\n2;Физика;15;\nВторник\n\(head)\n1;История;17;"
         let book: Data = SampleBook(text, merges: ["A1:D1", "A5:D5"]).xlsx
         for name in ["84-Расписание 5А.xlsx", "расписание_5а.xlsx"] {
-            let named: FileTimetable = try FileTimetable(book, name: name)
+            let named = try FileTimetable(book, name: name)
             #expect(named.told == ["5А 1/1 Алгебра <Громова А. И.> [16]", "5А 1/2 Физика [15]", "5А 2/1 История [17]"])
             #expect(named.said.contains(name))
         }
@@ -164,7 +164,7 @@ extension FileTimetable {
         let other: [String] = try read("№;Вторник;Среда\n1;Химия;Право").lessons.flatMap(\.classes)
         let areAsked: Bool = (unnamed + other).allSatisfy(UnnamedClass.isOne)
         #expect(areAsked && unnamed.count == 3 && other.count == 2 && Set(unnamed + other).count == 2)
-        let twice: SampleBook = SampleBook([.init("Лист1", text), .init("Лист2", text)])
+        let twice = SampleBook([.init("Лист1", text), .init("Лист2", text)])
         expect("\(try FileTimetable(twice.xlsx).whyEmpty)".contains("No class was found for «Алгебра»"))
     }
 

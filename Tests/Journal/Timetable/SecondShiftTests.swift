@@ -14,7 +14,7 @@ import Testing
 
 /// 7 «Б» learns in the second shift, and 5 «А» in the first.
 @Suite("The second shift", .database(JournalService.migrations)) struct SecondShiftTests {
-    private let school: School = School()
+    private let school = School()
     private let early: UUID = .v7()
     private let friday: Day = SchoolZone.moscow.day(of: School.noon)
 

@@ -61,7 +61,7 @@ struct AccountantAtWork: Sendable {
     /// Strikes days of one month from the compensation of the school's only child at home.
     func strike(_ days: ClosedRange<Day>, month: Int, isClosed: Bool) async throws {
         var form: [String: String] = ["from": days.lowerBound.iso, "until": days.upperBound.iso]
-        let list: String = "/canteen/schools/\(school.text)/compensation"
+        let list = "/canteen/schools/\(school.text)/compensation"
         // His document may have come after the closing too.
         try await endWaits()
         for listed in month..<Self.months.count where form["child"] == nil {

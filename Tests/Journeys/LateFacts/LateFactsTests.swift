@@ -14,8 +14,8 @@ import Testing
         "SM-3, SM-5, SM-10, SM-12, AC-12: whenever facts come, all end with the model's sums, and closed papers stay",
         arguments: Seeds.of(0..<8), [false, true])
     func history(seed: Int, isLate: Bool) async throws {
-        let history: MealHistory = MealHistory(seed: seed)
-        let model: MealModel = MealModel(history)
+        let history = MealHistory(seed: seed)
+        let model = MealModel(history)
         try await PlayedHistory.play(history, as: isLate ? history.late(seed: seed) : history.onTime) { played in
             let sums: [String: Int64] = try await played.sums()
             let expected: [String: Int64] = model.sums
@@ -49,8 +49,8 @@ private struct PlayedHistory: Sendable {
     ) async throws {
         try await TestDatabase.with(CanteenService.migrations) { canteen in
             try await TestDatabase.with(LedgerService.migrations) { ledger in
-                let site: WeekSchool = try await WeekSchool(canteen: canteen.database, ledger: ledger.database)
-                let canteens: TwoCanteens = TwoCanteens(site: site)
+                let site = try await WeekSchool(canteen: canteen.database, ledger: ledger.database)
+                let canteens = TwoCanteens(site: site)
                 try await canteens.open()
                 try await canteens.publishMenus(for: history)
                 try await site.withPages(of: MealHistory.schools.map { (canteens.accountant(of: $0), []) }) {
@@ -58,7 +58,7 @@ private struct PlayedHistory: Sendable {
                     let accountants: [AccountantAtWork] = MealHistory.schools.map {
                         AccountantAtWork(browser: browsers[$0], school: canteens.school($0), site: site)
                     }
-                    var played: PlayedHistory = PlayedHistory(canteens: canteens, accountants: accountants)
+                    var played = PlayedHistory(canteens: canteens, accountants: accountants)
                     for entry in entries { try await played.live(entry) }
                     try await played.finish()
                     try await check(played)
@@ -124,7 +124,7 @@ private struct PlayedHistory: Sendable {
             sums["family \(child)"] = try TwoCanteens.paidIn - #require(account).balance.kopecks
         }
         for (school, accountant) in accountants.enumerated() {
-            var all: Shares = Shares()
+            var all = Shares()
             for month in AccountantAtWork.months.indices {
                 all = try await all + act(of: accountant, month: month)
                 sums["compensation \(school)", default: 0] += try await accountant.compensation(month: month).total

@@ -83,10 +83,10 @@ struct MealHistory: Sendable {
     static let atHome: [Int] = [6, 7]
     static let months: [ClosedRange<Int>] = [0...30, 31...60]
     /// In December. Every fact has come by then.
-    static let lastDay: Int = 80
+    static let lastDay = 80
     /// The schools' calendars have no day off, not even 4 November.
     static let weekdays: [Int] = (0...60).filter { ($0 + 3) % 7 < 5 }
-    static let unityDay: Int = 34
+    static let unityDay = 34
 
     private(set) var entries: [Entry] = []
     private var dice: SeededGenerator
@@ -122,7 +122,7 @@ struct MealHistory: Sendable {
 
     /// The same, up to six weeks late each. Closings keep their days, and a tutor confirms a meal within its week.
     func late(seed: Int) -> [Entry] {
-        var delays: SeededGenerator = SeededGenerator(seed: ~seed)
+        var delays = SeededGenerator(seed: ~seed)
         var hours: [Int] = []
         for entry in entries {
             var most: Int = min(42 * 24, Self.lastDay * 24 - entry.hour)
@@ -166,7 +166,7 @@ struct MealHistory: Sendable {
         for day in days where day != move && dice.chance(85) {
             let hasMoved: Bool = day > move ?? day
             for goods in menus[dice.below(menus.count)] {
-                let sale: Sale = Sale(
+                let sale = Sale(
                     child: child, school: hasMoved ? 1 - first : first, day: day, hour: goods[0] == .lunch ? 12 : 9,
                     goods: goods, way: goods.count == 1 && !hasMoved && dice.chance(40) ? .withClass : .offline)
                 sell(sale, needs: hasMoved ? arrival : [])
@@ -180,7 +180,7 @@ struct MealHistory: Sendable {
         of child: Int, at school: Int, within days: Range<Int>, needs: [Int]
     ) -> [Int] {
         dice.some(of: [Category.disabled, .poor], percent: 70).map { category in
-            let document: Document = Document(child: child, school: school, category: category)
+            let document = Document(child: child, school: school, category: category)
             let from: Int = dice.chance(50) ? days.lowerBound : days.lowerBound + dice.below(days.count)
             let entering: Int = add(.entered(document, days: from...Self.lastDay), day: from, hour: 7, needs: needs)
             let lastDay: Int = max(from, min(60, from + dice.below(30)))
@@ -197,7 +197,7 @@ struct MealHistory: Sendable {
     private mutating func sell(_ sale: Sale, needs: [Int]) {
         let selling: Int = add(.sold(sale), day: sale.day, hour: sale.hour, needs: needs)
         if sale.way == .offline, sale.goods.contains(.lunch), dice.chance(20) {
-            let again: Sale = Sale(
+            let again = Sale(
                 child: sale.child, school: sale.school, day: sale.day, hour: 13,
                 goods: dice.chance(50) ? [.lunch] : [.lunch, .juice], way: .repeated)
             add(.sold(again), day: again.day, hour: again.hour, needs: needs)
@@ -212,7 +212,7 @@ struct MealHistory: Sendable {
     /// In each month he is in hospital once, and comes to one lunch, which may turn out to be a mistake.
     private mutating func teachAtHome(_ child: Int) {
         let school: Int = Self.firstSchool(of: child)
-        let document: Document = Document(child: child, school: school, category: .atHome)
+        let document = Document(child: child, school: school, category: .atHome)
         let from: Int = dice.below(6)
         let entering: Int = add(.entered(document, days: from...60), day: from, hour: 7)
         let lastDay: Int = 50 + dice.below(10)

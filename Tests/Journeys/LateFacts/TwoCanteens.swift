@@ -40,7 +40,7 @@ struct TwoCanteens: Sendable {
                     personID: child(number), version: 1, name: PersonName(surname: "Ученица\(number)", given: "Анна"),
                     gender: .female, accent: .sea, schoolID: school(first), isPupil: true))
             try await place(number, movedOn: nil)
-            let topUp: TopUpAtDesk = TopUpAtDesk(
+            let topUp = TopUpAtDesk(
                 id: .v7(), child: child(number), amount: Money(kopecks: Self.paidIn), receipt: "\(number)",
                 by: accountant(of: first))
             _ = try await site.ledger.database.transaction { try topUp.run(in: $0, site.ledger.outbox, at: site.now) }
@@ -96,9 +96,9 @@ struct TwoCanteens: Sendable {
                 ClassChanged(
                     classID: schoolClass(grade, at: number), schoolID: id, version: 1, grade: grade, letter: "А"))
         }
-        let term: TermDays = TermDays(first: Self.day(0), last: Self.day(MealHistory.lastDay))
+        let term = TermDays(first: Self.day(0), last: Self.day(MealHistory.lastDay))
         try await site.hear(SchoolDaysChanged(schoolID: id, version: 1, terms: [term], daysOff: [], classDays: []))
-        let role: RoleHeld = RoleHeld(schoolID: id, role: .accountant)
+        let role = RoleHeld(schoolID: id, role: .accountant)
         try await site.hear(RightsChanged(personID: accountant(of: number), version: 1, roles: [role], children: []))
         for category in MealHistory.Category.allCases { try await save(category, at: number, later: []) }
     }
@@ -118,7 +118,7 @@ struct TwoCanteens: Sendable {
     }
 
     private func save(_ category: MealHistory.Category, at number: Int, later: [MealRate]) async throws {
-        let saved: MealCategory = MealCategory(
+        let saved = MealCategory(
             id: id(of: category, at: number), schoolID: school(number), title: category.rawValue,
             kind: category == .primary ? .grade : category == .atHome ? .home : .document,
             grades: category == .primary ? 1...4 : 1...11, meals: category.meals(at: number).compactMap(\.meal),
@@ -164,13 +164,13 @@ struct TwoCanteens: Sendable {
                     lines += WeekSchool.rations.map { "\($0),,\(Self.day(day)),\(goods.title),Каша,200,\(price)" }
                 }
             }
-            let menu: NamedRows = try NamedRows(text: lines.joined(separator: "\n"))
+            let menu = try NamedRows(text: lines.joined(separator: "\n"))
             try await atCanteen { _ = try ImportMenu(menu, school: school(number)).run(in: $0, outbox: $1) }
         }
     }
 
     private func confirm(_ sale: MealHistory.Sale) async throws {
-        let confirmation: ConfirmMeal = ConfirmMeal(
+        let confirmation = ConfirmMeal(
             schoolClass: schoolClass(MealHistory.grades[sale.child], at: sale.school), day: Self.day(sale.day),
             meal: try #require(sale.goods[0].meal), ticks: MealTicks(eaten: [child(sale.child)]), by: site.staff)
         try await atCanteen { tx, outbox in
@@ -186,9 +186,9 @@ struct TwoCanteens: Sendable {
                 group: goods.meal?.rawValue ?? "Напитки", price: Money(kopecks: goods.price(at: sale.school)),
                 meal: goods.meal, parts: goods.meal == nil ? [] : ["Каша"])
         }
-        let prices: PriceList = PriceList(school: school(sale.school), day: Self.day(sale.day), items: items)
+        let prices = PriceList(school: school(sale.school), day: Self.day(sale.day), items: items)
         let midnight: Date = SchoolZone.moscow.start(of: prices.day)
-        let sold: SellGoods = SellGoods(
+        let sold = SellGoods(
             saleID: id(of: sale), school: prices.school, till: nil, buyer: .person(child(sale.child)),
             basket: Basket(lines: items.map { Basket.Line(item: $0.item, quantity: 1) }), kind: .personal,
             soldAt: midnight + TimeInterval(sale.hour * 3_600), localSequence: nil, soldBy: nil)
@@ -199,7 +199,7 @@ struct TwoCanteens: Sendable {
     }
 
     private func refund(_ kopecks: Int64, for goods: MealHistory.Goods?, of sale: MealHistory.Sale) async throws {
-        let request: AskRefund = AskRefund(
+        let request = AskRefund(
             id: .v7(), chargeID: Attempt.chargeID(of: id(of: sale), number: 1), child: child(sale.child),
             amount: Money(kopecks: kopecks), reason: "Не ела", by: site.mother,
             lines: Set(sale.goods.indices.filter { sale.goods[$0] == goods }))

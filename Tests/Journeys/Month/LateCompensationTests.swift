@@ -94,7 +94,7 @@ import Testing
     )
     func hospital() async throws {
         try await School.run { school, readers in
-            let desk: Desk = try await Desk(school, readers)
+            let desk = try await Desk(school, readers)
             let frozen: String = try await desk.paper("2026-10")
             school.setClock(School.november(30))
             let striking: String = try await desk.address("strike", from: School.october(16), until: School.october(20))
@@ -145,7 +145,7 @@ import Testing
     )
     func lateDocument() async throws {
         try await School.run { school, readers in
-            let desk: Desk = try await Desk(school, readers)
+            let desk = try await Desk(school, readers)
             let frozen: String = try await desk.paper("2026-10")
             try await expect(!desk.accountant.get("/canteen/sales/waiting").body.contains("Перерасчёт"))
             try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: School.october(21))
@@ -172,7 +172,7 @@ import Testing
     @Test("SM-10: what corrections take beyond a month's days is withheld from the next list, and only once")
     func overpaid() async throws {
         try await School.run { school, readers in
-            let desk: Desk = try await Desk(school, readers)
+            let desk = try await Desk(school, readers)
             try await desk.confirm(
                 desk.address("strike", from: School.october(1), until: School.october(7)), "Больница")
             // Of November two days remain.

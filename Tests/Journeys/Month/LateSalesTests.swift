@@ -89,18 +89,18 @@ import Testing
         try await School.run { school, _ in
             let tutors: [UUID] = [.v7(), .v7()]
             for (tutor, place) in zip(tutors, [school.id, school.otherSchool]) {
-                let role: RoleHeld = RoleHeld(schoolID: place, role: .tutor, classID: nil)
+                let role = RoleHeld(schoolID: place, role: .tutor, classID: nil)
                 try await school.site.hear(RightsChanged(personID: tutor, version: 1, roles: [role], children: []))
             }
             school.setClock(School.october(7))
             let sale: UUID = try await school.sell(lunchFor: School.prices.lunch, to: .paying, on: School.october(6))
             try await school.move(.paying, from: school.senior, to: nil, on: School.october(7))
-            let request: AskRefund = AskRefund(
+            let request = AskRefund(
                 id: .v7(), chargeID: Attempt.chargeID(of: sale, number: 1), child: school.id(.paying),
                 amount: Money(kopecks: School.prices.lunch), reason: "Не ела", by: school.accountant)
             try await school.site.ledger.database.transaction { try request.run(in: $0, at: school.site.now) }
             try await school.site.withPages(of: tutors.map { ($0, []) }) { (readers: [Browser]) async throws in
-                let end: String = "refunds/\(request.id.text)/confirmation"
+                let end = "refunds/\(request.id.text)/confirmation"
                 for path in [
                     "/ledger/children/\(request.child.text)/\(end)",
                     "/ledger/schools/\(school.otherSchool.text)/\(end)",
@@ -194,7 +194,7 @@ import Testing
         }
         try await School.run { school, readers in
             func teach(on day: Day) async throws {
-                let lesson: LessonSlot = LessonSlot(
+                let lesson = LessonSlot(
                     lessonID: .v7(), number: 1, startsAt: .midnight, endsAt: .midnight, subject: "Чтение",
                     isCancelled: false,
                     isClub: false)

@@ -55,7 +55,7 @@ import Testing
             try await expect(!readers.director.get(checks).body.contains(school.ledger("recount")))
             try await Self.recount(school, readers.accountant)
             try await expect(!readers.accountant.get(checks).body.contains(school.ledger("recount")))
-            let october: MealSums = MealSums(cost: Money(roubles: 220), budget: Money(roubles: 164), childDays: 2)
+            let october = MealSums(cost: Money(roubles: 220), budget: Money(roubles: 164), childDays: 2)
             try await expectEqual(Self.sheets(first, school), october)
 
             school.setClock(School.november(2))
@@ -101,7 +101,7 @@ import Testing
             let day: Day = School.october(12)
             school.setClock(day)
             let sale: UUID = try await school.sell(lunchFor: 11_000, withBun: true, to: .poor, on: day)
-            let request: AskRefund = AskRefund(
+            let request = AskRefund(
                 id: .v7(), chargeID: Attempt.chargeID(of: sale, number: 1), child: school.id(.poor), amount: nil,
                 reason: "Не ел", by: school.accountant, lines: [0])
             try await school.site.ledger.database.transaction { tx in

@@ -83,7 +83,7 @@ private struct MonthStory {
 
     let school: MonthSchool
     var dice: SeededGenerator
-    var month: String = "2026-10"
+    var month = "2026-10"
     private var sales: [Sold] = []
     private var lines: [Line] = []
     /// Lunches that a till has not sent yet.

@@ -16,13 +16,13 @@ extension SixServices {
     nonisolated func startAfterKill(_ name: String, using dice: inout SeededGenerator) async throws -> Int {
         let killed: Member = member(name)
         for other in members.values where other.name != name { try await other.waitUntilSent() }
-        let broker: BrokerConfiguration = try BrokerConfiguration(url: TestServers.amqp, name: "killed")
-        let channel: BrokerChannel = BrokerChannel(broker)
-        var repeated: Int = 0
+        let broker = try BrokerConfiguration(url: TestServers.amqp, name: "killed")
+        let channel = BrokerChannel(broker)
+        var repeated = 0
         for hearing in killed.hearings {
             var taken: [Delivery] = []
             while let one = try await channel.get(from: killed.outbox.prefix + hearing.queue) { taken.append(one) }
-            let loop: HearingLoop = HearingLoop(
+            let loop = HearingLoop(
                 hearing, outbox: killed.outbox, database: killed.database, broker: broker, logger: killed.parts.logger)
             for message in loop.taken(taken).shuffled(using: &dice).prefix((taken.count + 1) / 2) {
                 try await killed.database.transaction { try loop.apply([message], in: $0) }

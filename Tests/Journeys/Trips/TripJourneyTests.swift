@@ -10,12 +10,12 @@ import Testing
         arguments: Seeds.of(0..<8))
     func trips(seed: Int) async throws {
         try await SixServices.with(hears: { TripSchool.queues.contains($0) }) { six in
-            let school: TripSchool = TripSchool(six: six)
+            let school = TripSchool(six: six)
             try await school.open()
             try await TripPeople.with(school) { people in
-                var dice: SeededGenerator = SeededGenerator(seed: seed)
-                let story: TripStory = TripStory(using: &dice)
-                var model: TripModel = TripModel(trips: story.trips)
+                var dice = SeededGenerator(seed: seed)
+                let story = TripStory(using: &dice)
+                var model = TripModel(trips: story.trips)
                 for trip in story.trips { try await people.announce(trip) }
                 for (number, chapter) in story.chapters.enumerated() {
                     let place: Comment = "seed \(seed), chapter \(number), \(chapter.killed ?? "nobody") killed"
@@ -54,11 +54,11 @@ private struct TripStory {
         var killed: String?
     }
 
-    private static let willing: Int = 0
-    private static let mover: Int = 1
-    private static let disputed: Int = 2
-    private static let penniless: Int = 3
-    private static let wavering: Int = 4
+    private static let willing = 0
+    private static let mover = 1
+    private static let disputed = 2
+    private static let penniless = 3
+    private static let wavering = 4
 
     let trips: [TripModel.Trip]
     private(set) var chapters: [Chapter]

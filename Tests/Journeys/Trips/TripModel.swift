@@ -15,8 +15,8 @@ struct TripModel: Sendable {
         let hours: Range<Int>
         var price: Int
         let cancelsMeals: Bool
-        var terms: Int = 1
-        var isCancelled: Bool = false
+        var terms = 1
+        var isCancelled = false
         var answers: [Int: [Parent: Bool]] = [:]
         var withdrawnLate: Set<Int> = []
 
@@ -48,8 +48,8 @@ struct TripModel: Sendable {
     private(set) var trips: [Trip]
     private(set) var inClass: [Int] = Array(children)
     /// How often a family has come to owe a price. Ledger may skip one that was over before it heard of it.
-    private(set) var mostCharges: Int = 0
-    private var isLate: Bool = false
+    private(set) var mostCharges = 0
+    private var isLate = false
     private var paidIn: [Int: Int] = [:]
     private var absences: [(child: Int, day: Int, lesson: Int)] = []
 

@@ -14,7 +14,7 @@ import Web
 /// The class teacher and the parents of a `TripSchool` at the pages of Notifier and Journal.
 actor TripPeople {
     private final class Clock: Sendable {
-        let day: Mutex<Int> = Mutex(TripSchool.firstDay)
+        let day = Mutex<Int>(TripSchool.firstDay)
         var now: Date { TripSchool.noon(day.withLock { $0 }) }
     }
 
@@ -45,7 +45,7 @@ actor TripPeople {
     /// Journal's clock stands after the trips, so that a lesson can be recorded both before and after any answer.
     static func with(_ school: TripSchool, _ story: @escaping @Sendable (TripPeople) async throws -> Void) async throws {
         let router: Router<BasicRequestContext> = Router()
-        let clock: Clock = Clock()
+        let clock = Clock()
         func serve<S: SchoolService>(_ service: S.Type, at now: @escaping @Sendable () -> Date) {
             let parts: Parts = school.six.member(S.name).parts
             WebHost(

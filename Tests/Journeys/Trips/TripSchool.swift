@@ -26,11 +26,11 @@ struct TripSchool: Sendable {
     /// In next year's October: a week without holidays that lies ahead of the consumers' real clocks.
     static let monday: Day = (Day(year: today.year + 1, month: 10, day: 15) ?? today).monday
     /// The Friday before, when the trips are announced.
-    static let firstDay: Int = -3
+    static let firstDay = -3
     private static let today: Day = SchoolZone.moscow.day(of: Date())
 
     let six: SixServices
-    let world: World = World()
+    let world = World()
     let schools: [UUID] = [.v7(), .v7()]
     let classes: [UUID] = [.v7(), .v7()]
     let teacher: UUID = .v7()
@@ -58,7 +58,7 @@ struct TripSchool: Sendable {
             try await introduce(children[child], as: "Ученица\(child)", number: "P\(child)")
             try await place(child, at: 0)
             for one in TripModel.Parent.allCases {
-                let held: Guardianship = Guardianship(
+                let held = Guardianship(
                     childID: children[child], topics: Topic.allCases, isPrimary: one == .mother, isLegal: true)
                 try await tell(RightsChanged(personID: parent(one, of: child), version: 1, roles: [], children: [held]))
             }
@@ -78,7 +78,7 @@ struct TripSchool: Sendable {
 
     /// Puts a child into the class of a school, and orders his lunches there.
     func place(_ child: Int, at school: Int) async throws {
-        let past: PastClass = PastClass(schoolID: schools[0], classID: classes[0], until: Self.today - 1)
+        let past = PastClass(schoolID: schools[0], classID: classes[0], until: Self.today - 1)
         try await tell(
             PupilChanged(
                 personID: children[child], version: Int64(school + 1), schoolID: schools[school],
@@ -94,7 +94,7 @@ struct TripSchool: Sendable {
 
     /// Takes money at the desk, and runs the round that charges what has waited for it.
     func payIn(_ roubles: Int, for child: Int) async throws {
-        let topUp: TopUpAtDesk = TopUpAtDesk(
+        let topUp = TopUpAtDesk(
             id: .v7(), child: children[child], amount: Money(roubles: Int64(roubles)), receipt: "\(child)", by: teacher)
         try await at("ledger") { _ = try topUp.run(in: $0, $1, at: Date()) }
         let ledger: SixServices.Member = six.member("ledger")
@@ -143,7 +143,7 @@ struct TripSchool: Sendable {
         guard let gate = try Device.named(["hall"], in: tx)["hall"] else { return [] }
         return try pupils.flatMap { child in
             try TripModel.exits.map { time -> TripModel.Fact in
-                let asked: DecideAtGate = DecideAtGate(
+                let asked = DecideAtGate(
                     device: gate, question: GateQuestion(id: "1", card: card(of: child), direction: "out"),
                     now: SchoolZone.moscow.date(Self.monday + day, Self.time(time)))
                 return .gate(child: child, day: day, time: time, opens: try asked.decide(in: tx).verdict.allows)

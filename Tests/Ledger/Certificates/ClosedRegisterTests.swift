@@ -12,7 +12,7 @@ import Testing
 
 /// The payer's part in a town's certificates, for the one organisation «Дом техники».
 private struct PayerOfTests: Sendable {
-    let town: TownOfTests = TownOfTests()
+    let town = TownOfTests()
     var parties: RegisterParties { RegisterParties(payer: town.municipality, organisation: town.robots) }
 
     func read(_ month: Month) async throws -> (account: RegisterAccount, register: MonthlyRegister) {
@@ -59,7 +59,7 @@ private struct PayerOfTests: Sendable {
 
 @Suite("Closed registers of certificates", .database(LedgerService.migrations)) struct ClosedRegisterTests {
     private static func day(_ iso: String) -> Day { TownOfTests.day(iso) }
-    private static let september: Month = Month(of: day("2026-09-01"))
+    private static let september = Month(of: day("2026-09-01"))
 
     /// What happens to one contract: made on a day, some shares not delivered, perhaps ended early.
     private struct Facts {
@@ -81,9 +81,9 @@ private struct PayerOfTests: Sendable {
 
         /// What the certificate owes in the end, by CE-5 and CE-8 to CE-10. It has enough, and no rate limits it.
         var owed: Int64 {
-            let days: Int64 = Int64(from.days(until: ClosedRegisterTests.day("2026-12-31")) + 1)
+            let days = Int64(from.days(until: ClosedRegisterTests.day("2026-12-31")) + 1)
             let whole: Int64 = price * days / 273
-            let later: Int64 = Int64(12 - from.month)
+            let later = Int64(12 - from.month)
             let each: Int64 = whole * (days - Int64(from.days(until: Month(of: from).next.first))) / (days * later)
             return (from.month...(endsOn?.month ?? 12)).reduce(0) { (sum: Int64, month: Int) -> Int64 in
                 let percent: Int = 100 - (shares.first { $0.month.month == month }?.percent ?? 0)
@@ -94,12 +94,12 @@ private struct PayerOfTests: Sendable {
 
     /// Plays the facts, each so many days late, and returns what the organisation was paid and the budget has spent.
     private func play(_ all: [Facts], delay: () -> Int) async throws -> (sums: [Int64], corrections: Int) {
-        let payer: PayerOfTests = PayerOfTests()
+        let payer = PayerOfTests()
         let town: TownOfTests = payer.town
         try await town.open()
         var messages: [(day: Day, contract: ContractOfTests)] = []
         for facts in all {
-            var contract: ContractOfTests = ContractOfTests(
+            var contract = ContractOfTests(
                 child: try await town.child(), organisation: town.robots, direction: "arts", price: facts.price,
                 from: facts.from, confirmedOn: facts.from)
             messages.append((facts.from + delay(), contract))
@@ -139,9 +139,9 @@ private struct PayerOfTests: Sendable {
 
     @Test("CE-10, CE-11: facts on time and late end with the same sums, and closed registers stay as they were")
     func lateFacts() async throws {
-        var corrections: Int = 0
+        var corrections = 0
         for seed in UInt64(1)...3 {
-            var dice: SeededGenerator = SeededGenerator(seed: seed)
+            var dice = SeededGenerator(seed: seed)
             let facts: [Facts] = (1...5).map { _ in Facts(&dice) }
             let owed: Int64 = facts.map(\.owed).reduce(0, +)
             let onTime = try await play(facts) { 0 }
@@ -155,11 +155,11 @@ private struct PayerOfTests: Sendable {
 
     @Test("CE-11: only what stood on the day of the advance has one, and a payment on that day fixes it")
     func advance() async throws {
-        let payer: PayerOfTests = PayerOfTests()
+        let payer = PayerOfTests()
         let town: TownOfTests = payer.town
         try await town.open()
         func make(_ programme: String, from: String, at moment: Date) async throws {
-            let contract: ContractOfTests = ContractOfTests(
+            let contract = ContractOfTests(
                 child: try await town.child(), organisation: town.robots, programme: programme, from: Self.day(from),
                 confirmedOn: town.zone.day(of: moment), agreed: 2_000_000)
             try await town.hear(contract, at: moment)
@@ -179,7 +179,7 @@ private struct PayerOfTests: Sendable {
     }
 
     private static func staff(_ role: Role, at place: UUID, _ cabinet: Cabinet) async throws -> Browser {
-        let rights: RightsChanged = RightsChanged(
+        let rights = RightsChanged(
             personID: .v7(), version: 1, roles: [RoleHeld(schoolID: place, role: role)], children: [], ended: false)
         try await cabinet.school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
         return try await cabinet.reader(rights.personID)
@@ -208,18 +208,18 @@ private struct PayerOfTests: Sendable {
 
     @Test("CE-11: the payer closes, pays and corrects on his pages; keeper and organisation only read")
     func pages() async throws {
-        let town: TownOfTests = TownOfTests()
+        let town = TownOfTests()
         try await Cabinet.story(SchoolOfTests()) { cabinet in
             try await town.open()
-            let contract: ContractOfTests = ContractOfTests(
+            let contract = ContractOfTests(
                 child: try await town.child(), organisation: town.robots, agreed: 149_304)
             try await town.hear(contract, on: "2026-09-01")
             try await town.round(on: "2026-11-01")
             let body: Browser = try await Self.staff(.authorisedBody, at: town.municipality, cabinet)
             let keeper: Browser = try await Self.staff(.registerKeeper, at: town.municipality, cabinet)
             let director: Browser = try await Self.staff(.director, at: town.robots, cabinet)
-            let first: String = "/ledger/schools/\(town.municipality.text)/certificate-money"
-            let page: String = "/ledger/schools/\(town.municipality.text)/certificate-registers/\(town.robots.text)"
+            let first = "/ledger/schools/\(town.municipality.text)/certificate-money"
+            let page = "/ledger/schools/\(town.municipality.text)/certificate-registers/\(town.robots.text)"
             try await Self.see(first, by: body, "Ждут решения: 2", "закрыть реестр", "оплатить аванс")
             let looked: String = try await Self.see("\(page)?month=2026-09", by: keeper, "реестр открыт")
             let open: String = try await Self.see("\(page)?month=2026-09", by: body, "Закрыть реестр")
@@ -231,7 +231,7 @@ private struct PayerOfTests: Sendable {
             try await Self.send("\(page)/closing?month=2026-09", [:], by: body, refused: "суммы изменились")
             for _ in 1...2 { try await Self.send("\(page)/closing?month=2026-09", closing, by: body) }
 
-            let paying: String = "\(page)/payments?month=2026-09"
+            let paying = "\(page)/payments?month=2026-09"
             var payment: [String: String] = [
                 "id": UUID.v7().text, "amount": "819.70", "day": "2026-11-20", "number": "7",
             ]
@@ -241,7 +241,7 @@ private struct PayerOfTests: Sendable {
             let second: [String: String] = ["amount": "819.69", "day": "2026-11-20", "number": "8"]
             try await Self.send(paying, second, by: body, refused: "Платёж не записан")
             let ids: [UUID] = try await town.database.rows("select id from register_payment", as: UUID.self)
-            let paid: String = "\(page)/payments/\(try #require(ids.first).text)"
+            let paid = "\(page)/payments/\(try #require(ids.first).text)"
             let without: Browser.Seen = try await body.get("\(paid)/order.txt")
             #expect(ids.count == 1 && without.status == .conflict)
             try await Self.see("\(page)/details", by: body, "Дом техники", "КБК")
@@ -258,7 +258,7 @@ private struct PayerOfTests: Sendable {
                 #expect(order?.contains(line) == true, "\(line)")
             }
 
-            let half: UndeliveredShare = UndeliveredShare(month: Self.september.first, percent: 50)
+            let half = UndeliveredShare(month: Self.september.first, percent: 50)
             try await town.hear(contract.changed { $0.undelivered = [half] }, on: "2026-11-20")
             let changed: String = try await Self.see(
                 "\(page)?month=2026-09", by: body, "Изменилось после закрытия", "закрыт и оплачен", "100&nbsp;%",
@@ -267,7 +267,7 @@ private struct PayerOfTests: Sendable {
             let correction: [String: String] = ["seen": try Self.digest(in: changed), "reason": "Болел <педагог>"]
             try await Self.send("\(page)/corrections", ["reason": "Акт"], by: body, refused: "суммы изменились")
             for _ in 1...2 { try await Self.send("\(page)/corrections", correction, by: body) }
-            let own: String = "/ledger/schools/\(town.robots.text)/certificate-register"
+            let own = "/ledger/schools/\(town.robots.text)/certificate-register"
             try await Self.see("\(own)?month=2026-10", by: director, "Корректировки прошлых", "Болел &lt;педагог&gt;")
             try await Self.see("\(page)?month=2026-10", by: body, "Оплатить аванс", "837,88", "242,27")
             let sheet: Browser.Seen = try await director.get("\(own).xlsx?month=2026-10")

@@ -147,7 +147,7 @@ import Testing
             // Neither family nor school refunds it: the organisation would lose it with no debt shown.
             let charge: UUID = try await school.database.rows(
                 "select charge_id from service_due where period = '2026-10'", as: UUID.self)[0]
-            let refund: String = "\(ofMasha)/charges/\(charge.text)/refund"
+            let refund = "\(ofMasha)/charges/\(charge.text)/refund"
             let explained: String = try await Self.whole(refund, by: mother)
             #expect(!page.contains(refund) && explained.contains("только организация"))
             #expect(!explained.contains("name=\"amount\""))
@@ -160,7 +160,7 @@ import Testing
                 values (\(earlier), \(charge), \(Account.id(of: school.masha)), \(school.school), 1000, 'Болел',
                     \(UUID.v7()), now())
                 """)
-            let confirmation: DecideRefund = DecideRefund(id: earlier, child: school.masha, refusal: nil, by: .v7())
+            let confirmation = DecideRefund(id: earlier, child: school.masha, refusal: nil, by: .v7())
             await #expect(throws: RefundRefused.ofContract) {
                 try await school.database.transaction { try confirmation.run(in: $0, town.outbox, at: Date()) }
             }

@@ -12,7 +12,7 @@ import Testing
 @testable import Ledger
 
 @Suite("The price of a trip", .database(LedgerService.migrations)) struct TripPriceTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     private func place(_ id: UUID, of child: UUID, version: Int64, owed roubles: Int64) -> TripPlaceChanged {
         TripPlaceChanged(
@@ -115,7 +115,7 @@ import Testing
         try await Cabinet.story(school) { cabinet in
             try await cabinet.introduceSchool()
             let id: UUID = .v7()
-            let child: String = "/ledger/children/\(school.masha.text)"
+            let child = "/ledger/children/\(school.masha.text)"
             let mother: Browser = try await cabinet.mother()
             try await hear(place(id, of: school.masha, version: 1, owed: 450))
             try await expectEqual(payment(id), [.zero, .roubles(450)])
@@ -132,7 +132,7 @@ import Testing
             #expect(catalogue.isEmpty)
 
             let charges: [UUID] = try await school.database.rows("select charge_id from service_due", as: UUID.self)
-            let refund: String = "\(child)/charges/\(try #require(charges.first).text)/refund"
+            let refund = "\(child)/charges/\(try #require(charges.first).text)/refund"
             let asked: Browser.Seen = try await mother.post(refund, ["amount": "450", "reason": "Болела"])
             #expect(asked.status == .unprocessableContent && asked.body.contains("Она вернётся сама"))
 

@@ -16,7 +16,7 @@ struct CardRow: Sendable {
         let given: Input<UUID> = Input.identifier("given")
     }
 
-    static let query: Query = Query()
+    static let query = Query()
 
     let school: UUID
     let classes: [ClassRecord]

@@ -21,7 +21,7 @@ struct CardRowForm: Sendable {
         do {
             let address: String = try await database.transaction { [outbox] tx in
                 try CardHands.wait(in: tx)
-                let row: CardRow = try CardRow(for: visit, in: tx)
+                let row = try CardRow(for: visit, in: tx)
                 let id: UUID? = reader[Self.person]
                 guard let holder = row.people.first(where: { $0.id == id }) else { throw Problem.notFound }
                 // A second card that was touched before the page showed the next name is meant for that one.
@@ -47,7 +47,7 @@ struct CardRowForm: Sendable {
     func takeBack(_ visit: Visit) async throws -> Answer {
         guard let card: UUID = try await visit.formReader()[Self.card] else { throw Problem.badRequest }
         let address: String = try await database.transaction { [outbox] tx in
-            let row: CardRow = try CardRow(for: visit, in: tx)
+            let row = try CardRow(for: visit, in: tx)
             let holder: UUID? = try Card.person(of: card, in: tx)
             guard row.people.contains(where: { $0.id == holder }) else { throw Problem.notFound }
             try ChangeCard(card: card, status: .ended).run(in: tx, outbox: outbox)

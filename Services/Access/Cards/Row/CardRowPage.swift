@@ -21,9 +21,9 @@ struct CardRowPage: Page {
         let number: String
     }
 
-    static let template: String = "cards/row"
+    static let template = "cards/row"
     let title: String
-    let section: String = "cards"
+    let section = "cards"
     let progress: String
     let rows: LinkRow
     let address: String
@@ -43,7 +43,7 @@ struct CardRowPage: Page {
 extension CardRowPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let row: CardRow = try await database.read { try CardRow(for: visit, in: $0) }
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let school: UUID = row.school
         let chosen: UUID? = row.schoolClass?.id
         title = visit.tr("Cards in a row: %@", row.schoolClass?.name.text ?? visit.tr("Staff").lowercased())

@@ -16,7 +16,7 @@ struct CycleDish {
         var days: [Int: [DraftMeal]] = [:]
         var bad: [ImportMenu.BadLine] = []
         var seen: Set<String> = []
-        var last: String = ""
+        var last = ""
         for (one, number) in zip(dishes, WrittenCycleDay.numbers(of: dishes.map(\.day), noting: &account)) {
             if let number {
                 let meal = "\(number) \(one.meal) \(one.shift)"

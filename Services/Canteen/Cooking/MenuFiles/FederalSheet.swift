@@ -122,7 +122,7 @@ struct FederalSheet {
     // MARK: The dishes
 
     private mutating func readRows() {
-        var prices: RunningSum = RunningSum()
+        var prices = RunningSum()
         var blanks: [String] = []
         // The meals above a repeated header: in a day's menu one of them again begins another menu.
         var seen: Set<MealKind> = []

@@ -15,7 +15,7 @@ struct Absence: Sendable, Equatable {
     var isTakenBack = false
     /// Whether a trip has taken the meal off the order.
     var cancelsForTrip: Bool { isTrip && isInTime == true && !isTakenBack }
-    var isTrip: Bool = false
+    var isTrip = false
 
     static func of(_ children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Absence] {
         let rows = try transaction.records(

@@ -5,7 +5,7 @@ import Kernel
 /// Days on which a child is said to be away: by a parent's note, or by a place on a trip, which is kept as a note.
 struct ToldAbsence: Sendable {
     /// The stored reason of a trip.
-    static let trip: String = "trip"
+    static let trip = "trip"
 
     let noteID: UUID
     let personID: UUID

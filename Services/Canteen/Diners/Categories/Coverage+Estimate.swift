@@ -9,7 +9,7 @@ extension Coverage {
     /// - Parameter prices: of one portion of each meal that the child eats on the day.
     func budgetParts(of prices: [MealKind: Money]) -> [MealKind: Money] {
         let portions: [SoldPortions] = prices.map { SoldPortions(meal: $0.rawValue, ration: "", price: $1, quantity: 1) }
-        let sale: BudgetDay.Sale = BudgetDay.Sale(
+        let sale = BudgetDay.Sale(
             id: school, soldAt: .distantPast, portions: portions, left: portions.map(\.price).total, refunded: [])
         let rests: [BudgetDay.Category] = categories.map {
             BudgetDay.Category(id: $0.id, meals: $0.meals.map(\.rawValue), rate: $0.rate - $0.paid, isByGrade: $0.isFirst)

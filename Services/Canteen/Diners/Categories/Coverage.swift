@@ -10,7 +10,7 @@ struct Coverage: Sendable, Equatable {
         let id: UUID
         let meals: [MealKind]
         let rate: Money
-        var isByGrade: Bool = false
+        var isByGrade = false
         /// How much the category has paid for the child that day, by Ledger's latest events.
         let paid: Money
 

@@ -78,8 +78,8 @@ struct ImportCategories {
         var account: CellAccount
         /// The names in the rows without a category.
         var unentitled: [String] = []
-        var fromToday: Int = 0
-        var endless: Int = 0
+        var fromToday = 0
+        var endless = 0
     }
 
     private typealias Term = (from: Day?, until: Day?, isEndless: Bool)
@@ -114,7 +114,7 @@ struct ImportCategories {
         let listed: ListedCategories = ListedCategories(table, among: categories, chosen: chosen) {
             !namesakes(of: $0).isEmpty
         }
-        var filled: FilledIn = FilledIn(account: listed.account)
+        var filled = FilledIn(account: listed.account)
         for (row, verdict) in listed.rows {
             do {
                 guard let category = try Self.category(by: verdict) else {

@@ -15,9 +15,9 @@ struct ListedCategories {
 
     /// The rows of children with their verdicts, without the rows that are headings.
     private(set) var rows: [(row: Table.Row, verdict: Verdict)] = []
-    private(set) var account: CellAccount = CellAccount()
+    private(set) var account = CellAccount()
     /// How many rows name no category and get the one that was chosen beside the file.
-    private(set) var givenChosen: Int = 0
+    private(set) var givenChosen = 0
 
     private let table: Table
     private let categories: [MealCategory]
@@ -62,7 +62,7 @@ struct ListedCategories {
 
     private mutating func verdict(byCellOf row: Table.Row) -> Verdict {
         let cell: String = row["category"]
-        let written: WrittenCategory = WrittenCategory(cell)
+        let written = WrittenCategory(cell)
         if written.meansNone { return .unentitled }
         if written.meansYes { return chosenVerdict() }
         let found: MealCategory? = byCell[cell] ?? written.one(of: categories)
@@ -98,7 +98,7 @@ struct ListedCategories {
         guard worded.count == 1, let text = worded.first else { return nil }
         let parts: [Substring] = text.split(separator: " ")
         let isName: Bool = (2...4).contains(parts.count) && parts.allSatisfy { $0.first?.isUppercase == true }
-        let written: WrittenCategory = WrittenCategory(text)
+        let written = WrittenCategory(text)
         let isOfCategory: Bool = written.namesGround || written.meansNone || written.one(of: categories) != nil
         return isName && !isOfCategory && text != text.uppercased() ? nil : text
     }
@@ -122,7 +122,7 @@ struct ListedCategories {
             if let unheaded { blocks.append((total.line, .refused(unheaded))) }
         }
         blocks.sort { $0.line < $1.line }
-        var next: Int = 0
+        var next = 0
         for row in children {
             while next < blocks.count, blocks[next].line < row.line { next += 1 }
             if let why = stray ?? (next == 0 ? unheaded : nil) {
@@ -136,7 +136,7 @@ struct ListedCategories {
     /// Returns what a heading says of the rows below it; nil where it says nothing about categories.
     private mutating func verdict(below heading: Heading) -> Verdict? {
         let text: String = heading.text
-        let written: WrittenCategory = WrittenCategory(text)
+        let written = WrittenCategory(text)
         if written.meansNone { return .unentitled }
         guard let found = written.one(of: categories) else {
             let mentioned: [MealCategory] = written.mentioned(of: categories)

@@ -89,7 +89,7 @@ struct WrittenCategory {
         var fitting: [MealCategory] = categories.filter { WrittenCategory($0.title).stems == stems }
         if fitting.isEmpty {
             fitting = categories.filter { category in
-                let title: WrittenCategory = WrittenCategory(category.title)
+                let title = WrittenCategory(category.title)
                 // «ОВЗ» is not «ОВЗ на дому», and «инвалиды» are not «ОВЗ, кроме инвалидов».
                 return category.kind == .document && !title.isDoubted && stems.isSubset(of: title.stems)
             }

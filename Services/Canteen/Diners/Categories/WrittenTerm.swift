@@ -6,7 +6,7 @@ struct WrittenTerm: Equatable {
     private(set) var from: Day?
     private(set) var until: Day?
     /// Whether it says that there is no last day.
-    private(set) var isEndless: Bool = false
+    private(set) var isEndless = false
 
     private static let endless: Set<String> = ["бессрочно", "бессрочная", "бессрочный", "без срока"]
     private static let fillers: Set<String> = ["г", "год", "года", "включительно"]
@@ -23,7 +23,7 @@ struct WrittenTerm: Equatable {
         var days: [Day] = []
         // What stands before each day, and behind the last.
         var gaps: [String] = []
-        var rest: Substring = Substring(cell.folded)
+        var rest = Substring(cell.folded)
         while let found = rest.firstMatch(of: /\d{4}-\d\d-\d\d|\d\d?[.\/]\d\d?[.\/]\d{2,4}|\d\d? [а-я]+ \d{4}/) {
             guard let day = try? WrittenDay(String(found.output)).day else { return nil }
             days.append(day)

@@ -19,8 +19,8 @@ struct ExportDiets {
     func answer(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let rows: [[String]] = try await database.read { try Self.rows(of: school, at: visit.now, in: $0) }
-        let about: String = "действующие диеты и аллергии учеников. Это сведения о здоровье: храните файл как медкарты."
-        let table: ExportTable = ExportTable("diets", about: about, columns: Self.columns, rows: rows)
+        let about = "действующие диеты и аллергии учеников. Это сведения о здоровье: храните файл как медкарты."
+        let table = ExportTable("diets", about: about, columns: Self.columns, rows: rows)
         let readme: String = "Таблица в UTF-8, разделитель «;».\n\n" + table.entry
         let bytes: Data = try await ZipWriter.zip([("README.txt", Data(readme.utf8)), table.csv])
         return .zipFile(bytes, name: "diets-\(visit.today.iso)")

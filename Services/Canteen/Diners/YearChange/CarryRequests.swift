@@ -64,7 +64,7 @@ struct CarryRequests {
             guard let next = step.toClassID, !prepared.contains(next) else { continue }
             let before: [PupilStep] = classmates[next] ?? []
             for meal in free(coming, in: next).subtracting(free(former, in: step.fromClassID)) {
-                let word: Word = Word(child: step.personID, meal: meal)
+                let word = Word(child: step.personID, meal: meal)
                 let eaters: Int = before.count { wanted.contains(Word(child: $0.personID, meal: meal)) }
                 if !settled.contains(word), !wanted.contains(word), eaters * 2 > before.count { begun.append(word) }
             }

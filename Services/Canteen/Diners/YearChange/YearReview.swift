@@ -56,7 +56,7 @@ struct YearReview: Sendable {
     }
 
     private static func counts(of changed: ChangedYear, at school: UUID, in classes: [UUID]) -> SQL {
-        let days: NewYearDays = NewYearDays(from: changed.day)
+        let days = NewYearDays(from: changed.day)
         return """
             with free as materialized (
                 select e.person_id, m.meal, max(e.until_on) as last_on

@@ -11,7 +11,7 @@ struct KitchenWeek: Sendable {
     let neighbours: (before: Day?, after: Day?)
 
     /// How many days ahead the first one that can be ordered is looked for: beyond the summer holidays.
-    private static let lookAhead: Int = 100
+    private static let lookAhead = 100
 
     /// Returns the first day with a menu that a class can still order.
     func firstOpenDay(for schoolClass: UUID?, at now: Date, in zone: SchoolZone) -> Day? {

@@ -12,7 +12,7 @@ struct MealsOfToday: Encodable, Sendable {
         /// Whether it is only on the menu: neither ordered nor bought.
         let isUnordered: Bool
         /// Whether a trip has cancelled it, so that the family has nothing to order.
-        var isCancelled: Bool = false
+        var isCancelled = false
     }
 
     let meals: [Meal]
@@ -40,7 +40,7 @@ struct MealsOfToday: Encodable, Sendable {
         }
         let meals: [Meal] = own.map { place in
             let isUnordered: Bool = !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil
-            var meal: Meal = Meal(place.served, isUnordered: isUnordered, visit)
+            var meal = Meal(place.served, isUnordered: isUnordered, visit)
             meal.isCancelled = place.absence?.cancelsForTrip == true
             return meal
         }

@@ -23,7 +23,7 @@ struct ClassMealsForm {
     static let inputs = Fields()
     let database: Database
     /// Whether it is the form of a coming class, which takes no day before the change of year.
-    var isComing: Bool = false
+    var isComing = false
 
     /// Saves a class's order; for a single day only the ticks that this user changed, so a colleague's changes stay.
     func order(_ visit: Visit) async throws -> Answer {

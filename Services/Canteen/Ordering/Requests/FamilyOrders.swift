@@ -154,9 +154,9 @@ struct FamilyOrderForm {
             guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
             do {
                 guard visit.viewer.personID == child else { return try change(record, tx) }
-                let before: MealWanted = try MealWanted(meal, by: record, on: day, in: tx)
+                let before = try MealWanted(meal, by: record, on: day, in: tx)
                 let result: Result = try change(record, tx)
-                let after: MealWanted = try MealWanted(meal, by: record, on: day, in: tx)
+                let after = try MealWanted(meal, by: record, on: day, in: tx)
                 try outbox.publish(after.changes(since: before, at: visit.now), in: tx)
                 return result
             } catch OrderMeals.Refused.closed {

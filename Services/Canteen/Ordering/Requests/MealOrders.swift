@@ -15,7 +15,7 @@ struct MealOrder: Sendable, Equatable {
     var schoolClass: Bool?
     var family: Bool?
     /// Whether an order has ended because the meal is free no more; such an order counts as not made.
-    var hasLapsed: Bool = false
+    var hasLapsed = false
 
     var isWanted: Bool { family ?? schoolClass ?? false }
 
@@ -99,9 +99,9 @@ struct MealOrders: Sendable, Equatable {
         guard let meal = try MealKind(rawValue: row["meal"]), let side = try OrderSide(rawValue: row["side"]) else {
             return nil
         }
-        let key: Key = try Key(child: row["person_id"], school: row["school_id"], meal: meal)
+        let key = try Key(child: row["person_id"], school: row["school_id"], meal: meal)
         let isWanted: Bool = try row["is_wanted"]
-        let free: FreeDays = try FreeDays(row: row)
+        let free = try FreeDays(row: row)
         let first: Day = try row["from_on"]
         let counted: Day = try max(first, row["free_counts_from", as: Day?.self] ?? first)
         let wasFree: Bool = try row["was_free", as: Bool.self] || free.hasAny(from: counted, before: day)

@@ -17,9 +17,9 @@ struct MealWanted: Sendable {
         self.child = child
         self.meal = meal
         self.day = day
-        let orders: MealOrders = try MealOrders(of: [child.id], at: [child.schoolID], on: day, in: tx)
+        let orders = try MealOrders(of: [child.id], at: [child.schoolID], on: day, in: tx)
         onDay = orders[child.id, meal, at: child.schoolID].isWanted
-        let standing: MealOrders = try MealOrders(
+        let standing = try MealOrders(
             of: [child.id], at: [child.schoolID], on: day, isStandingOnly: true, in: tx)
         fromDayOn = standing[child.id, meal, at: child.schoolID].isWanted
     }

@@ -10,7 +10,7 @@ import Service
 ///
 /// It counts when the change is heard of, and then every ten minutes: documents and requests come in all summer.
 struct PublishNewYearMeals: ScheduledJob {
-    static let name: String = "meals of the new year"
+    static let name = "meals of the new year"
     let context: JobContext
 
     var pause: Duration { .seconds(5) }
@@ -47,7 +47,7 @@ struct PublishNewYearMeals: ScheduledJob {
         else { return false }
         let children: [ChildMealsChange] = try Self.changes(by: plan.value, in: tx)
         guard told?.value.children != children || told?.value.changeVersion != changeVersion else { return false }
-        let next: NewYearMealsChanged = NewYearMealsChanged(
+        let next = NewYearMealsChanged(
             changeID: id, version: (told?.value.version ?? 0) + 1, schoolID: plan.value.schoolID,
             changeVersion: changeVersion, children: children)
         try tx.execute("update year_change set told = \(JSON(next)) where id = \(id)")
@@ -61,7 +61,7 @@ struct PublishNewYearMeals: ScheduledJob {
         guard let day = change.day else { return [] }
         let school: UUID = change.schoolID
         let pupils: [UUID] = change.newPlaces.map(\.personID).sorted()
-        let days: NewYearDays = try NewYearDays(from: day, calendar: Directory.schoolDays(of: school, in: tx))
+        let days = try NewYearDays(from: day, calendar: Directory.schoolDays(of: school, in: tx))
         var free: [UUID: [String: FreeDays]] = [:]
         let rows: [(child: UUID, meal: String, days: FreeDays)] = try tx.records(
             """
@@ -70,7 +70,7 @@ struct PublishNewYearMeals: ScheduledJob {
             """
         ) { try (child: $0["person_id"], meal: $0["meal"], days: FreeDays(row: $0)) }
         for row in rows { free[row.child, default: [:]][row.meal] = row.days }
-        let orders: MealOrders = try MealOrders(of: pupils, at: [school], on: days.lessons, in: tx)
+        let orders = try MealOrders(of: pupils, at: [school], on: days.lessons, in: tx)
         return pupils.compactMap { child in
             func meals(_ isMeant: (FreeDays) -> Bool) -> [MealKind] {
                 MealKind.allCases.filter { isMeant(free[child]?[$0.rawValue] ?? FreeDays()) }

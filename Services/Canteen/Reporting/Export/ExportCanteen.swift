@@ -93,7 +93,7 @@ struct ExportCanteen {
             meal_category c join meal_entitlement e on e.category_id = c.id
             where c.school_id = \(school) and not e.ended order by e.valid_from, e.id
             """
-        let about: String = "документы детей на льготное питание, действующие и прежние."
+        let about = "документы детей на льготное питание, действующие и прежние."
         return try ExportTable("free-meals", about: about, of: "e.person_id", columns, from: source, in: tx)
     }
 

@@ -17,7 +17,7 @@ struct BookedMonth: Sendable {
     /// The titles for the month's papers, as stored when it was closed.
     var titles: MonthRoster.Titles?
     /// Whether this is the first open month, which receives the corrections of closed months.
-    var isFirstOpen: Bool = false
+    var isFirstOpen = false
 
     var isClosed: Bool { closedOn != nil }
 

@@ -23,7 +23,7 @@ struct ClosedCompensation: Sendable {
     }
 
     /// How many days back corrections reach; documents are kept longer, so none is missing for its age.
-    static let reach: Int = 366
+    static let reach = 366
 
     let school: UUID
     let firstOpen: SheetMonth

@@ -27,9 +27,9 @@ struct CompensationCorrectionsPage: Page {
         let amountText: String
     }
 
-    static let template: String = "month/corrections"
+    static let template = "month/corrections"
     let title: String
-    let section: String = "month"
+    let section = "month"
     let school: String
     /// The first open month, on whose list corrections stand; nil while no month is closed.
     let month: String?
@@ -45,18 +45,18 @@ struct CompensationCorrectionsPage: Page {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let id: UUID = try visit.uuid("school")
-        let confirmation: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let confirmation = try await FormRenderer(for: visit, errors: errors)
         let read: CorrectionsReading = try await database.read { try CorrectionsReading(id, for: visit, in: $0) }
         let choice: CorrectCompensation.Choice = CorrectCompensation.choice
         let chosen: FormReader = confirmation.reader.flatMap { $0.has(choice.child) ? $0 : nil } ?? visit.queryReader
-        var wrong: FieldErrors = FieldErrors()
+        var wrong = FieldErrors()
         var preview: CorrectionPreview?
         do {
             if chosen.has(choice.child) || errors != nil { preview = try Self.preview(chosen, read, confirmation) }
         } catch let refused as FieldErrors {
             wrong = refused
         }
-        let form: FormRenderer = FormRenderer(
+        let form = FormRenderer(
             for: visit, typed: chosen.has(choice.days.first) ? chosen.form : nil, errors: wrong)
         let changes: [(value: ClosedCompensation.Change, title: String)] = [
             (.strike, visit.tr("Strike out days")), (.restore, visit.tr("Put the days back")),
@@ -102,7 +102,7 @@ struct CompensationCorrectionsPage: Page {
     {
         let visit: Visit = form.visit
         let children: [UUID: UUID] = Dictionary(read.children.map { ($0.id, $0.person) }) { $1 }
-        let draft: CorrectCompensation.Draft = try CorrectCompensation.Draft(
+        let draft = try CorrectCompensation.Draft(
             chosen, in: read.closed, children: children)
         guard let closed = read.closed, let child = read.children.first(where: { $0.id == draft.child }),
             !draft.decisions.isEmpty
@@ -183,7 +183,7 @@ private struct CorrectionsReading: Sendable {
         let booked: BookedMonth = try BookedMonth.of(
             id, closed?.firstOpen ?? SheetMonth(of: visit.today), in: transaction)
         let named: Set<UUID> = Set((closed?.children ?? []) + made.map(\.person))
-        let naming: MonthNaming = try MonthNaming(
+        let naming = try MonthNaming(
             booked, people: named, isOfAccounts: false, for: visit, in: transaction)
         let people: [UUID] = (closed?.children ?? []).sortedByName { naming.order(of: $0) }
         let ids: [UUID] = try CompensationList.identifiers(of: people, at: id, for: visit, in: transaction)

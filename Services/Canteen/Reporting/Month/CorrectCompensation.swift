@@ -50,7 +50,7 @@ struct CorrectCompensation {
         }
     }
 
-    static let choice: Choice = Choice()
+    static let choice = Choice()
 
     let database: Database
 
@@ -64,7 +64,7 @@ struct CorrectCompensation {
             let closed: ClosedCompensation? = try ClosedCompensation(of: school, today: visit.today, in: tx)
             let people: [UUID] = closed?.children ?? []
             let ids: [UUID] = try CompensationList.identifiers(of: people, at: school, for: visit, in: tx)
-            let draft: Draft = try Draft(chosen, in: closed, children: Dictionary(zip(ids, people)) { $1 })
+            let draft = try Draft(chosen, in: closed, children: Dictionary(zip(ids, people)) { $1 })
             // A confirmation that is sent twice has nothing left to do.
             guard let closed, !draft.decisions.isEmpty else { return false }
             guard draft.digest == seen else {

@@ -11,7 +11,7 @@ struct MealSums: Sendable, Equatable {
     /// The part paid from a subsidy on the child's account.
     var subsidy: Money = .zero
     /// The number of child-days («дето-дни») that the budget paid for (SM-4).
-    var childDays: Int = 0
+    var childDays = 0
 
     var parents: Money { cost - budget - subsidy }
 
@@ -44,7 +44,7 @@ struct FedDay: Sendable, Equatable {
     /// What each category paid, the largest amount first.
     var parts: [Part] = []
     /// Whether the child had a portion of which no category paid anything.
-    var hasPaidMeal: Bool = false
+    var hasPaidMeal = false
 
     var sums: MealSums {
         MealSums(cost: cost, budget: parts.map(\.amount).total, subsidy: subsidy, childDays: parts.reduce(0) { $0 + $1.childDays })

@@ -21,7 +21,7 @@ struct MealSales: Sendable {
             """
         ) { row in
             let lines: [[RefundedLine]] = try row["lines", as: JSON<[[RefundedLine]]>?.self]?.value ?? []
-            let sale: BudgetDay.Sale = try BudgetDay.Sale(
+            let sale = try BudgetDay.Sale(
                 id: row["id"], soldAt: row["sold_at"], portions: row["portions", as: JSON<[SoldPortions]>.self].value,
                 left: row["rest"], refunded: lines.flatMap(\.self))
             return try (FedDay.Key(person: row["person_id"], day: row["day"]), [sale])

@@ -7,7 +7,7 @@ import Postgres
 /// The pupils, classes, signers and titles in a month's reports: current for an open month, frozen for a closed one.
 struct MonthRoster: Sendable {
     struct Titles: Codable, Sendable, Equatable {
-        var school: String = ""
+        var school = ""
         var classes: [UUID: ClassName] = [:]
         var categories: [UUID: String] = [:]
         /// Whether the sheets mark a paid meal beside a free one; nil for a month that was signed without that mark.
@@ -23,7 +23,7 @@ struct MonthRoster: Sendable {
         var until: Day?
         /// The person's name; empty once the person's data is erased.
         let name: String
-        var account: String = ""
+        var account = ""
     }
 
     private(set) var titles: Titles

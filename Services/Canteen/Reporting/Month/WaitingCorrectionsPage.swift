@@ -13,9 +13,9 @@ struct WaitingCorrectionsPage: Page {
         let address: String
     }
 
-    static let template: String = "month/waiting"
+    static let template = "month/waiting"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let lines: [Line]
 
     init(for visit: Visit, _ database: Database) async throws {

@@ -12,7 +12,7 @@ struct RepeatedMealForm {
         let isSecondPortion: Input<Bool> = .tick("second")
     }
 
-    static let inputs: Fields = Fields()
+    static let inputs = Fields()
 
     let database: Database
     let outbox: Outbox

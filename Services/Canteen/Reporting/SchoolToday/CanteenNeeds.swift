@@ -7,7 +7,7 @@ import Web
 /// Canteen's lines of what a school still needs: a menu and a till.
 enum CanteenNeeds {
     /// How many days before the next meals a missing menu is named.
-    private static let daysAhead: Int = 7
+    private static let daysAhead = 7
 
     static func page(for visit: Visit, _ database: Database) async throws -> SchoolNeeds {
         try await SchoolNeeds(for: visit, database) { school, tx in

@@ -12,12 +12,12 @@ struct DrawerForm {
         private static let sums: ClosedRange<Money> = Money.zero...Money(roubles: 1_000_000)
     }
 
-    static let inputs: Fields = Fields()
+    static let inputs = Fields()
     let database: Database
 
     func count(_ visit: Visit) async throws -> Answer {
         let (float, counted) = try await visit.formReader().read(Self.inputs.float, Self.inputs.counted)
-        let count: Drawer.Count = Drawer.Count(
+        let count = Drawer.Count(
             cashier: visit.viewer.personID, float: float, counted: counted, countedAt: visit.now)
         try await database.transaction { tx in
             let school: SchoolRecord = try TillForm.place(of: visit, in: tx).school

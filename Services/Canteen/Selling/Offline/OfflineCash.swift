@@ -50,7 +50,7 @@ struct OfflineCash {
     ) throws {
         let (school, chosen) = try TillForm.place(of: visit, in: tx)
         let till: Till? = try Till.everyone(of: school.id, in: tx).first { $0.id == sold.till } ?? chosen
-        let sale: SellForCash = SellForCash(
+        let sale = SellForCash(
             saleID: sold.saleID, school: school, till: till, person: sold.buyer, basket: Basket(lines: sold.items),
             soldBy: visit.viewer.personID)
         guard try sale.repeated(in: tx) == nil else { return }

@@ -24,9 +24,9 @@ struct OfflineRoutes {
             "/canteen/till/shift", .sellAtTill, about: .anySchool, inputs: DrawerForm.inputs,
             again: { [database] in try await ShiftPage(for: $0, database, errors: $1) }
         ) { [database] in try await DrawerForm(database: database).count($0) }
-        let cash: OfflineCash = OfflineCash(database: database, outbox: outbox)
+        let cash = OfflineCash(database: database, outbox: outbox)
         book.post("/canteen/till/offline-cash-sales", .sellAtTill, about: .anySchool) { try await cash.settle($0) }
-        let undoings: OfflineUndoings = OfflineUndoings(database: database, outbox: outbox)
+        let undoings = OfflineUndoings(database: database, outbox: outbox)
         book.post("/canteen/till/offline-undoings", .sellAtTill, about: .anySchool) { try await undoings.settle($0) }
         book.open(.get, "/canteen/till-worker.js") { _ in .bytes(try OfflineSales.worker(), type: "text/javascript; charset=utf-8") }
         book.device(.get, "/canteen/tills/self/supply", presented) { try await sales.supply($0) }
@@ -98,7 +98,7 @@ struct OfflineSales {
                 buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
                 localSequence: sold.sequence, soldBy: by, secondPortions: sold.secondPortions)
             do {
-                let settle: SettleSale = SettleSale(
+                let settle = SettleSale(
                     sale: sale, prices: sold.prices, undoneBecause: sold.undoneBecause.flatMap(UndoSale.reason))
                 let settled = try await database.transaction { [outbox] in
                     try settle.run(now: visit.now, in: $0, outbox: outbox)

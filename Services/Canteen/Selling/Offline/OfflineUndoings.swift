@@ -32,7 +32,7 @@ struct OfflineUndoings {
                 results.append(.init(saleID: undone.saleID, isKept: false, wrong: visit.tr("Say why it was a mistake")))
                 continue
             }
-            let undo: UndoSale = UndoSale(saleID: undone.saleID, reason: reason, by: visit.viewer.personID)
+            let undo = UndoSale(saleID: undone.saleID, reason: reason, by: visit.viewer.personID)
             let moment: Date = min(max(undone.undoneAt, visit.now - Self.maximumDelay), visit.now)
             do {
                 let isKept: Bool = try await database.transaction { [outbox] tx in

@@ -20,7 +20,7 @@ struct SettleSale {
     var undoneBecause: String?
 
     /// For how many days after a pupil's last one a till may still know him: a move can be entered with an earlier day.
-    static let daysAfterMove: Int = 7
+    static let daysAfterMove = 7
 
     struct Settled: Sendable, Equatable {
         let sale: Sale

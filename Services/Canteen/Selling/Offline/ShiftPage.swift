@@ -75,7 +75,7 @@ extension ShiftPage {
         staff = unlessZero(sums.map(\.staff).total)
         drawer = own?.words(visit)
         isDrawerRight = own?.isRight ?? true
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         float = form.field(DrawerForm.inputs.float, own?.count?.float)
         counted = form.field(DrawerForm.inputs.counted)
         nothing = .empty(visit.tr("Nothing was sold today"), visit.tr("What you sell appears here, till by till."))

@@ -6,11 +6,11 @@ import Synchronization
 /// the till is handed what was committed, and need not read it.
 final class AwaitedSale: Sendable {
     private struct Place {
-        var waiters: Int = 0
+        var waiters = 0
         var completed: Sale?
     }
 
-    private static let places: Mutex<[UUID: Place]> = Mutex([:])
+    private static let places = Mutex<[UUID: Place]>([:])
 
     private let id: UUID
 

@@ -6,7 +6,7 @@ import Postgres
 /// A sale that its cashier can still take back, paid from an account or in cash.
 struct RecentSale: Sendable, Equatable {
     /// How many the cashier's page lists.
-    static let maximumListed: Int = 60
+    static let maximumListed = 60
 
     let id: UUID
     let person: UUID?

@@ -10,7 +10,7 @@ import Postgres
 /// accountant decides. The sale that stays is the one that the budget and subsidies paid most of, or else the first.
 struct RepeatedMeal: Sendable, Equatable {
     /// The reason stored with the sale; in Russian, since families read it and the accounts are kept in Russian.
-    static let reason: String = "продано дважды"
+    static let reason = "продано дважды"
 
     /// The sale that is one too many.
     let sale: Sale
@@ -109,7 +109,7 @@ struct RepeatedMeal: Sendable, Equatable {
                 decided_by = excluded.decided_by, decided_at = excluded.decided_at
             """)
         guard !isSecondPortion else { return true }
-        let anew: SellAnew = SellAnew(
+        let anew = SellAnew(
             sale: found.sale, without: meal, reason: reason, note: "two tills sold the same meal")
         return try anew.run(in: transaction, outbox: outbox).isDone
     }

@@ -33,7 +33,7 @@ struct TillForm {
         let person: UUID? = form[BuyerInputs.person]
         let buyer = person.map { SellGoods.Buyer.person($0) } ?? (CardHolder.isNumber(card) ? .card(card) : nil)
         guard let buyer, let sale = form[Self.sale] else { throw Problem.badRequest }
-        var shown: TillPage.Shown = TillPage.Shown(card: card, person: person, typed: form.form)
+        var shown = TillPage.Shown(card: card, person: person, typed: form.form)
         // Or the buyer might pay twice, in cash and from his account.
         guard form[Self.given] == nil else {
             shown.refused = visit.tr("Cash is typed in: press «In cash», or clear it to pay from the account.")
@@ -51,11 +51,11 @@ struct TillForm {
             let school: SchoolRecord = try Self.place(of: visit, in: tx).school
             return try ScannedMeal.of(card: card, meal, at: school.id, on: school.zone.day(of: visit.now), in: tx)
         }
-        var shown: TillPage.Shown = TillPage.Shown(card: card)
+        var shown = TillPage.Shown(card: card)
         switch scanned {
         case .sell(let person, let item):
             shown = TillPage.Shown(card: card, person: person, proposed: item)
-            let basket: Basket = Basket(lines: [Basket.Line(item: item, quantity: 1)])
+            let basket = Basket(lines: [Basket.Line(item: item, quantity: 1)])
             return try await charge(sale, to: .person(person), basket, [], shown, visit)
         case .hasDiet(let person, let item):
             shown = TillPage.Shown(card: card, person: person, proposed: item)
@@ -78,7 +78,7 @@ struct TillForm {
         let person: UUID? = form[BuyerInputs.person]
         let confirmed: Set<MealKind> = Self.confirmed(in: form) ?? []
         let basket: Basket = Self.basket(in: form)
-        var shown: TillPage.Shown = TillPage.Shown(card: "", person: person, isGuest: person == nil, typed: form.form)
+        var shown = TillPage.Shown(card: "", person: person, isGuest: person == nil, typed: form.form)
         do {
             let given: Money? = try form.read(Self.given)
             let sale: CashSale = try await database.transaction { [outbox] tx in
@@ -105,7 +105,7 @@ struct TillForm {
     /// A recent sale was a mistake: it is taken back, and says why.
     func undo(_ visit: Visit) async throws -> Answer {
         let form: FormReader = try await visit.formReader()
-        let undo: UndoSale = UndoSale(
+        let undo = UndoSale(
             saleID: try visit.uuid("sale"), reason: form[Self.reason] ?? "", by: visit.viewer.personID)
         guard !undo.reason.isEmpty else { throw Problem(.unprocessableContent, "Say why it was a mistake") }
         let cash: Money?
@@ -140,7 +140,7 @@ struct TillForm {
                 guard try !CashSale.exists(sale, in: tx) else { throw SellGoods.Refused.differs }
                 return try Self.place(of: visit, in: tx)
             }
-            let sell: SellGoods = SellGoods(
+            let sell = SellGoods(
                 saleID: sale, school: school.id, till: till, buyer: buyer, basket: basket, kind: .personal, soldAt: nil,
                 localSequence: nil, soldBy: visit.viewer.personID, secondPortions: confirmed)
             let ended: Sale = try await SellAndWait(database: database, outbox: outbox).run(sell, now: visit.now)

@@ -17,7 +17,7 @@ struct UndoSale {
     }
 
     static let longest: TimeInterval = 3600
-    static let maximumReasonLength: Int = 80
+    static let maximumReasonLength = 80
 
     static var problem: Problem {
         Problem(

@@ -34,8 +34,8 @@ extension TillsPage {
     init(for visit: Visit, school: UUID?, _ database: Database, key: String? = nil, errors: FieldErrors? = nil)
         async throws
     {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let fresh: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let fresh = FormRenderer(for: visit, typed: nil)
         let refused: UUID? = errors == nil ? nil : try? visit.uuid("till")
         let (all, chosen, tills) = try await database.read { tx in
             let all: [SchoolRecord] = try Directory.schools(of: visit.viewer, .manageDevices, in: tx)

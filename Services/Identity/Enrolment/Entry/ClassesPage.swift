@@ -73,7 +73,7 @@ struct LeaversPage: Page {
     let school: String
     let refusal: String?
     /// Whether the reader keeps the school's people; a head admits a leaver again by an order.
-    var mayTakeBack: Bool = true
+    var mayTakeBack = true
     let people: [Person]
     let isEmpty: Bool
     let empty: StateBlock

@@ -166,7 +166,7 @@ struct EntryRoutes: Sendable {
             return (school, leavers, kept.contains(id))
         }
         guard let (school, leavers, isKeeper) = found else { throw Problem.notFound }
-        var page: LeaversPage = LeaversPage(visit, school: (id, school), leavers, refusal: refusal)
+        var page = LeaversPage(visit, school: (id, school), leavers, refusal: refusal)
         page.mayTakeBack = isKeeper
         return page
     }

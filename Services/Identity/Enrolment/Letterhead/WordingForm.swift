@@ -33,10 +33,10 @@ struct WordingInputs: Inputs {
 
 /// Stores a school's letterhead and wording. Papers that exist keep theirs.
 enum WordingForm {
-    static let inputs: WordingInputs = WordingInputs()
+    static let inputs = WordingInputs()
 
     static func add(to book: inout RouteBook, _ database: Database) {
-        let path: String = "/identity/schools/{school}/letterhead"
+        let path = "/identity/schools/{school}/letterhead"
         let school: RouteSubject = .school(parameter: "school")
         book.page(path, .keepOrders, about: school, inputs: Input.saved) { try await WordingPage(for: $0, database) }
         book.form(
@@ -48,7 +48,7 @@ enum WordingForm {
     private static func save(_ visit: Visit, _ database: Database) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let reader: FormReader = try await visit.formReader()
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         var texts: [String: String] = [:]
         for part in Wording.Part.allCases {
             let text: String = reader.read(inputs[part], noting: &errors) ?? ""

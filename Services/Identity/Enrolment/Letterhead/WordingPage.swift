@@ -16,9 +16,9 @@ struct WordingPage: Page {
     let sentences: [Field]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (school, stored) = try await database.read { tx -> (SchoolOfOrders, Wording?) in
-            let school: SchoolOfOrders = try SchoolOfOrders(visit, in: tx)
+            let school = try SchoolOfOrders(visit, in: tx)
             return (school, try Wording.of(school.id, in: tx))
         }
         let wording: Wording = stored ?? Wording()

@@ -25,7 +25,7 @@ struct CancelLines: Sendable {
     let lines: [UUID]
     let now: Date
     /// Whether the pupils stay where they are, because only the document was wrong; the lines await a new number.
-    var keepsPlaces: Bool = false
+    var keepsPlaces = false
 
     /// - Returns: the lines whose movement stays, because it was asked for or the pupil has moved again since.
     func run(_ touched: inout TouchedPeople, _ outbox: Outbox, in tx: borrowing Transaction) throws -> [OrderLine] {

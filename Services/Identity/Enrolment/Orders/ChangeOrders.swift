@@ -11,7 +11,7 @@ struct ChangeOrders: Sendable {
     let now: Date
     let today: Day
     /// Whether lines may be added to an order of another kind.
-    var mayJoin: Bool = false
+    var mayJoin = false
 
     /// Gives waiting lines their order. Those that have got one meanwhile keep it.
     ///

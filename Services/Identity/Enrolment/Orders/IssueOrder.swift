@@ -14,14 +14,14 @@ struct IssueOrder: Sendable {
     var reason: LeavingReason?
     var elsewhere: String?
     var council: SignedPaper?
-    var isConditional: Bool = false
+    var isConditional = false
     /// The order's number and date; nil if not known yet, and the lines then wait for a number.
     var paper: SignedPaper?
     let by: UUID
     let now: Date
     let today: Day
     /// Whether the lines may be added to an existing order of another kind.
-    var mayJoin: Bool = false
+    var mayJoin = false
 
     /// - Returns: its lines. An order that is sent again finds them and changes nothing.
     /// - Throws: ``OrderRefused``, or ``RefusedAbout`` one of its pupils.

@@ -39,7 +39,7 @@ struct ListedLine: Sendable {
             """
         ) { row in
             let name: PersonName = try row.name()
-            let present: PersonName = try PersonName(
+            let present = try PersonName(
                 surname: row["present_surname"], given: row["present_given"], patronymic: row["present_patronymic"])
             return try ListedLine(
                 line: OrderLine(row: row), name: name, presentName: present == name ? nil : present,

@@ -37,13 +37,13 @@ struct OrderLine: Sendable, Equatable {
     /// The school year that a promotion, repeating or graduation concludes.
     var year: Int?
     var council: SignedPaper?
-    var isConditional: Bool = false
+    var isConditional = false
     /// The ID of the change of year that owns this line and alone carries it out or cancels it.
     var changeID: UUID?
     /// The line's order; nil while the line waits for an order number.
     var orderID: UUID?
     /// Whether the line is one half of a transfer between two schools.
-    var isTransfer: Bool = false
+    var isTransfer = false
     var state: State = .ahead
     /// When the line was carried out, which orders the movements of one day; set by the database.
     var doneAt: Date?

@@ -15,7 +15,7 @@ struct PupilPlace: Sendable, Equatable {
     var hasLeft: Bool
     /// The pupil's earlier stays in classes, oldest first.
     var past: [PastClass] = []
-    var isErased: Bool = false
+    var isErased = false
 
     /// The day of the pupil's last movement; no new movement can take effect before it.
     var lastMovement: Day? { [since, past.last.map { $0.until + 1 }].compactMap(\.self).max() }

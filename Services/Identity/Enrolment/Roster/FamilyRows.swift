@@ -87,7 +87,7 @@ struct FamilyRows {
                 let cells = AdultColumns.Field.allCases.map { row[adult.key($0)] }.filter { NamedPhones($0) == nil }
                 return account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("No adult's name stands beside this."))
             }
-            let owner: NamedPhones.Owner = NamedPhones.Owner(relation: adult.relation(in: row), gender: person.gender)
+            let owner = NamedPhones.Owner(relation: adult.relation(in: row), gender: person.gender)
             let contact = try RosterContact(
                 row, phone: adult.key(.phone), email: adult.key(.email), of: owner, orIn: Self.phoneColumns)
             var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)

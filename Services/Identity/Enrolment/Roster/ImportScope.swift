@@ -12,7 +12,7 @@ struct ImportScope: Sendable {
     /// Whether pupils whom the list has under other numbers than before are the same ones.
     var renumbers = false
     /// Whether parents are taken whom ``DoubtfulParents`` would hold back.
-    var trustsNumbers: Bool = false
+    var trustsNumbers = false
 
     /// What is known of the school, read once for each transaction.
     struct Known {

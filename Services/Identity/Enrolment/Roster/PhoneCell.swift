@@ -38,7 +38,7 @@ extension CellAccount {
                 if let named = NamedPhones(row[key]) {
                     let given: [String] = (byLine[row.line] ?? []).compactMap(\.content.contact.phone)
                     let left: [String] = named.phones.map(\.number.text).filter { !given.contains($0) }
-                    let unowned: Sentence = Sentence(
+                    let unowned = Sentence(
                         "The row has no adult whom this number is said of, or who lacks one.")
                     skip(table.place(ofLine: row.line), cells: left.map(PhoneNumber.spaced), why: unowned)
                     if left.count < named.phones.count {

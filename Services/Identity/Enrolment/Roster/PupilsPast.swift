@@ -13,9 +13,9 @@ struct PupilsPast {
         var guesses: [Sentence] = []
     }
 
-    private static let fromChange: String =
+    private static let fromChange =
         "Who was admitted before the change of year and is entered after it counts from its day, %@."
-    private static let recordsStand: String =
+    private static let recordsStand =
         "Pupils who keep the day of admission that the school's records have, and not the list's: %@ (%@)."
 
     let school: UUID
@@ -25,7 +25,7 @@ struct PupilsPast {
     func admit(in tx: borrowing Transaction) throws -> Outcome {
         let ids: [UUID] = pupils.filter { $0.value.admittedOn != nil }.keys.sorted()
         guard !ids.isEmpty else { return Outcome() }
-        var outcome: Outcome = Outcome()
+        var outcome = Outcome()
         var days: [Day] = []
         var kept: [String] = []
         for stay in try FirstStay.of(ids, at: school, in: tx) {

@@ -40,8 +40,8 @@ extension CellAccount {
     mutating func notePast(of pupils: ArraySlice<Roster.Line<PupilLine>>, in table: Table) {
         guard table.places["admitted_on"] != nil || table.places["address"] != nil else { return }
         let lines: [Int: PupilLine] = Dictionary(pupils.map { ($0.number, $0.content) }) { first, _ in first }
-        let noDay: Sentence = Sentence("This is no day of admission that has passed. The pupil is taken without it.")
-        let noAddress: Sentence = Sentence("This is no home address, or too long a one. The pupil is taken without it.")
+        let noDay = Sentence("This is no day of admission that has passed. The pupil is taken without it.")
+        let noAddress = Sentence("This is no home address, or too long a one. The pupil is taken without it.")
         for row in table.rows {
             guard let line = lines[row.line] else { continue }
             if line.admittedOn == nil { skip(table.place(ofLine: row.line), cells: [row["admitted_on"]], why: noDay) }

@@ -129,7 +129,7 @@ struct WhoIsMeant: Sendable {
     // MARK: Guardians
 
     /// A page that finds this refusal in the report asks for the child's birth date.
-    static let noSuchPupil: String =
+    static let noSuchPupil =
         "there is no pupil %@: check the name, or bring the child first, in a list with birth dates"
 
     /// - Parameter pupils: the lines that have entered children, with their numbers.

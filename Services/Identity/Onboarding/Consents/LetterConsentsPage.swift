@@ -48,11 +48,11 @@ struct LetterConsentsPage: Page {
         let address: String
     }
 
-    static let template: String = "consents/letters"
+    static let template = "consents/letters"
     static let saved: Input<Bool> = Input.tick("saved", value: "1")
 
     let title: String
-    let section: String = "letters"
+    let section = "letters"
     let notice: String?
     let rows: [Row]
 

@@ -71,7 +71,7 @@ struct BookList {
         let file: FileNumber
         var entry: BookEntry?
         var address: String?
-        var isProvisional: Bool = false
+        var isProvisional = false
     }
 
     private struct Refused: Error {
@@ -90,7 +90,7 @@ struct BookList {
         let reserved = Set(unowned.map { FileNumber(letter: $0, number: $1) })
         var bad: [ListOutcome.BadRow] = table.damage.map { .init(line: $0.line, why: $0.why) }
         let taken = Self.read(table, entries, refusing: &bad)
-        var unchanged: Int = 0
+        var unchanged = 0
         var strangers: [String] = []
         let claimed = Set(taken.compactMap(\.file))
         let renumbered = Set(taken.filter { $0.file != nil }.compactMap(\.entry?.personID))

@@ -9,8 +9,8 @@ import Service
 ///
 /// Whoever gives a row of the book to another pupil clears its `told_version`.
 struct PublishPersonalFiles: ScheduledJob {
-    static let name: String = "personal files told"
-    private static let portion: Int = 500
+    static let name = "personal files told"
+    private static let portion = 500
     private static let fileID: SQL = "md5(school_id::text || person_id::text)::uuid"
     private static let columns: SQL = "\(fileID), told_version, school_id, person_id, letter || '-' || number"
 
@@ -19,7 +19,7 @@ struct PublishPersonalFiles: ScheduledJob {
     var pause: Duration { .seconds(20) }
 
     func round(at _: Date) async throws -> Int {
-        var total: Int = 0
+        var total = 0
         while true {
             let told: Int = try await database.transaction { tx in
                 let files: [PersonalFileChanged] = try Self.files(

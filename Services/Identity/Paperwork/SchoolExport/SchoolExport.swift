@@ -30,7 +30,7 @@ struct SchoolExport: Sendable {
     func files(in tx: borrowing Transaction) throws -> [(String, Data)] {
         let classes = try ListedClass.of(school, in: tx).map { [$0.name.compact] }
         let book = try BookEntry.all(of: school, in: tx).map { $0.cells(visit).map(Self.text) }
-        let records: SchoolRecords = SchoolRecords(school: school, zone: try Directory.zone(of: school, in: tx))
+        let records = SchoolRecords(school: school, zone: try Directory.zone(of: school, in: tx))
         let owners: ExportTable = try records.owners(in: tx)
         let papers: [ExportTable] = try records.papers(in: tx)
         let withNumbers: [ExportTable] = try [

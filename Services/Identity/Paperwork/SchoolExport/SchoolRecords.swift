@@ -31,7 +31,7 @@ struct SchoolRecords {
             join person p on p.id = own.person_id left join \(SQL.classes(of: school)) k on k.id = own.class_id
             order by own.is_pupil desc, \(SQL.nameOrder(of: "p")), p.id
             """
-        let about: String = """
+        let about = """
             чьи счета в выгрузке бухгалтера. Счёт ученика ищите там по номеру, счёт сотрудника — по коду человека.
             """
         return try ExportTable("account-owners", about: about, columns, from: source, in: tx)
@@ -53,7 +53,7 @@ struct SchoolRecords {
             where u.school_id = \(school) and (t.school_id is null or t.school_id = \(school))
             order by \(SQL.nameOrder(of: "p")), p.id, t.purpose, c.at, c.id
             """
-        let about: String = "все решения о согласиях учеников. По каждому виду согласия действует последнее."
+        let about = "все решения о согласиях учеников. По каждому виду согласия действует последнее."
         return try ExportTable("consents", about: about, Self.ofPupil(columns), from: source, in: tx)
     }
 
@@ -76,7 +76,7 @@ struct SchoolRecords {
             \(Self.pupils) join contract c on c.child_id = p.id join person signer on signer.id = c.guardian_id
             where u.school_id = \(school) order by \(SQL.nameOrder(of: "p")), p.id, c.entered_at
             """
-        let about: String = "договоры с родителями об оплате услуг в школе."
+        let about = "договоры с родителями об оплате услуг в школе."
         return try ExportTable("contracts", about: about, Self.ofPupil(columns), from: source, in: tx)
     }
 
@@ -86,7 +86,7 @@ struct SchoolRecords {
             class k join past_class c on c.class_id = k.id join person p on p.id = c.person_id
             where k.school_id = \(school) order by \(SQL.nameOrder(of: "p")), p.id, c.until_on
             """
-        let about: String = "прежние классы всех, кто учился в школе."
+        let about = "прежние классы всех, кто учился в школе."
         return try ExportTable("past-classes", about: about, Self.ofPupil(columns), from: source, in: tx)
     }
 
@@ -96,7 +96,7 @@ struct SchoolRecords {
             study_certificate c join person p on p.id = c.person_id
             where c.school_id = \(school) order by c.year, c.number
             """
-        let about: String = "выданные справки об обучении."
+        let about = "выданные справки об обучении."
         return try ExportTable("study-certificates", about: about, Self.ofPupil(columns), from: source, in: tx)
     }
 

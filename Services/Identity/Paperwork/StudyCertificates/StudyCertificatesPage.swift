@@ -7,7 +7,7 @@ import Web
 struct StudyCertificatesPage: FormPage {
     static let template = "study-certificates/index"
     static let search = Input.line("q", .tr("Pupil's surname"), maximumLength: 100).assisted(type: "search").or("")
-    private static let limit: Int = 30
+    private static let limit = 30
 
     struct Pupil: Encodable, Sendable {
         let id: UUID
@@ -43,7 +43,7 @@ struct StudyCertificatesPage: FormPage {
 
     init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
         let visit: Visit = form.visit
-        let school: SchoolOfOrders = try SchoolOfOrders(visit, in: tx)
+        let school = try SchoolOfOrders(visit, in: tx)
         let text: String = visit.query(Self.search) ?? ""
         let year: Int = visit.query(OrdersPage.year) ?? visit.today.year
         title = visit.tr("Certificates of study")

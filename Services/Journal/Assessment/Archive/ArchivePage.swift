@@ -36,7 +36,7 @@ struct ArchivePage: Page {
 
     static let template = "archive/school"
     let title: String
-    let section: String = "periods"
+    let section = "periods"
     private(set) var period: String?
     /// Links to the archive's years; nil with fewer than two years.
     private(set) var years: LinkRow?
@@ -45,7 +45,7 @@ struct ArchivePage: Page {
     let alarm: String?
     private(set) var state: String?
     private(set) var progress: ArchiveProgress?
-    private(set) var progressAddress: String = ""
+    private(set) var progressAddress = ""
     /// The classes whose journals have gaps; empty once archiving is requested.
     private(set) var gaps: [Gaps] = []
     private(set) var storing: Confirmation?

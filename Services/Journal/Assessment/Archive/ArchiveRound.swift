@@ -16,7 +16,7 @@ package struct ArchiveRound: ScheduledJob {
     package var pause: Duration = .seconds(5)
     package var itemRetryDelay: Duration { .seconds(90) }
     /// Corrections that follow each other within so many seconds make one edition.
-    var quietSeconds: Int = 30
+    var quietSeconds = 30
 
     package init(
         context: JobContext, pages: Pages, pause: Duration = .seconds(5), quietSeconds: Int = 30

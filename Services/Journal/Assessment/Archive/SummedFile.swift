@@ -7,7 +7,7 @@ package struct SummedFile {
     /// The file's name in the ZIP.
     let name: String
     private let zip: ZipWriter
-    private var hash: SHA256 = SHA256()
+    private var hash = SHA256()
 
     init(_ name: String, _ beginning: Data, in zip: ZipWriter) throws {
         self.name = try zip.add(name, beginning)

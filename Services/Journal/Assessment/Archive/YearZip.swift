@@ -21,7 +21,7 @@ struct YearZip: Sendable {
             var summaries: [File] = []
         }
 
-        static let template: String = "archive/index"
+        static let template = "archive/index"
         let school: String
         let period: String
         let made: String

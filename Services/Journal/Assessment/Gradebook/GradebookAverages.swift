@@ -36,7 +36,7 @@ struct GradebookAverages: Sendable {
                     let tenths: Int = (lesson.works[place] ?? lesson.work).tenths
                     for given in mark.given {
                         guard let number = WorkMark.number(of: given.value) else { continue }
-                        let position: Position = Position(
+                        let position = Position(
                             day: lesson.day, number: lesson.number, place: place, part: given.part,
                             attempt: given.attempt)
                         placed[pupil, default: []].append((position, Average.Addend(number: number, tenths: tenths)))
@@ -49,7 +49,7 @@ struct GradebookAverages: Sendable {
         for mark in others.values.joined() {
             if let owed = mark.owed, owed.homework == nil { owing.insert(mark.personID) }
             guard let addend = mark.addend else { continue }
-            let position: Position = Position(
+            let position = Position(
                 day: mark.day, number: mark.number, place: mark.place, part: mark.part, attempt: mark.attempt)
             placed[mark.personID, default: []].append((position, addend))
         }

@@ -9,8 +9,8 @@ package struct Average: Sendable, Equatable {
         let number: Int
         let tenths: Int
         /// How many attempts share the weight, and which of them this is.
-        var sharers: Int = 1
-        var attempt: Int = 1
+        var sharers = 1
+        var attempt = 1
     }
 
     /// The sum of each mark times its weight in tenths; this and `weights` are scaled by ``unit``.
@@ -102,7 +102,7 @@ extension Average {
     }
 
     static func explanation(of addends: [Addend], _ language: Language, by rules: AssessmentRules) -> String? {
-        let average: Average = Average(of: addends, by: rules)
+        let average = Average(of: addends, by: rules)
         guard let result = average.text(language) else { return nil }
         let counted: [Addend] = addends.filter { $0.tenths > 0 }
         if counted.count == 1 { return "\(counted[0].number)" }

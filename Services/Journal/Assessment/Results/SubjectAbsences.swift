@@ -8,8 +8,8 @@ import Postgres
 /// Both figures follow the pupil: on each day the recorded lessons of that day's class and group count.
 struct SubjectAbsences {
     struct Share: Sendable, Equatable {
-        var missed: Int = 0
-        var held: Int = 0
+        var missed = 0
+        var held = 0
     }
 
     private struct Hour: Hashable {

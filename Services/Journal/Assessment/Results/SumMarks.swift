@@ -9,9 +9,9 @@ import Service
 /// Triggers note in `stale_mark_sum` the days whose sums no longer hold. Until this round has taken a note,
 /// ``MarkSums`` counts those days from the marks: a late round makes reports slower, never wrong.
 package struct SumMarks: ScheduledJob {
-    package static let name: String = "sums of marks"
+    package static let name = "sums of marks"
     /// How many pupils one transaction takes.
-    private static let portion: Int = 30
+    private static let portion = 30
 
     package let context: JobContext
     package let pause: Duration = .seconds(10)
@@ -22,7 +22,7 @@ package struct SumMarks: ScheduledJob {
     package func round(at _: Date) async throws -> Int {
         let due: SQL = "select distinct person_id from stale_mark_sum"
         return try await Round.together("pupil", due: due, in: database) { pupils in
-            var count: Int = 0
+            var count = 0
             while true {
                 try Task.checkCancellation()
                 let taken: Int = try await database.transaction { try Self.sumNext(of: pupils, in: $0) }

@@ -10,9 +10,9 @@ import Service
 ///
 /// A class is looked at when its averages have changed, and every morning.
 package struct WarnOfTermRisks: ScheduledJob {
-    package static let name: String = "periods at risk"
+    package static let name = "periods at risk"
     /// With fewer days left of a period a warning comes too late.
-    private static let fewestDays: Int = 3
+    private static let fewestDays = 3
     /// A risk that ends this soon was a slip of the pen: it does not use up the period's one warning.
     private static let slip: TimeInterval = 3600
     private static let morning: TimeOfDay = TimeOfDay.midnight.adding(minutes: 9 * 60)

@@ -115,7 +115,7 @@ struct DiaryReading: Sendable {
         }
         // Two former classes may have had a lesson together.
         return Dictionary(grouping: marked, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
-            let id: String = "l-\(lesson.id.text)"
+            let id = "l-\(lesson.id.text)"
             let history: String = MarkStory.address(of: child.id, lesson: lesson.id)
             let marks: [DiaryPage.Mark] = cells[lesson.id].map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []
             return DiaryPage.Row(

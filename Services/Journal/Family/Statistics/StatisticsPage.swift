@@ -18,7 +18,7 @@ struct StatisticsPage: Page {
         /// The address of the page that lists the counted items.
         let address: String?
         /// False for a figure that means nothing in the child's grade. Programs get it all the same, at its place.
-        var isShown: Bool = true
+        var isShown = true
     }
 
     static let template = "statistics/show"

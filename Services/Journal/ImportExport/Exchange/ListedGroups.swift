@@ -96,7 +96,7 @@ struct ListedGroups {
             let isTeacher = row["role"] == GroupList.teacher || row["role"].isEmpty && teachersByCode[row["number"]] != nil
             // A slip in a number must not open a gradebook to another teacher.
             guard !isTeacher || !(row["role"] + row["name"]).isEmpty else {
-                let why: Sentence = Sentence(
+                let why = Sentence(
                     "This is a teacher's number. To appoint the teacher, write «учитель» or the name beside it.")
                 refuse([row.line], why, subject: row["number"])
                 continue

@@ -38,7 +38,7 @@ struct YearRecords {
             where o.person_id = any(\(pupils)) and l.class_id = any(\(year.places)) and \(isInYear("l.day"))
             order by l.day, l.number, o.place
             """
-        let about: String = "«точки»: работы, за которые ученик ещё должен получить оценку."
+        let about = "«точки»: работы, за которые ученик ещё должен получить оценку."
         return try ExportTable("owed-marks", about: about, of: "o.person_id", columns, from: source, in: tx)
     }
 
@@ -58,7 +58,7 @@ struct YearRecords {
                 and (r.value in ('2', '1', 'н/а', 'незач') or coalesce(one.day, two.day) is not null)
             order by r.year, r.subject
             """
-        let about: String = """
+        let about = """
             академические задолженности этого и прежних лет с их пересдачами. Срок и дни болезни — если их внесла школа.
             """
         return try ExportTable("debts", about: about, of: "r.person_id", columns, from: source, in: tx)
@@ -70,7 +70,7 @@ struct YearRecords {
             .text("Оценки", "array_to_string(marks, ' ')"),
         ]
         let source: SQL = "earlier_mark where person_id = any(\(pupils)) and \(isInYear("day")) order by subject, day"
-        let about: String = "оценки, с которыми ученик пришёл из другой школы."
+        let about = "оценки, с которыми ученик пришёл из другой школы."
         return try ExportTable("earlier-marks", about: about, of: "person_id", columns, from: source, in: tx)
     }
 
@@ -148,7 +148,7 @@ struct YearRecords {
             left join achievement_result r on r.achievement_id = a.id
             where s.school_id = \(school) and \(isInYear("a.day")) order by a.day, a.id, r.number
             """
-        let about: String = "портфолио за этот год, по строке на этап, без приложенных файлов."
+        let about = "портфолио за этот год, по строке на этап, без приложенных файлов."
         return try ExportTable("achievements", about: about, of: "a.person_id", columns, from: source, in: tx)
     }
 
@@ -168,7 +168,7 @@ struct YearRecords {
                 and g.starts_on <= \(year.days.upperBound) and g.ends_on >= \(year.days.lowerBound)
             where p.organisation_id = \(school) order by p.title, p.id, g.title
             """
-        let about: String = "программы дополнительного образования с группами этого года."
+        let about = "программы дополнительного образования с группами этого года."
         return try ExportTable("programmes", about: about, columns, from: source, in: tx)
     }
 
@@ -188,7 +188,7 @@ struct YearRecords {
                 and c.ends_on >= \(year.days.lowerBound)
             order by p.title, g.title, \(SQL.nameOrder(text: "c.full_name")), c.id
             """
-        let about: String = "договоры дополнительного образования, в том числе с учениками других школ."
+        let about = "договоры дополнительного образования, в том числе с учениками других школ."
         return try ExportTable("study-contracts", about: about, columns, from: source, in: tx)
     }
 }

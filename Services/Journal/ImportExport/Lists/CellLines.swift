@@ -172,7 +172,7 @@ struct CellLines {
             let old: String = CellMarks.shown(value, shown)
             guard let new = listed[id], new.value != old else { continue }
             let number: String = try Directory.child(new.pupil, in: tx)?.rosterNumber ?? ""
-            let place: String = "\(number), \(new.subject), \(new.lesson.day)"
+            let place = "\(number), \(new.subject), \(new.lesson.day)"
             account.guess(Self.replacement(at: place, of: old, by: teacher, with: new.value))
         }
     }

@@ -22,7 +22,7 @@ package struct ImportResults {
         let zone = try Directory.zone(of: school, in: transaction)
         let rules = try AssessmentRules.of(school: school, in: transaction)
         let today = zone.day(of: now)
-        var results: ListedResults = ListedResults(calendar: calendar, today: today)
+        var results = ListedResults(calendar: calendar, today: today)
         for row in table.rows {
             guard let year = Int(row["year"]), (1990...today.year).contains(year), let grade = Int(row["grade"]), (1...12).contains(grade)
             else {
@@ -69,7 +69,7 @@ package struct ImportResults {
             for old in stored {
                 guard let new = cells[old.personID]?.value, new != old.value else { continue }
                 let number: String = try Directory.child(old.personID, in: tx)?.rosterNumber ?? ""
-                let place: String = "\(number), \(batch.subject), \(results.title(of: batch))"
+                let place = "\(number), \(batch.subject), \(results.title(of: batch))"
                 account.guess(CellLines.replacement(at: place, of: old.value, by: old.by, with: new))
             }
         }

@@ -56,7 +56,7 @@ extension SchoolStays {
 extension ListedPupil {
     /// Returns by their numbers the school's pupils who have left, each with his last class.
     static func leavers(of school: UUID, in tx: borrowing Transaction) throws -> [String: ListedPupil] {
-        let stays: SchoolStays = try SchoolStays(ofSchool: school, in: tx)
+        let stays = try SchoolStays(ofSchool: school, in: tx)
         let gone: [UUID] = stays.byPupil.filter { $0.value.last?.until != nil }.keys.sorted()
         var found: [String: ListedPupil] = [:]
         for child in try Directory.children(gone, in: tx) where child.schoolID == school {

@@ -63,7 +63,7 @@ struct WriteLessons {
     let lessons: [Lesson]
     let time: ListedTime
     /// Whether marks and attendances that are stored already stay, even those that a teacher writes meanwhile.
-    var onlyAdds: Bool = false
+    var onlyAdds = false
 
     /// How many lessons are written by one batch of SQL statements.
     private static let batchSize = 2000

@@ -28,7 +28,7 @@ struct LessonNeeds {
                 """, as: [UUID].self, Bool.self)
             guard let (classes, hasProgrammes) = found, !classes.isEmpty || !hasProgrammes else { return [] }
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.id, in: tx)
-            let needs: LessonNeeds = LessonNeeds(timetable: timetable, classes: classes, visit: visit)
+            let needs = LessonNeeds(timetable: timetable, classes: classes, visit: visit)
             return [
                 (.year, needs.year), (.bells, needs.bells), (.timetable, needs.week),
                 (.groups, try needs.groups(in: tx)),

@@ -9,10 +9,10 @@ import Web
 struct PlacementPage: Page {
     /// The one pupil to show, such as a newcomer.
     static let pupil: Input<UUID> = Input.identifier("pupil")
-    static let template: String = "groups/placement"
+    static let template = "groups/placement"
 
     let title: String
-    let section: String = "groups"
+    let section = "groups"
     let saved: String?
     let empty: EmptySubgroups?
     let pupils: [GroupChoice]
@@ -21,7 +21,7 @@ struct PlacementPage: Page {
     init(for visit: Visit, _ database: Database) async throws {
         let school: UUID = try visit.uuid("school")
         let only: UUID? = visit.query(Self.pupil)
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: nil)
+        let form = try await FormRenderer(for: visit, errors: nil)
         let (unplaced, mayManage) = try await database.read { tx in
             let unplaced = try UnplacedPupils(
                 SchoolTimetable.of(school: school, in: tx), only: only, today: visit.today, in: tx)

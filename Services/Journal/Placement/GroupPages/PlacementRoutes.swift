@@ -16,7 +16,7 @@ struct PlacementRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let school: RouteSubject = .school(parameter: "school")
-        let path: String = "/journal/schools/{school}/placement"
+        let path = "/journal/schools/{school}/placement"
         book.page(path, .keepOrders, about: school, inputs: PlacementPage.pupil.and(Input.saved)) {
             try await PlacementPage(for: $0, database)
         }

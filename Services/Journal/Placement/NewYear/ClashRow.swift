@@ -6,7 +6,7 @@ import Web
 /// Two lessons of the new year's week that need one teacher or room, with the page on which that is mended.
 struct ClashRow: Encodable, Sendable, Equatable {
     /// How many a page names.
-    static let maximumShown: Int = 30
+    static let maximumShown = 30
 
     /// When, and who or what is taken twice: `вторник, урок 3: А. П. Ветрова`.
     let title: String

@@ -47,7 +47,7 @@ struct NewYearGaps: Sendable {
         waiting = pupils.keys.count { !taken.contains($0) && weeks[$0]?.contains(where: \.teachers.isEmpty) ?? true }
         untaught = Dictionary(grouping: bare, by: \.group).values.reduce(0) { $0 + Set($1.map(\.subject)).count }
         withoutWeek = pupils.count - weeks.count
-        let full: FullWeek = FullWeek(after: ending, before: day, snapshot)
+        let full = FullWeek(after: ending, before: day, snapshot)
         withShortWeek = weeks.count { !full.isReached(by: $0.value, of: $0.key) }
         isAnyTaught = !weeks.isEmpty
         clashes = PlannedWeek(entered: lines, timetable, classes: timetable.classes(of:)).clashes.count

@@ -141,7 +141,7 @@ struct NewYearProposal: Sendable {
         let lines = snapshot.lines.filter { ($0.until ?? firstDay) >= firstDay }
         let taken = try tx.rows(
             "select class_id, without_groups from new_class where change_id = \(change.id)", as: UUID.self, Bool.self)
-        let full: FullWeek = FullWeek(after: change.year, before: day, snapshot)
+        let full = FullWeek(after: change.year, before: day, snapshot)
         classes = records.compactMap { record in
             guard let own = pupils[record.id], !own.isEmpty else { return nil }
             let sources = last.sources(of: own.map(\.id)).compactMap { id in records.first { $0.id == id } }

@@ -33,7 +33,7 @@ struct PlannedWeek {
     }
 
     /// How often every class is gone through at most.
-    private static let maximumPasses: Int = 6
+    private static let maximumPasses = 6
 
     /// The entered lines, followed by the kept ones.
     private let lines: [TimetableLine]
@@ -125,7 +125,7 @@ struct PlannedWeek {
             }
         }
         for _ in 0..<Self.maximumPasses {
-            var hasMoved: Bool = false
+            var hasMoved = false
             for week in weeks {
                 for block in week {
                     guard let other = partner(of: block, in: week) else { continue }

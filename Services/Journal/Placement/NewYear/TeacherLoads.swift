@@ -15,7 +15,7 @@ struct TeacherLoads {
     }
 
     /// One and a half posts of 18 lessons.
-    static let fullWeek: Int = 27
+    static let fullWeek = 27
 
     /// Returns the teacher of each share. One of an overloaded teacher goes to a colleague who has room for it:
     /// to one who has the class already, or else to the least loaded.

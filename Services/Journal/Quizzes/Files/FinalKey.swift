@@ -66,7 +66,7 @@ struct FinalKey {
     /// Parses the key's entries, and returns them with the number of lines of `rest` that they occupy.
     private static func entries(_ first: QuestionLine, _ rest: ArraySlice<QuestionLine>, areLabels: Bool) -> ([Entry], Int) {
         var entries: [Entry] = []
-        var count: Int = 0
+        var count = 0
         var numbers: [Int] = []
         var variant: Int?
         for offset in 0...rest.count {

@@ -68,7 +68,7 @@ enum GiftText {
     static func read(_ lines: [QuestionLine], files: [String: Data], into list: inout QuestionList) {
         var block: [QuestionLine] = []
         var comments: [String] = []
-        var isInside: Bool = false
+        var isInside = false
         func finish() {
             guard let first = block.first else { return }
             var draft = question(block.map(\.text).joined(separator: "\n"), line: first.number, files: files)
@@ -206,7 +206,7 @@ enum GiftText {
         let lines = inside.split(separator: "\n")
         let isLinewise = lines.count >= 2 && lines.allSatisfy { $0.first == "=" || $0.first == "~" }
         var pieces: [String] = [""]
-        var isLineStart: Bool = true
+        var isLineStart = true
         for character in inside {
             if character == "~" || character == "=" && (isLineStart || !isLinewise) { pieces.append("") }
             pieces[pieces.count - 1].append(character)

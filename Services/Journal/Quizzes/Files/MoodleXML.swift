@@ -58,7 +58,7 @@ enum MoodleXML {
     private static func linesOfQuestions(_ content: Data) -> [Int] {
         let bytes = [UInt8](content).filter { $0 != 0 }
         let tag = Array("<question ".utf8)
-        var line: Int = 1
+        var line = 1
         var lines: [Int] = []
         for place in bytes.indices {
             if bytes[place] == UInt8(ascii: "\n") { line += 1 }

@@ -79,7 +79,7 @@ struct QuestionMarkup {
         // What stood before an open index; the number of the next item of a numbered list; whether the text is code.
         var before: String? = nil
         var item: Int? = nil
-        var isCode: Bool = false
+        var isCode = false
         var hasTags = true
         var isInCell = false
         while let next = rest.popFirst() {

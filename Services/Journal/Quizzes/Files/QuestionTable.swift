@@ -190,7 +190,7 @@ struct QuestionTable {
         let bars = cell.split(separator: "|", omittingEmptySubsequences: false)
         let partsByBar = bars.allSatisfy { !$0.trimmed.isEmpty } && (bars.count % 2 == 0 || !cell.contains(where: "=+<>".contains))
         var parts: [String] = [""]
-        var depth: Int = 0
+        var depth = 0
         for character in cell {
             if "([{".contains(character) { depth += 1 }
             if ")]}".contains(character) { depth = max(0, depth - 1) }

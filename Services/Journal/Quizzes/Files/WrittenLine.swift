@@ -146,7 +146,7 @@ enum WrittenLine {
         var starts: [String.Index] = []
         var answer: String.Index? = nil
         var before: Character = " "
-        var count: Int = 0
+        var count = 0
         var isNumbered: Bool? = nil
         var last: Character?
         for index in text.indices {

@@ -71,7 +71,7 @@ extension TypedAnswer {
     /// Returns the positions of stressed vowels, marked by an accent or by the only capital inside a longer word.
     private static func stresses(in text: [Character]) -> Set<Int> {
         var found: Set<Int> = []
-        var vowels: Int = 0
+        var vowels = 0
         for word in text.split(whereSeparator: { !$0.isLetter }) {
             let hasOneCapital = word.dropFirst().count(where: \.isUppercase) == 1 && word.contains(where: \.isLowercase)
             let isMarkedByCapital = hasOneCapital && word.count(where: isVowel) > 1

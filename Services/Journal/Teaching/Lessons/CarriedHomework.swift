@@ -24,9 +24,9 @@ struct CarriedHomework: Sendable {
     let done: Set<UUID>
 
     /// How many days before or after the change such homework is looked for.
-    private static let reach: Int = 183
+    private static let reach = 183
     /// Homework without a day is for the new year only if it was set in so many last days of the old one.
-    private static let lastDays: Int = 21
+    private static let lastDays = 21
 
     /// Returns the day of the change of year, applied or scheduled, over which homework may be due within `days`.
     static func turn(before days: ClosedRange<Day>, _ calendar: SchoolCalendar) -> Day? {

@@ -98,7 +98,7 @@ struct SubstitutionMonth: Sendable {
         ]
         func column(_ title: String) -> TableColumn { .init(visit.tr(title), .figure, width: 14) }
         let teacher = TableColumn(visit.tr("Teacher"), width: 30)
-        let register: SubstitutionRegister = SubstitutionRegister(month: month, visit: visit)
+        let register = SubstitutionRegister(month: month, visit: visit)
         let missed = DataTable(
             columns: [
                 teacher, column("Lessons"), column("Substitutions"), column("Groups together"), column("cancelled"),

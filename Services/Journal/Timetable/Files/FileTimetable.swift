@@ -164,7 +164,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         let schoolClass: String = named ?? UnnamedClass.name(for: grids.map(\.sheet))
         var week: [(sheet: Sheet, grid: Grid?)] = []
         var filled: Set<FoundLesson.Slot> = []
-        var count: Int = 0
+        var count = 0
         for (sheet, _) in grids {
             let grid: HallGrid? = try HallGrid(sheet, onlyClass: schoolClass)
             let slots: [FoundLesson.Slot] = grid?.lessons.map(\.slot) ?? []
@@ -185,7 +185,7 @@ struct FileTimetable: Codable, Sendable, Equatable {
         var rooms: Set<Int> = []
         for row in sheet.rows {
             for (column, cell) in row.cells.enumerated() where !rooms.contains(column) {
-                let words: HallWords = HallWords(cell)
+                let words = HallWords(cell)
                 if words.label == .room { rooms.insert(column) }
                 if words.schoolClass != nil || words.titledClass != nil || words.label == .schoolClass { return true }
             }

@@ -173,8 +173,8 @@ struct HallCell: Sendable, Equatable {
     private static func tokens(_ text: String) -> [String] {
         let letters = Array(text)
         var tokens: [String] = []
-        var word: String = ""
-        var blanks: Int = 0
+        var word = ""
+        var blanks = 0
         func close(with token: String? = nil) {
             tokens += (parted(word) + [token ?? ""]).filter { !$0.isEmpty }
             word = ""

@@ -15,7 +15,7 @@ struct RowsBesideLessons {
 
     /// Names the rows, and compares each total with the lessons of the sheet, of a class, of a day or of a class's day.
     func account(lessons: [FoundLesson]) -> CellAccount {
-        var account: CellAccount = CellAccount()
+        var account = CellAccount()
         guard !rows.isEmpty else { return account }
         // Groups that are taught side by side make one hour.
         let hours: Set<FoundLesson.Slot> = Set(

@@ -14,7 +14,7 @@ struct ComingYear: Sendable {
     /// is new and begins with the next.
     init(toEnterIn calendar: SchoolCalendar, today: Day) {
         let begin: Day = calendar.firstDay(ofYearWith: today)
-        let present: ComingYear = ComingYear(year: begin.year)
+        let present = ComingYear(year: begin.year)
         let isOver: Bool = UsualYear.terms(from: begin).allSatisfy { $0.ends < today }
         let beginsWithNext: Bool =
             calendar.terms.isEmpty ? isOver : calendar.terms.allSatisfy { $0.starts > present.days.upperBound }

@@ -2,7 +2,7 @@ import Kernel
 
 extension SchoolCalendar {
     /// For how many days after its change a year counts as new.
-    static let daysOfNewYear: Int = 60
+    static let daysOfNewYear = 60
 
     /// Returns the school year that ends while a school prepares the next one; nil at any other time.
     ///

@@ -129,7 +129,7 @@ package struct SchoolCalendar: Sendable, Equatable {
     }
 
     /// In days. A longer gap between two terms means that those inside it have not been entered.
-    private static let longestHolidays: Int = 125
+    private static let longestHolidays = 125
 
     /// The first day of the latest school year that has begun: in July and August, of the one that is over.
     package func firstDay(ofYearBegunBy day: Day) -> Day {

@@ -49,7 +49,7 @@ extension StaffAccountPage {
             return try (Self.reading(account, visit, in: tx), Directory.school(account.schoolID, in: tx)?.name ?? "")
         }
         let account: Account = read.account
-        let month: Month = Month(of: read.filter.first)
+        let month = Month(of: read.filter.first)
         isOwn = desk == nil
         title = isOwn ? visit.tr("My account for meals") : visit.tr("Account of a member of staff")
         section = isOwn ? "my-account" : "desk"
@@ -74,7 +74,7 @@ extension StaffAccountPage {
     private static func reading(
         _ account: Account, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> StatementPage.Reading {
-        let filter: StatementFilter = StatementFilter(
+        let filter = StatementFilter(
             month: visit.query(StatementInputs.month), first: nil, last: nil, kind: nil, method: nil,
             today: account.today)
         let statement: AccountStatement = try tx.statement(

@@ -11,7 +11,7 @@ import Postgres
 /// Whoever has or had a pupil's account keeps that one, which his family sees, and gets no other.
 enum WhenStaffChange {
     /// A queue of its own fetches the rights of those who were there before it.
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.staff",
         [.batch(RightsChanged.self) { heard, tx, outbox in try react(to: heard, in: tx, outbox, at: Date()) }])
 
@@ -99,8 +99,8 @@ enum WhenStaffChange {
     /// - Parameter draw: 0, or the next if another member of staff has that number.
     static func number(of person: UUID, draw: Int) -> String {
         let drawn: Substring = UUID.derived(from: person, "ledger.staff number \(draw)").text.suffix(12)
-        let digits: String = String(100_000_000 + (Int(drawn, radix: 16) ?? 0) % 900_000_000)
-        var sum: Int = 0
+        let digits = String(100_000_000 + (Int(drawn, radix: 16) ?? 0) % 900_000_000)
+        var sum = 0
         for (place, digit) in digits.reversed().compactMap(\.wholeNumberValue).enumerated() {
             let value: Int = place.isMultiple(of: 2) ? digit * 2 : digit
             sum += value > 9 ? value - 9 : value

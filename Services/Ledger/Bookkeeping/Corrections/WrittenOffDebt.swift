@@ -6,7 +6,7 @@ import Postgres
 /// What one school has written off of an account's balance and has not got back.
 struct WrittenOffDebt: Sendable, Record {
     /// The cause of the correcting entry that takes a write-off back.
-    static let paidCause: String = "paidAfterAll"
+    static let paidCause = "paidAfterAll"
 
     let school: UUID
     let amount: Money

@@ -32,9 +32,9 @@ enum LedgerLists {
     /// The column that tells a bank statement's rows from a settlement file's, also once stored for a preview.
     static let statementNumberKey = "statement_number"
     /// The columns that only a bank statement's rows have. A settlement file's own column of payers is not read.
-    static let statementDayKey: String = "statement_dated"
-    static let statementPayerKey: String = "statement_payer"
-    static let statementPurposeKey: String = "statement_purpose"
+    static let statementDayKey = "statement_dated"
+    static let statementPayerKey = "statement_payer"
+    static let statementPurposeKey = "statement_purpose"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
         "register",

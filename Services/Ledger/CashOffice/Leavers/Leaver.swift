@@ -72,9 +72,9 @@ struct Leaver: Sendable, Equatable {
 
 /// What is on the accounts of all who have left. Debts are not set off against other families' money.
 struct LeaverTotals: Encodable, Sendable, Equatable {
-    var accounts: Int = 0
+    var accounts = 0
     var money: Money = .zero
-    var debtors: Int = 0
+    var debtors = 0
     var debt: Money = .zero
 
     /// Describes the totals in a sentence or two; nil when there is nothing to settle.

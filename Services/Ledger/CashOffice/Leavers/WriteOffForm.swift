@@ -24,7 +24,7 @@ struct WriteOffForm: Sendable {
         let changed = FieldErrors(inputs.seen, visit.tr("The debt has changed meanwhile. Nothing was written off."))
         let number: String = try await database.transaction { [outbox] tx in
             _ = try tx.lock(accounts: [Self.leaver(visit, in: tx).id])
-            let debt: WriteOff = try WriteOff(of: Self.leaver(visit, in: tx), in: tx)
+            let debt = try WriteOff(of: Self.leaver(visit, in: tx), in: tx)
             let id: UUID = WriteOff.id(of: seen, on: debt.account)
             guard try tx.first("select true from correction where id = \(id)", as: Bool.self) == nil else {
                 return debt.account.number

@@ -5,9 +5,9 @@ import Web
 
 /// What writing a leaver's debt off would change, and the form that does it.
 struct WriteOffPage: Page {
-    static let template: String = "leavers/write-off"
+    static let template = "leavers/write-off"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let accountNumber: String
     let back: String
     /// Nil when nothing can be written off.
@@ -17,7 +17,7 @@ struct WriteOffPage: Page {
     let waiting: [PaymentRow]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let debt: WriteOff = try await database.read { try WriteOff(of: WriteOffForm.leaver(visit, in: $0), in: $0) }
         let account: Account = debt.account
         waiting = try await database.read { try LikelyAccounts.waiting(for: account, in: $0, at: visit.now) }

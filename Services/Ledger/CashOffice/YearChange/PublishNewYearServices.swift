@@ -10,7 +10,7 @@ import Service
 ///
 /// It counts when the change is heard of, and then every ten minutes: families subscribe all summer.
 struct PublishNewYearServices: ScheduledJob {
-    static let name: String = "services of the new year"
+    static let name = "services of the new year"
     let context: JobContext
 
     var pause: Duration { .seconds(5) }
@@ -47,7 +47,7 @@ struct PublishNewYearServices: ScheduledJob {
         else { return false }
         let children: [ChildServicesChange] = try Self.changes(by: plan.value, in: tx)
         guard told?.value.children != children || told?.value.changeVersion != changeVersion else { return false }
-        let next: NewYearServicesChanged = NewYearServicesChanged(
+        let next = NewYearServicesChanged(
             changeID: id, version: (told?.value.version ?? 0) + 1, schoolID: plan.value.schoolID,
             changeVersion: changeVersion, children: children)
         try tx.execute("update year_change set told = \(JSON(next)) where id = \(id)")

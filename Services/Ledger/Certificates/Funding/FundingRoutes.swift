@@ -52,8 +52,8 @@ struct FundingRoutes {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
         let month: Input<Month> = FundingReports.month
-        let forms: RegisterForms = RegisterForms(database: database)
-        let register: String = "/ledger/schools/{school}/certificate-registers/{organisation}"
+        let forms = RegisterForms(database: database)
+        let register = "/ledger/schools/{school}/certificate-registers/{organisation}"
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in
             try await MonthlyRegisterPage(.payer, for: visit, database, errors: errors)
         }

@@ -14,7 +14,7 @@ struct Recount: Sendable, Equatable {
         /// What the categories pay in addition; below zero what they get back.
         let parts: [BudgetPart]
         /// How many corrections the charge has had.
-        var earlier: Int = 0
+        var earlier = 0
         /// What the family gets back; below zero what it is charged.
         var family: Money = .zero
         /// The same of each subsidy.
@@ -82,7 +82,7 @@ struct Recount: Sendable, Equatable {
         _ charges: [StandingCharge], at school: UUID, in transaction: borrowing Transaction
     ) throws -> [Difference] {
         guard let first = charges.map(\.day).min() else { return [] }
-        let rights: Entitlements = try Entitlements(of: Array(Set(charges.map(\.personID))), at: school, in: transaction)
+        let rights = try Entitlements(of: Array(Set(charges.map(\.personID))), at: school, in: transaction)
         let found: [Difference] = Dictionary(grouping: charges) { ChildDay(child: $0.personID, day: $0.day) }
             .filter { rights.knows($0.key.child) }
             .flatMap { key, charges in
@@ -103,7 +103,7 @@ struct Recount: Sendable, Equatable {
         let paidElsewhere: [ChildDay: [String]] = Dictionary(paid, uniquingKeysWith: +)
         // On the day of a move each school pays for the meals that it served.
         let waiting: [ChildDay] = found.compactMap { difference in
-            let day: ChildDay = ChildDay(child: difference.charge.personID, day: difference.charge.day)
+            let day = ChildDay(child: difference.charge.personID, day: difference.charge.day)
             let meals: [String] = paidElsewhere[day] ?? []
             return difference.parts.contains { $0.amount > .zero && meals.contains($0.meal) } ? day : nil
         }
@@ -117,7 +117,7 @@ struct Recount: Sendable, Equatable {
     private static func differences(
         in charges: [StandingCharge], _ categories: [BudgetDay.Category], grade: Int?
     ) -> [Difference] {
-        let owed: BudgetDay = BudgetDay(sales: charges.map(\.sale), categories: categories)
+        let owed = BudgetDay(sales: charges.map(\.sale), categories: categories)
         let paid: [UUID: Money] = Dictionary(
             charges.flatMap(\.parts).map { ($0.categoryID, $0.amount) }, uniquingKeysWith: +)
         let isDescribed: Bool = charges.allSatisfy { $0.parts.isEmpty || !$0.sale.portions.isEmpty }
@@ -145,7 +145,7 @@ struct Recount: Sendable, Equatable {
             try transaction.rows(
                 "select about_id, count(*) from correction where about_id = any(\(ids)) group by about_id",
                 as: UUID.self, Int.self), uniquingKeysWith: +)
-        var funds: SubsidyFunds = try SubsidyFunds(of: Array(Set(found.map(\.charge.accountID))), in: transaction)
+        var funds = try SubsidyFunds(of: Array(Set(found.map(\.charge.accountID))), in: transaction)
         return found.map { unshared in
             var difference: Difference = unshared
             difference.earlier = earlier[difference.charge.id] ?? 0

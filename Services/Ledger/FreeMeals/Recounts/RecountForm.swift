@@ -42,7 +42,7 @@ struct RecountForm {
             throw FieldErrors(inputs.seen, visit.tr("Nothing was recounted: the differences have changed. Look at them again."))
         }
         for differences in recount.accounts {
-            let meals: RecountMeals = RecountMeals(school: school, seen: differences, reason: reason, by: visit.viewer.personID)
+            let meals = RecountMeals(school: school, seen: differences, reason: reason, by: visit.viewer.personID)
             _ = try await database.transaction { [outbox] in try meals.run(in: $0, outbox, at: visit.now) }
         }
         return .seeOther(RecountPage.address(school, month))

@@ -52,7 +52,7 @@ struct RecountMeals: Sendable {
     ) throws -> MealCorrection {
         let charge: StandingCharge = difference.charge
         let open: Day? = try transaction.first("select open_month(\(school), \(charge.day))", as: Day.self)
-        let month: Month = Month(of: open ?? charge.day)
+        let month = Month(of: open ?? charge.day)
         let legs: [Posting.Leg] =
             [.meals(charge.accountID, difference.family), .organisation(budget, -difference.parts.amount)]
             + difference.subsidies.map { .subsidy($0.key, $0.value) }

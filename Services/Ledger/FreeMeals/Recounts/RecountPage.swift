@@ -15,9 +15,9 @@ struct RecountPage: Page {
         let sums: String
     }
 
-    static let template: String = "month/recount"
+    static let template = "month/recount"
     let title: String
-    let section: String = "month"
+    let section = "month"
     let schoolName: String
     let month: String
     let months: Pager
@@ -86,11 +86,11 @@ extension RecountPage {
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let shown: Month = RecountForm.month(askedIn: visit)
         let read: Reading = try await database.read { try Reading(school, shown, visit, in: $0) }
         let differences: [Recount.Difference] = read.recount.differences
-        let oldest: Month = Month(of: Recount.firstDay(today: visit.today))
+        let oldest = Month(of: Recount.firstDay(today: visit.today))
         title = visit.tr("Recount of meals")
         schoolName = read.name
         month = shown.iso

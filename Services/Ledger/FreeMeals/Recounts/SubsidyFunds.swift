@@ -24,7 +24,7 @@ struct SubsidyFunds {
         ) { row in
             let first: Day = try row["valid_from"]
             let last: Day = try row["valid_until"]
-            let fund: Fund = try Fund(id: row["id"], term: first...last, paysFor: row["pays_for"], balance: row["balance"])
+            let fund = try Fund(id: row["id"], term: first...last, paysFor: row["pays_for"], balance: row["balance"])
             return try (row["meals_id", as: UUID.self], [fund])
         }
         funds = Dictionary(found, uniquingKeysWith: +)

@@ -9,7 +9,7 @@ import Postgres
 ///
 /// So a recount finds them in closed months too, without reading a year of the school's charges.
 enum WhenRightsChange {
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.categories",
         [
             .each(MealCategoryChanged.self) { heard, tx, _ in try react(to: heard, in: tx, at: Date()) },

@@ -4,11 +4,11 @@ import Postgres
 
 /// The signers of a school's meal documents (SM-7). Empty until the accountant types them, as Ledger gets no names.
 struct MealSigners: Codable, Sendable, Equatable {
-    var head: String = ""
-    var chiefAccountant: String = ""
-    var author: String = ""
+    var head = ""
+    var chiefAccountant = ""
+    var author = ""
     /// The author's telephone number.
-    var telephone: String = ""
+    var telephone = ""
 
     var isComplete: Bool { ![head, chiefAccountant, author, telephone].contains("") }
 

@@ -4,7 +4,7 @@ import Postgres
 
 /// Stores what Canteen's closed lists of compensation give each family. A mark of payment stays whatever they say.
 enum KnownCompensation {
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.compensation",
         [.each(CompensationChanged.self) { heard, tx, _ in try remember(heard.event, version: heard.version, in: tx) }])
 

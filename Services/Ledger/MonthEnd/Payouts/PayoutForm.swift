@@ -9,7 +9,7 @@ import Web
 /// Making a payout's order for the bank, marking the payout as paid, and taking a wrong mark off.
 struct PayoutForm {
     struct Ordering: Inputs {
-        let payee: BankPartyInputs = BankPartyInputs(isPerson: true)
+        let payee = BankPartyInputs(isPerson: true)
         let number: Input<Int> = .orderNumber
         let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -366...30)
     }
@@ -23,8 +23,8 @@ struct PayoutForm {
         let kopecks: Input<Int?> = Input.whole("kopecks", in: 0...1_000_000_000).optional
     }
 
-    static let ordering: Ordering = Ordering()
-    static let marking: Marking = Marking()
+    static let ordering = Ordering()
+    static let marking = Marking()
     let database: Database
     let outbox: Outbox
 
@@ -152,7 +152,7 @@ extension Payout {
     func paymentOrder(from payer: SupplyParty) -> PaymentOrder? {
         guard let order else { return nil }
         let subject: String
-        var code: String = ""
+        var code = ""
         switch ground {
         case .compensation(let month):
             subject = "Компенсация за питание обучающегося за \(month.first.dotted.dropFirst(3))"

@@ -7,9 +7,9 @@ import Web
 struct PayoutPage: Page {
     typealias Fact = SupplierPaymentPage.Fact
 
-    static let template: String = "payout/show"
+    static let template = "payout/show"
     let title: String
-    let section: String = "settlement"
+    let section = "settlement"
     let back: String
     let amount: Money
     let isPaid: Bool
@@ -64,8 +64,8 @@ extension PayoutPage {
         let id: UUID = try visit.uuid("payout")
         let read: Reading = try await database.read { try Reading(id, of: school, on: visit.today, in: $0) }
         let payout: Payout = read.payout
-        let sent: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let blank: FormRenderer = FormRenderer(for: visit, typed: nil)
+        let sent = try await FormRenderer(for: visit, errors: errors)
+        let blank = FormRenderer(for: visit, typed: nil)
         let isMarking: Bool = sent.reader?.has(PayoutForm.marking.paper) ?? false
         let form: FormRenderer = isMarking ? blank : sent
         let inputs: PayoutForm.Ordering = PayoutForm.ordering
@@ -107,7 +107,7 @@ extension PayoutPage {
 
     private static func warning(about payout: Payout, _ visit: Visit) -> String? {
         guard case .cashOut(_, let details) = payout.ground, let payee = payout.order?.payee else { return nil }
-        let asked: BankParty = BankParty(writtenAs: details)
+        let asked = BankParty(writtenAs: details)
         let differs: Bool = asked.account != payee.account || (!asked.bic.isEmpty && asked.bic != payee.bic)
         guard !asked.account.isEmpty, differs else { return nil }
         return visit.tr("The order's account or BIC is not that of the request. Check it with the family.")

@@ -13,7 +13,7 @@ struct PayoutRoutes {
     func add(to book: inout RouteBook) {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
-        let form: PayoutForm = PayoutForm(database: database, outbox: outbox)
+        let form = PayoutForm(database: database, outbox: outbox)
         book.page("/ledger/schools/{school}/payouts", .closeMealMonth, about: school) {
             try await PayoutsPage(for: $0, database)
         }
@@ -44,8 +44,8 @@ struct PayoutRoutes {
     private func addProviders(to book: inout RouteBook) {
         let database: Database = database
         let school: RouteSubject = .school(parameter: "school")
-        let form: ProviderForm = ProviderForm(database: database)
-        let orders: String = "/ledger/schools/{school}/providers/{payee}/orders"
+        let form = ProviderForm(database: database)
+        let orders = "/ledger/schools/{school}/providers/{payee}/orders"
         book.page("/ledger/schools/{school}/providers", .closeMealMonth, about: school) {
             try await ProvidersPage(for: $0, database)
         }

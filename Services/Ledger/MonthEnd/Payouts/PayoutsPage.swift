@@ -8,11 +8,11 @@ import Web
 struct PayoutsPage: Page {
     typealias Row = SupplierPage.Row
 
-    static let template: String = "payout/list"
+    static let template = "payout/list"
     /// How many paid payouts of each kind are listed; an older compensation opens from its month's list.
-    private static let mostPaid: Int = 100
+    private static let mostPaid = 100
     let title: String
-    let section: String = "settlement"
+    let section = "settlement"
     let schoolName: String
     let tabs: LinkRow
     let total: Money

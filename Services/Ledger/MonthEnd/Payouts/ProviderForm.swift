@@ -10,14 +10,14 @@ struct ProviderForm {
     struct Ordering: Inputs {
         let id: Input<UUID> = Input.identifier("id")
         let amount: Input<Money> = Input.sum("amount", .tr("Sum"), upTo: Money(kopecks: 10_000_000_000))
-        let payee: BankPartyInputs = BankPartyInputs()
+        let payee = BankPartyInputs()
         let number: Input<Int> = .orderNumber
         let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -1830...30)
         /// Sent instead of `payee` to record that the provider has sent an overpayment back.
         let returned: Input<Int?> = Input.whole("returned", in: 1...1).optional
     }
 
-    static let ordering: Ordering = Ordering()
+    static let ordering = Ordering()
     let database: Database
 
     /// Stores an order for no more than is left to pay. The same form twice stores one.

@@ -19,9 +19,9 @@ struct ProviderPage: Page {
         let isReturn: Bool
     }
 
-    static let template: String = "provider/show"
+    static let template = "provider/show"
     let title: String
-    let section: String = "settlement"
+    let section = "settlement"
     let back: String
     let left: Money
     let facts: [Fact]
@@ -50,7 +50,7 @@ extension ProviderPage {
                 tx.supplyParties(of: school)[.payer] != nil, tx.nextOrderNumber(of: school, on: visit.today)
             )
         }
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let inputs: ProviderForm.Ordering = ProviderForm.ordering
         title = debt.name
         back = Routes.address("/ledger/schools/{school}/providers", school)

@@ -8,9 +8,9 @@ import Web
 struct ProvidersPage: Page {
     typealias Row = SupplierPage.Row
 
-    static let template: String = "provider/list"
+    static let template = "provider/list"
     let title: String
-    let section: String = "settlement"
+    let section = "settlement"
     let back: String
     let schoolName: String
     let tabs: LinkRow

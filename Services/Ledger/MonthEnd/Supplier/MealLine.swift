@@ -84,7 +84,7 @@ struct MealLine: Sendable {
     /// The budget's part of each meal, where the charge has several meals.
     let budgetOfMeals: [String: Money]
     /// How many identical movements the line stands for.
-    var count: Int = 1
+    var count = 1
     var claims: [Claim] = []
 
     /// Splits the line among the rows of an act. A charge that is given back whole takes its portions off their rows.
@@ -137,7 +137,7 @@ struct MealLine: Sendable {
         claims.enumerated().map { place, claim in
             let dearest: SoldPortions? = portions.filter { $0.meal == claim.meal }.max { $0.price < $1.price }
             let subject: SupplierAct.Subject = dearest.map { .meal($0.meal, ration: $0.ration, price: $0.price) } ?? .buffet
-            var moved: Shares = Shares(budget: claim.amount, subsidies: place == 0 ? shares.subsidies : .zero)
+            var moved = Shares(budget: claim.amount, subsidies: place == 0 ? shares.subsidies : .zero)
             moved.attribute(claim.amount, to: claim.source)
             let key: SupplierAct.Key = .init(corrected: day < month.first ? Month(of: day).first : nil, subject: subject)
             return SupplierAct.Row(key: key, count: 0, shares: moved * count)
@@ -194,7 +194,7 @@ extension MealLine: Record {
                 return nil
             }
             guard one.price > .zero, line.amount.kopecks.isMultiple(of: one.price.kopecks) else { return nil }
-            let quantity: Int = Int(line.amount.kopecks / one.price.kopecks)
+            let quantity = Int(line.amount.kopecks / one.price.kopecks)
             portions.append(SoldPortions(meal: one.meal, ration: one.ration, price: one.price, quantity: quantity))
         }
         return portions
@@ -214,7 +214,7 @@ struct MealMovement: Sendable {
 extension Transaction {
     /// What a school's supplier was booked in an accounting month, the movements that are alike together.
     func mealLines(of school: UUID, in month: Month) throws -> [MealLine] {
-        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        let budgets = try CategoryBudgets(of: school, in: self)
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, claims,
@@ -228,7 +228,7 @@ extension Transaction {
 
     /// Returns the supplier's movements in an accounting month for the meals of one day, one by one.
     func mealMovements(of school: UUID, in month: Month, on day: Day) throws -> [MealMovement] {
-        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        let budgets = try CategoryBudgets(of: school, in: self)
         return try records(
             """
             select day, class_meal, portions, is_partial, amount, budget, subsidised, budget_of_meals, 1 as count, kind, what, made_at,

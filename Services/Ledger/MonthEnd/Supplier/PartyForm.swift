@@ -11,7 +11,7 @@ struct PartyForm: Inputs {
     static let inputs = PartyForm()
 
     let side = Input.choice("side", of: SupplyParty.Side.allCases)
-    let details: BankPartyInputs = BankPartyInputs()
+    let details = BankPartyInputs()
     let signer = Input.line("signer", .tr("Who signs for the supplier"), maximumLength: 80).or("")
     let contract = BankPartyInputs.text("contract", .tr("Contract"), maximumLength: 70)
         .assisted(placeholder: .verbatim("№ 12 от 28.08.2026")).or("")
@@ -32,7 +32,7 @@ struct PartyForm: Inputs {
     /// Reads the submitted details; throws `FieldErrors` with all validation errors at once.
     func party(in reader: FormReader) throws -> SupplyParty {
         guard let side = reader[side] else { throw Problem.badRequest }
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         var expenseCodes: [String: String] = [:]
         for code in codes where side == .payer {
             if let typed = reader.read(code, noting: &errors), !typed.isEmpty { expenseCodes[Self.key(of: code)] = typed }

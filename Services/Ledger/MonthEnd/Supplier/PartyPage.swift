@@ -55,7 +55,7 @@ extension PartyPage {
 
 extension BankDetails {
     fileprivate var asPayer: SupplyParty {
-        let details: BankParty = BankParty(
+        let details = BankParty(
             name: payee, inn: inn ?? "", kpp: kpp ?? "", account: account, bank: bank, city: "", bic: bic,
             correspondent: correspondent == "0" ? "" : correspondent)
         return SupplyParty(side: .payer, details: details)

@@ -73,7 +73,7 @@ struct SupplierAccount: Sendable {
 
     /// What the payments of no source have paid of each source's part, in the order in which they pay.
     var paidWithoutSource: [(fund: Fund, amount: Money)] {
-        let named: SupplierAccount = SupplierAccount(acts: acts, payments: standing.filter { $0.fund != nil })
+        let named = SupplierAccount(acts: acts, payments: standing.filter { $0.fund != nil })
         return Fund.allCases.reversed().map { (fund: $0, amount: named.debt(of: $0) - debt(of: $0)) }
             .filter { $0.amount != .zero }
     }
@@ -124,7 +124,7 @@ struct SupplierAccount: Sendable {
 
 extension Transaction {
     func supplierAccount(of school: UUID) throws -> SupplierAccount {
-        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: self)
+        let budgets = try CategoryBudgets(of: school, in: self)
         let (lastClosed, lastSummed): (Day?, Day?) =
             try first(
                 """

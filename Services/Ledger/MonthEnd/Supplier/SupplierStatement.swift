@@ -58,12 +58,12 @@ struct SupplierStatement: Sendable {
         let acts = account.acts.filter { months.contains($0.month) && ($0.total != .zero || $0.shares.cash != .zero) }
         let served = acts.flatMap { act -> [Line] in
             let title = visit.title(ofAct: act.month)
-            let whole: Line = Line(
+            let whole = Line(
                 day: min(act.day, visit.today), title: act.isClosed ? title : "\(title) (\(visit.tr("not closed")))",
                 address: ActPage.address(contract.school, act.month), served: act.shares.amount, paid: nil)
             guard act.shares.cash != .zero else { return [whole] }
             let inCash: String = visit.tr("Cash that the supplier took at the till")
-            let cash: Line = Line(
+            let cash = Line(
                 day: whole.day, title: inCash, address: whole.address, served: nil, paid: act.shares.cash)
             return [whole, cash]
         }

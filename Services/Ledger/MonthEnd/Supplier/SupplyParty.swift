@@ -11,15 +11,15 @@ struct SupplyParty: Sendable, Equatable {
     let side: Side
     let details: BankParty
     /// Who signs for the supplier. Like `contract` and `vatPercent`, it is not used for the payer.
-    var signer: String = ""
+    var signer = ""
     /// The contract's number and date: «№ 12 от 28.08.2026».
-    var contract: String = ""
+    var contract = ""
     /// The VAT rate included in the prices; nil without VAT.
     var vatPercent: Int?
     /// The payer's budget classification codes (КБК), by the raw value of a ``Fund`` or by `compensationKey`.
     var expenseCodes: [String: String] = [:]
 
-    static let compensationKey: String = "compensation"
+    static let compensationKey = "compensation"
 
     /// The details that decide whose account a bank credits or debits.
     var destination: [String] { [details.name, details.inn, details.account, details.bic, details.correspondent] }

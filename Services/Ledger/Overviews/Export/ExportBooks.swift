@@ -60,7 +60,7 @@ struct ExportBooks {
             }
             let sums: [String] = ["На начало года", "На конец года", "Остаток сегодня", "Дневной лимит"]
             let titles: [String] = ["Лицевой счёт", "ИДН", "Класс", "Состояние"] + sums + [ExportTable.personCode]
-            let table: ExportTable = ExportTable("accounts", columns: titles, rows: accounts)
+            let table = ExportTable("accounts", columns: titles, rows: accounts)
             for form in [table.csv, try table.xlsx(sums: Set(sums))] { try zip.add(form.name, form.content) }
             _ = try zip.add("subsidies.csv", subsidies(in: tx).data)
             try writeCash(in: tx)
@@ -68,7 +68,7 @@ struct ExportBooks {
 
         /// Writes the year's sales for cash and their undoings, a month at a time.
         private func writeCash(in tx: borrowing Transaction) throws {
-            var cash: CSV = CSV(.spreadsheet, columns: ["Продажа", "День", "Месяц учёта", "Операция", "Что", "Сумма"])
+            var cash = CSV(.spreadsheet, columns: ["Продажа", "День", "Месяц учёта", "Операция", "Что", "Сумма"])
             let file = try zip.add("cash.csv", cash.take())
             let months: [Day] = try tx.rows(
                 """

@@ -29,7 +29,7 @@ struct Obligations {
             left join provider v on v.account_id = s.provider_id
             where m.school_id = \(school) and b.school_id = \(school) order by m.number, b.subscribed_at, b.id
             """
-        let about: String = "подписки этих счетов на платные услуги школы, за все годы."
+        let about = "подписки этих счетов на платные услуги школы, за все годы."
         return try ExportTable("subscriptions", about: about, columns, from: source, in: tx)
     }
 
@@ -42,7 +42,7 @@ struct Obligations {
             meals_account m join service_due d on d.account_id = m.id
             where m.school_id = \(school) and d.state = 'due' order by m.number, d.first_on, d.id
             """
-        let about: String = "начисления за услуги, которые ждут оплаты. В остатках счетов их нет."
+        let about = "начисления за услуги, которые ждут оплаты. В остатках счетов их нет."
         return try ExportTable("unpaid-services", about: about, columns, from: source, in: tx)
     }
 
@@ -59,7 +59,7 @@ struct Obligations {
             cash_out c join meals_account m on m.id = c.account_id
             where c.school_id = \(school) order by c.asked_at, c.id
             """
-        let about: String = "заявления семей о возврате остатка, за все годы, без банковских реквизитов."
+        let about = "заявления семей о возврате остатка, за все годы, без банковских реквизитов."
         return try ExportTable("cash-outs", about: about, columns, from: source, in: tx)
     }
 
@@ -72,7 +72,7 @@ struct Obligations {
             compensation c left join meals_account m on m.person_id = c.person_id
             where c.school_id = \(school) order by c.month, m.number, c.id
             """
-        let about: String = "компенсации за питание детей, которые учатся на дому, за все годы."
+        let about = "компенсации за питание детей, которые учатся на дому, за все годы."
         return try ExportTable("compensations", about: about, columns, from: source, in: tx)
     }
 
@@ -88,7 +88,7 @@ struct Obligations {
             .text("Причина отмены", "reason"),
         ]
         let source: SQL = "supplier_payment where school_id = \(school) order by paid_on, made_at, id"
-        let about: String = "платежи поставщику питания за все годы. У аванса нет месяца, отмена стоит с минусом."
+        let about = "платежи поставщику питания за все годы. У аванса нет месяца, отмена стоит с минусом."
         return try ExportTable("supplier-payments", about: about, columns, from: source, in: tx)
     }
 }

@@ -52,8 +52,8 @@ struct AccountantsQueues {
     }
 
     private func bankPayments(in tx: borrowing Transaction) throws -> [WaitingLine] {
-        let queue: PaymentQueue = try PaymentQueue(at: school, in: tx, at: visit.now)
-        let address: String = "/ledger/desk/registers"
+        let queue = try PaymentQueue(at: school, in: tx, at: visit.now)
+        let address = "/ledger/desk/registers"
         return [
             WaitingLine(title: visit.tr("Payments to credit"), count: queue.ready.count, address: address),
             WaitingLine(title: visit.tr("Unclear payments"), count: queue.unclear.count, address: address),
@@ -76,7 +76,7 @@ struct AccountantsQueues {
     }
 
     private func recounts(in tx: borrowing Transaction) throws -> WaitingLine {
-        let recount: Recount = try Recount(of: school, month: nil, today: visit.today, in: tx)
+        let recount = try Recount(of: school, month: nil, today: visit.today, in: tx)
         return WaitingLine(
             title: visit.tr("Accounts whose meals are to be recounted"), count: recount.accounts.count,
             address: RecountPage.address(school, Month(of: visit.today)))

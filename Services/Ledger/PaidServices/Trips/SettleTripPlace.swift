@@ -101,7 +101,7 @@ struct SettleTripPlace {
         _ amount: Money, number: Int, _ place: TripPlace, _ account: Account, in tx: borrowing Transaction,
         _ outbox: Outbox, at now: Date
     ) throws {
-        let period: String = "trip.\(number)"
+        let period = "trip.\(number)"
         let due: UUID = .derived(from: subscription, "due.\(period)")
         try tx.execute(
             """

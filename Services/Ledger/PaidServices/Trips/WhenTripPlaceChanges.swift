@@ -7,7 +7,7 @@ import Postgres
 /// Keeps what Notifier says is owed for a place on a trip, and lets the books follow it.
 enum WhenTripPlaceChanges {
     /// The consumer, one message per transaction: each locks an account, and a batch could deadlock with a sale's.
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.trips", batch: 1,
         [
             .batch(TripPlaceChanged.self, endUnnamed: { try endUnnamed(in: $0, $1, at: Date()) }) { all, tx, outbox in

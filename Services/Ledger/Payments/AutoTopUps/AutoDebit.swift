@@ -44,7 +44,7 @@ extension AutoDebit: Record {
 }
 
 extension AutoDebit {
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.debit-warnings",
         [.batch(DebitWarningQueued.self) { heard, tx, _ in try noteWarned(heard.map(\.event.debitID), in: tx) }])
 

@@ -7,7 +7,7 @@ struct AutoTopUpInputs: Inputs {
     let amount: Input<Money> = .sum("amount", .tr("Add to the account"), in: CardRules.least...CardRules.most)
     let cap: Input<Money> = .sum("cap", .tr("In a month at most"), in: CardRules.least...AutoTopUpRules.maximumCap)
 
-    static let usual: AutoTopUp.Sums = AutoTopUp.Sums(
+    static let usual = AutoTopUp.Sums(
         below: Money(roubles: 300), amount: Money(roubles: 1000), cap: Money(roubles: 5000))
 
     func read(_ reader: FormReader, noting errors: inout FieldErrors) -> AutoTopUp.Sums? {

@@ -38,9 +38,9 @@ struct AutoTopUpPage: Page {
         let notTicked: String?
     }
 
-    static let template: String = "auto-top-up/show"
+    static let template = "auto-top-up/show"
     let title: String
-    let section: String = "money"
+    let section = "money"
     let purse: Purse
     let path: String
     let stopPath: String

@@ -14,7 +14,7 @@ enum AutoTopUpRules {
     static let skew: TimeInterval = 3600
     /// How long the payer has to save his card at the bank.
     static let linking: TimeInterval = 3600
-    static let maximumCap: Money = Money(roubles: 100_000)
+    static let maximumCap = Money(roubles: 100_000)
 
     /// When a debit that is announced now is made. The notice of one between 21:00 and 7:00 runs from 7:00.
     static func due(announcedAt now: Date, in zone: SchoolZone) -> Date {
@@ -52,5 +52,5 @@ enum AutoTopUpRules {
     }
 
     /// Our reason for a debit that the acquirer does not have.
-    static let neverArrived: String = "never_arrived"
+    static let neverArrived = "never_arrived"
 }

@@ -62,7 +62,7 @@ struct ReviewAutoTopUps: Sendable {
             update auto_top_up set check_at = \(account.zone.start(of: account.today + 1))
             where account_id = \(account.id) and state in ('active', 'paused')
             """)
-        var changed: Int = 0
+        var changed = 0
         for topUp in try AutoTopUp.all(where: "account_id = \(account.id) and state in ('active', 'paused')", in: tx) {
             guard let cause = try causeToEnd(topUp, of: account, in: tx) else { continue }
             try topUp.end(cause, of: account, in: tx, outbox, at: now)

@@ -6,7 +6,7 @@ import Service
 
 /// The scheduled job of automatic top-ups: links cards, makes the debits that are due, and announces new ones.
 struct TopUpAutomatically: RepeatedWork {
-    static let name: String = "automatic top-ups"
+    static let name = "automatic top-ups"
     let settle: SettleCardPayment
     let logger: Logger
     var pause: Duration { .seconds(3) }

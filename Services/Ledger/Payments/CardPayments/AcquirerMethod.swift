@@ -15,7 +15,7 @@ struct AcquirerMethod: Equatable, Sendable {
     let id: String
     /// `bank_card`, `sbp`, `sberbank`, `yoo_money` and others.
     let type: String
-    var isSaved: Bool = false
+    var isSaved = false
     /// The acquirer's words for it: `Bank card *4477`.
     var title: String?
     /// The last four digits, if it is a card.

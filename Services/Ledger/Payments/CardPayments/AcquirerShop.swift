@@ -2,15 +2,15 @@
 struct AcquirerShop: Equatable, Sendable {
     let number: String
     /// Whether it may take payments.
-    var isEnabled: Bool = true
+    var isEnabled = true
     /// A test shop answers like a real one, and no money moves.
-    var isTest: Bool = false
+    var isTest = false
     /// The ИНН of its owner.
     var inn: String?
     /// The ways to pay that it has, of those that we know.
     var ways: Set<PaymentWay> = []
     /// Whether it makes receipts, and so wants one with every payment.
-    var makesReceipts: Bool = false
+    var makesReceipts = false
     /// Who makes them: `avanpost` is ЮKassa itself, any other a rented cash register.
     var receiptProvider: String?
 

@@ -28,7 +28,7 @@ struct AskAcquirerForRefund: Sendable {
     var others: Set<String> = []
     /// Whether the whole payment is refunded.
     /// A second refund is then refused whatever its key, so retries are always safe.
-    var isWhole: Bool = false
+    var isWhole = false
 
     /// How far the acquirer's clock may be behind ours.
     private static let clocks: TimeInterval = 600

@@ -20,7 +20,7 @@ struct CardShops: Sendable {
     /// Nil where `secrets.key` is not given: then no school's shop can be entered or asked.
     var secrets: ShopSecrets?
     /// Whether test shops are accepted, whose payments bring no money.
-    var isTrial: Bool = false
+    var isTrial = false
     let connect: @Sendable (_ number: String, _ secret: String) -> any Acquirer
 
     /// The shop of a school's new payments. Nil when it has none, or when the secret of its own cannot be opened:

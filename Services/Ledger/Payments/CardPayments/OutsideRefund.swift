@@ -17,7 +17,7 @@ struct OutsideRefund {
     var by: UUID?
 
     /// Stands for the author of a refund in the cabinet.
-    private static let nobody: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+    private static let nobody = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
     /// Writes it and tells the family; the account must be locked.
     func post(on account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {

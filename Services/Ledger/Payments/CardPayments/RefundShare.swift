@@ -7,9 +7,9 @@ struct RefundShare: Equatable, Sendable {
     /// What the payer has paid: with the fee, or all of a part that never came onto the account.
     var total: Money
     /// Of what is left: whether the part was paid and never credited.
-    var isUncredited: Bool = false
+    var isUncredited = false
 
-    static let nothing: RefundShare = RefundShare(amount: .zero, total: .zero)
+    static let nothing = RefundShare(amount: .zero, total: .zero)
 
     var fee: Money { total - amount }
 

@@ -6,7 +6,7 @@ import Foundation
 /// The key is derived from `secrets.key`. While that is rotated, `secrets.previousKey` opens what it has sealed.
 struct ShopSecrets: Sendable {
     let key: String
-    var previousKey: String = ""
+    var previousKey = ""
 
     /// What was sealed for one shop opens for no other.
     func seal(_ secret: String, for shop: String) throws -> Data {

@@ -7,12 +7,12 @@ struct ShopStanding: Equatable, Sendable {
     /// Why a shop takes no payments.
     enum Trouble: Sendable { case secret, disabled, test }
 
-    var isAccepted: Bool = true
-    var isEnabled: Bool = true
-    var isTest: Bool = false
-    var takesSBP: Bool = true
-    var makesReceipts: Bool = false
-    var makesOwnReceipts: Bool = false
+    var isAccepted = true
+    var isEnabled = true
+    var isTest = false
+    var takesSBP = true
+    var makesReceipts = false
+    var makesOwnReceipts = false
     /// Of the organisation that gets the money.
     var inn: String?
 

@@ -7,7 +7,7 @@ import Service
 
 /// Asks the acquirer about every shop, so that a changed secret is seen before a family meets it.
 struct WatchShops: ScheduledJob {
-    static let name: String = "shops"
+    static let name = "shops"
 
     let context: JobContext
     /// Nil where the configuration allows none; schools may have entered shops all the same.
@@ -21,7 +21,7 @@ struct WatchShops: ScheduledJob {
         let isInUse: Bool
         /// Nil when its secret cannot be opened, or the acquirer is silent.
         var standing: ShopStanding?
-        var isUnreadable: Bool = false
+        var isUnreadable = false
     }
 
     func round(at now: Date) async throws -> Int {
@@ -64,7 +64,7 @@ struct WatchShops: ScheduledJob {
         for finding in try await ask() {
             let fault: String? = try await fault(of: finding)
             let state: String = fault ?? (finding.standing?.isTest == true ? "is a test shop" : "is accepted")
-            let sentence: String = "\(finding.isInUse ? "shop" : "former shop") \(finding.number) \(state)"
+            let sentence = "\(finding.isInUse ? "shop" : "former shop") \(finding.number) \(state)"
             if fault != nil, finding.isInUse { faults.append(sentence) } else { notes.append(sentence) }
         }
         return (faults, notes)

@@ -19,7 +19,7 @@ extension YooKassa {
     struct Nothing: Encodable {}
 
     struct Redirect: Encodable {
-        let type: String = "redirect"
+        let type = "redirect"
         let return_url: String
     }
 
@@ -53,7 +53,7 @@ extension YooKassa {
 
     struct Item: Encodable {
         let description: String
-        let quantity: String = "1.0"
+        let quantity = "1.0"
         let amount: Amount
         let vat_code: Int
         let payment_mode: ReceiptMode
@@ -87,9 +87,9 @@ extension YooKassa {
 
     /// «Чек зачёта предоплаты»: a service given in full, and paid by the advance.
     struct NewOffset: Encodable {
-        let type: String = "payment"
+        let type = "payment"
         let payment_id: String
-        let send: Bool = true
+        let send = true
         let customer: Customer
         let tax_system_code: Int
         let items: [Item]

@@ -141,7 +141,7 @@ struct BankStatement {
         }
         let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
         let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
-        let dated: String = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
+        let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
         let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose)]
         return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)
     }

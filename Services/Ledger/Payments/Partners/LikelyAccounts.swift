@@ -44,7 +44,7 @@ struct LikelyAccounts {
         }
     }
 
-    static let maximumCount: Int = 5
+    static let maximumCount = 5
     let payment: ListedPayment
 
     func proposals(in tx: borrowing Transaction) throws -> [Proposal] {
@@ -87,7 +87,7 @@ struct LikelyAccounts {
 
     /// Returns the payments that wait at an account's school and name it, or get it proposed.
     static func waiting(for account: Account, in tx: borrowing Transaction, at now: Date) throws -> [ListedPayment] {
-        let queue: PaymentQueue = try PaymentQueue(at: account.schoolID, in: tx, at: now)
+        let queue = try PaymentQueue(at: account.schoolID, in: tx, at: now)
         var found: [ListedPayment] = queue.ready.filter { $0.account == account.number }
         for (place, payment) in queue.unclear.map(\.payment).enumerated() {
             if payment.account == account.number {
@@ -114,7 +114,7 @@ struct LikelyAccounts {
     static func numbers(in words: [String]) -> Set<String> {
         var found: Set<String> = []
         for start in words.indices {
-            var digits: String = ""
+            var digits = ""
             for (place, word) in words[start...].prefix(5).enumerated() {
                 let part: Substring = place == 0 ? word.drop(while: \.isLetter) : word[...]
                 guard !part.isEmpty, part.allSatisfy({ $0.isASCII && $0.isNumber }) else { break }

@@ -6,11 +6,11 @@ import Tables
 /// Tells what a statement leaves in its accountant's queues, so that its preview and the queues agree.
 struct LoadedStatement {
     struct Waiting {
-        var ready: Int = 0
+        var ready = 0
         /// One for each unclear payment.
         var notes: [Sentence] = []
         /// How many were another school's until this loading.
-        var takenOver: Int = 0
+        var takenOver = 0
     }
 
     private let schools: [UUID]
@@ -41,7 +41,7 @@ struct LoadedStatement {
     func waiting(in tx: borrowing Transaction, at now: Date) throws -> Waiting {
         var waiting = Waiting()
         for school in schools {
-            let queue: PaymentQueue = try PaymentQueue(at: school, in: tx, at: now)
+            let queue = try PaymentQueue(at: school, in: tx, at: now)
             waiting.ready += queue.ready.count { keys.contains(Self.key(of: $0)) }
             waiting.notes += queue.unclear.filter { keys.contains(Self.key(of: $0.payment)) }
                 .map { Self.note(on: $0.payment, $0.doubt) }

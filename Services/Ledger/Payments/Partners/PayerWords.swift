@@ -9,8 +9,8 @@ struct PayerWords: Equatable, Sendable {
     /// How long digests stay, and the words of a payment that nobody settles.
     static let longestLife: TimeInterval = 365 * 86_400
 
-    var payer: String = ""
-    var purpose: String = ""
+    var payer = ""
+    var purpose = ""
 
     /// Stands for the payer's name, without the tax and account numbers that some banks add; empty without a name.
     var payerDigest: String {

@@ -22,7 +22,7 @@ struct PaymentForms: Sendable {
     func creditAll(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let queue: PaymentQueue = try await database.read { try PaymentQueue(at: school, in: $0, at: visit.now) }
-        var count: Int = 0
+        var count = 0
         for payment in queue.ready {
             let credit = CreditByRegister(partner: payment.partnerName, number: payment.number, schoolID: school)
             if try await credit.runUnlessRefused(in: database, outbox, at: visit.now) { count += 1 }

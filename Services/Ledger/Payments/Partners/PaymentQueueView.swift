@@ -7,7 +7,7 @@ import Web
 /// One school's waiting and lately decided payments, on the page of registers.
 struct PaymentQueueView: Encodable, Sendable, Equatable {
     /// The most rows that a list shows; the oldest come first.
-    static let maximumRows: Int = 300
+    static let maximumRows = 300
 
     let id: UUID
     /// The school's name, for an accountant of several.
@@ -37,7 +37,7 @@ struct PaymentQueueView: Encodable, Sendable, Equatable {
         var views: [PaymentQueueView] = []
         for school in schools {
             let name: String? = try schools.count > 1 ? Directory.school(school, in: tx)?.name : nil
-            let queue: PaymentQueue = try PaymentQueue(at: school, in: tx, at: visit.now)
+            let queue = try PaymentQueue(at: school, in: tx, at: visit.now)
             let since: Date = visit.now - PayerWords.lifeAfterDecision
             let decided: [ListedPayment] = try ListedPayment.decided(at: school, since: since, in: tx)
             views.append(PaymentQueueView(school, named: name, queue, decided: decided, visit))

@@ -5,9 +5,9 @@ import Postgres
 /// The partner under which a school's accountant loads statements of a bank that the operator has not set up.
 enum SchoolBank {
     /// What the forms send for it. No partner's name begins so.
-    static let choice: String = "_statement"
+    static let choice = "_statement"
     /// As families read it in their statements, like any partner's title.
-    static let title: String = "Банк школы"
+    static let title = "Банк школы"
 
     /// Returns the school's partner, which is made on first use. It has no address and no password, so it cannot call.
     static func open(_ school: UUID, in tx: borrowing Transaction, at now: Date) throws -> Partner? {

@@ -49,9 +49,9 @@ struct StatementNumbers {
     }
 
     /// How many days an online payment may take to appear in a statement.
-    private static let daysToBook: Int = 5
+    private static let daysToBook = 5
     /// How many days a document may take to reach the payee's bank.
-    private static let daysOnTheWay: Int = 14
+    private static let daysOnTheWay = 14
 
     private let lines: [PartnerRegister.Line]
     private let partnerID: UUID

@@ -4,7 +4,7 @@ import Service
 
 /// Erases what statements have said of payers when its time is over, and gives a school to lines that have none.
 struct TendRegisters: ScheduledJob {
-    static let name: String = "registers tended"
+    static let name = "registers tended"
     let context: JobContext
     var pause: Duration = .seconds(300)
 

@@ -24,9 +24,9 @@ struct UnclearPaymentPage: Page {
         let isReturnOpen: Bool
     }
 
-    static let template: String = "desk/payment"
+    static let template = "desk/payment"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let partner: String
     let payment: PaymentRow
     let isSettled: Bool
@@ -46,7 +46,7 @@ extension UnclearPaymentPage {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let school: UUID = try visit.uuid("school")
         let number: String = try visit.parameter("number")
         let sent: String? = form.reader?[PaymentForms.partner]

@@ -7,8 +7,8 @@ import Web
 
 /// A school's ``BankDetails``, checked as a bank will check them and cut to what a payment code holds.
 struct BankDetailsForm: Inputs {
-    static let inputs: BankDetailsForm = BankDetailsForm()
-    private static let party: BankPartyInputs = BankPartyInputs()
+    static let inputs = BankDetailsForm()
+    private static let party = BankPartyInputs()
 
     let payee: Input<String> = BankDetailsForm.party.name
     let inn: Input<String> = BankDetailsForm.party.inn
@@ -24,12 +24,12 @@ struct BankDetailsForm: Inputs {
 
     /// Reads the submitted details; throws `FieldErrors` with all validation errors at once.
     func details(in reader: FormReader) throws -> BankDetails {
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         Self.party.noteMismatches(in: reader, &errors)
         for input in [payee, inn, kpp, account, bic, bank, correspondent] { _ = reader.read(input, noting: &errors) }
         let letters: PaymentCode.Encoding = try reader.read(encoding, besides: errors)
         func text(_ input: Input<String>) -> String? { reader[input].flatMap { $0.isEmpty ? nil : $0 } }
-        let details: BankDetails = BankDetails(
+        let details = BankDetails(
             payee: text(payee) ?? "", account: text(account) ?? "", bank: text(bank) ?? "", bic: text(bic) ?? "",
             correspondent: text(correspondent) ?? "0", inn: text(inn), kpp: text(kpp), encoding: letters)
         do {

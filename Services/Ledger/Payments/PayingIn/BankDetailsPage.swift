@@ -5,9 +5,9 @@ import Web
 
 /// The account to which families transfer money by the QR code.
 struct BankDetailsPage: Page {
-    static let template: String = "paying-in/details"
+    static let template = "paying-in/details"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let action: String
     let fields: [Field]
 }
@@ -16,7 +16,7 @@ extension BankDetailsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
         let inputs: BankDetailsForm = BankDetailsForm.inputs
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let stored: BankDetails? = try await database.read { try $0.bankDetails(of: school) }
         title = visit.tr("Details for a transfer")
         action = Routes.address("/ledger/schools/{school}/paying-in/details", school)

@@ -5,7 +5,7 @@ import Web
 
 /// A school's ``CardTerms`` as its accountant enters them.
 struct CardTermsForm: Inputs {
-    static let inputs: CardTermsForm = CardTermsForm()
+    static let inputs = CardTermsForm()
 
     let isOpen: Input<Bool> = Input.choice(
         "open", .tr("Cards and SBP"), among: [("yes", true, .tr("Are taken")), ("no", false, .tr("Are not taken"))])
@@ -53,7 +53,7 @@ struct CardTermsForm: Inputs {
         let (isOpen, receipts, fee) = try reader.read(inputs.isOpen, inputs.receipts, inputs.fee)
         let (taxSystem, vat, mode) = try reader.read(inputs.taxSystem, inputs.vat, inputs.mode)
         let standing: ShopStanding? = isOpen ? try await presentStanding(at: school, visit, database, shops) : nil
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         if receipts, taxSystem == 0 { errors[inputs.taxSystem] = visit.tr("A receipt names the tax system.") }
         if receipts, standing?.takes(mode) == false {
             errors[inputs.mode] = visit.tr("YooKassa's own receipts take only full prepayment or full settlement.")

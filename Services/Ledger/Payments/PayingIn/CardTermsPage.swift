@@ -5,9 +5,9 @@ import Web
 
 /// Whether a school takes cards and СБП, with which receipts, and at which fee.
 struct CardTermsPage: Page {
-    static let template: String = "paying-in/terms"
+    static let template = "paying-in/terms"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let action: String
     let fields: [Field]
 }
@@ -16,7 +16,7 @@ extension CardTermsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
         let inputs: CardTermsForm = CardTermsForm.inputs
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let terms: CardTerms = try await database.read { try $0.cardTerms(of: school) }
         title = visit.tr("Receipts and fee")
         action = Routes.address("/ledger/schools/{school}/paying-in/terms", school)

@@ -19,11 +19,11 @@ struct PayingInPage: Page {
         let lines: [Line]
     }
 
-    static let template: String = "paying-in/show"
+    static let template = "paying-in/show"
     /// Where a saved form leads.
     static let savedAddress: String = Routes.address("/ledger/desk/paying-in", query: ["saved": 1])
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let saved: String?
     let schools: [School]
 }

@@ -13,10 +13,10 @@ struct PayingInRoutes {
 
     func add(to book: inout RouteBook) {
         let school: RouteSubject = .school(parameter: "school")
-        let shop: String = "/ledger/schools/{school}/paying-in/shop"
-        let removal: String = "/ledger/schools/{school}/paying-in/shop/removal"
-        let terms: String = "/ledger/schools/{school}/paying-in/terms"
-        let details: String = "/ledger/schools/{school}/paying-in/details"
+        let shop = "/ledger/schools/{school}/paying-in/shop"
+        let removal = "/ledger/schools/{school}/paying-in/shop/removal"
+        let terms = "/ledger/schools/{school}/paying-in/terms"
+        let details = "/ledger/schools/{school}/paying-in/details"
         book.page("/ledger/desk/paying-in", .topUpAtDesk, about: .anySchool, inputs: Input.saved) { [database, shops] in
             try await PayingInPage(for: $0, database, shops)
         }

@@ -8,7 +8,7 @@ import Web
 
 /// Connects a school's own shop. The acquirer is asked first, so only whoever has a shop's secret can name it.
 struct ShopForm: Inputs {
-    static let inputs: ShopForm = ShopForm()
+    static let inputs = ShopForm()
 
     let number: Input<String> = Input.line(
         "shop", .tr("Number of the shop"), maximumLength: 20, hint: .tr("YooKassa's cabinet calls it shopId.")

@@ -5,9 +5,9 @@ import Web
 
 /// A school's shop, and the form that connects another or replaces its secret. A stored secret is never shown.
 struct ShopPage: Page {
-    static let template: String = "paying-in/shop"
+    static let template = "paying-in/shop"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let state: String
     let warnings: [String]
     let action: String
@@ -19,7 +19,7 @@ struct ShopPage: Page {
 extension ShopPage {
     init(for visit: Visit, _ database: Database, _ shops: CardShops?, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let shop: SchoolShop? = try await database.read { try $0.schoolShop(of: school, among: shops) }
         let own: String? = shop?.isOwn == true ? shop?.number : nil
         title = visit.tr("Shop at YooKassa")

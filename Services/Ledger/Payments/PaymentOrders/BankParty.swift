@@ -15,9 +15,9 @@ struct BankParty: Sendable, Equatable {
     /// The bank's correspondent account; empty for an account at the Bank of Russia.
     let correspondent: String
     /// The budget classification code (КБК) under which a payee at the Treasury takes the money; empty for others.
-    var kbk: String = ""
+    var kbk = ""
     /// The code of the payee's municipality (ОКТМО), which goes with `kbk`.
-    var oktmo: String = ""
+    var oktmo = ""
 }
 
 extension BankParty: Record {

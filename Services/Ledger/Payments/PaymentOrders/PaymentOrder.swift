@@ -12,9 +12,9 @@ struct PaymentOrder: Sendable {
     /// What is paid for, in Russian as banks need it.
     let subject: String
     /// The sentence about VAT that ends the purpose.
-    var vat: String = "Без НДС."
+    var vat = "Без НДС."
     /// The budget classification code (КБК) of the payer's expense; empty where he has none.
-    var expenseCode: String = ""
+    var expenseCode = ""
 
     /// The payment's purpose. Banks take 210 characters, so a longer subject is cut.
     ///

@@ -6,7 +6,7 @@ import Postgres
 
 /// The books of sales for cash. The supplier has that money, so it is in his act and in no debt to him.
 enum CashSales {
-    static let hearing: Hearing = Hearing(
+    static let hearing = Hearing(
         queue: "ledger.cash-sales",
         [.each(CashSaleChanged.self) { heard, tx, _ in try book(heard.event, in: tx, at: Date()) }])
 

@@ -38,14 +38,14 @@ extension StandingCharge {
     /// The budget keeps no more than is left of the portion that it paid, and no more than is left of the charge.
     /// So of a refund without lines it gets its part last.
     func backToBudget(of amount: Money, lines: [RefundedLine]) -> [BudgetPart] {
-        let after: BudgetDay.Sale = BudgetDay.Sale(
+        let after = BudgetDay.Sale(
             id: sale.id, soldAt: sale.soldAt, portions: sale.portions, left: sale.left - amount,
             refunded: sale.refunded + lines)
         var rest: Money = max(after.left, .zero)
         return parts.compactMap { part in
             let kept: Money = min(part.amount, rest, lines.isEmpty ? part.amount : after.price(of: part.meal))
             rest -= kept
-            let back: BudgetPart = BudgetPart(categoryID: part.categoryID, meal: part.meal, amount: part.amount - kept)
+            let back = BudgetPart(categoryID: part.categoryID, meal: part.meal, amount: part.amount - kept)
             return back.amount > .zero ? back : nil
         }
     }

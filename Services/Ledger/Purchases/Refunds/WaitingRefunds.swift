@@ -6,9 +6,9 @@ import Web
 
 /// The count of requests for a refund that the reader can decide: a fragment of a tutor's first page.
 struct WaitingRefunds: Page {
-    static let template: String = "refund/waiting"
+    static let template = "refund/waiting"
     let title: String
-    let section: String = "refunds"
+    let section = "refunds"
     let count: Int
     /// Nil when none waits.
     let words: String?

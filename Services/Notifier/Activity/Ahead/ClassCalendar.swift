@@ -6,7 +6,7 @@ import Kernel
 /// The holidays and changed bells of one class, from what Journal has published of its school.
 struct ClassCalendar: Sendable {
     /// How far a school day is looked for, in days: longer than a summer.
-    private static let farthest: Int = 125
+    private static let farthest = 125
 
     let classID: UUID
     let schoolDays: SchoolDays

@@ -59,7 +59,7 @@ struct PublishedDays: Sendable {
     private var hours: [UUID: Hours] = [:]
 
     /// How many days back notes are read: a letter tells of nothing older.
-    private static let memory: Int = 21
+    private static let memory = 21
 
     /// - Parameter earliest: from which day on the days are read, where that is before `day`.
     init(

@@ -41,7 +41,7 @@ struct WhatComes: Sendable {
     }
 
     /// How many days ahead unusual days are told.
-    static let reach: Int = 7
+    static let reach = 7
     /// From when on a family looks at the next day.
     static let evening: TimeOfDay = TimeOfDay.midnight.adding(minutes: 17 * 60)
 

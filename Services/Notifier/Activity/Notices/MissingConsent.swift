@@ -16,7 +16,7 @@ struct MissingConsent: Encodable, Sendable {
 
 extension MissingConsent {
     /// Where all of them are given at once.
-    private static let page: String = "/identity/family/consents"
+    private static let page = "/identity/family/consents"
 
     /// The reader's own consent first, then those for his children.
     static func all(for visit: Visit, in tx: borrowing Transaction) throws -> [MissingConsent] {

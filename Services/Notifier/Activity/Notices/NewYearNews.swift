@@ -20,7 +20,7 @@ struct NewYearNews: Codable, Sendable, Equatable {
 
     /// Returns what a reader with these topics may know; class, teacher and first day are for every guardian.
     func shown(by topics: Set<Topic>) -> NewYearNews {
-        var shown: NewYearNews = NewYearNews(className: className, teachers: teachers, firstDay: firstDay)
+        var shown = NewYearNews(className: className, teachers: teachers, firstDay: firstDay)
         for topic in topics { shown.take(topic, from: self) }
         return shown
     }

@@ -10,11 +10,11 @@ struct ChildReport: Sendable {
         let childID: UUID
         let isWoman: Bool
         let today: Day
-        var showsAmounts: Bool = true
+        var showsAmounts = true
         /// Nil for a reader who may not pay.
         var topUp: TopUpOffer?
         /// Whether the reader may send notes of absence and write to the teachers.
-        var isRepresentative: Bool = false
+        var isRepresentative = false
         /// Nil where they are not known: then nothing is said of a missing note.
         var notes: [AbsenceNote]?
         var funds: Funds?

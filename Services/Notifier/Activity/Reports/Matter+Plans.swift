@@ -35,7 +35,7 @@ extension Matter {
             plans.append(Matter(weight: .plannedChange, headline: headline, line: headline.asSentence, note: changes))
         }
         if let next = comes.nextDay, !next.isExcused, !comes.unusual.contains(where: { $0.day <= next.day }) {
-            let line: String = "\(words.title(of: next, seenFrom: comes.today)): \(words.hours(of: next))"
+            let line = "\(words.title(of: next, seenFrom: comes.today)): \(words.hours(of: next))"
             plans.append(Matter(weight: .nextDay, headline: nil, line: line))
         }
         return plans

@@ -4,12 +4,12 @@ import Web
 
 /// The sum that alerts, letters and the home page fill in on Ledger's page of payment.
 struct TopUpOffer: Sendable, Equatable {
-    private static let schoolDays: Int = 10
+    private static let schoolDays = 10
     /// What is offered where the family has lately paid nothing.
-    private static let usual: Money = Money(roubles: 500)
-    private static let step: Money = Money(roubles: 100)
+    private static let usual = Money(roubles: 500)
+    private static let step = Money(roubles: 100)
     /// Ledger takes no more in one payment.
-    private static let maximum: Money = Money(roubles: 15_000)
+    private static let maximum = Money(roubles: 15_000)
 
     let sum: Money
     let path: String

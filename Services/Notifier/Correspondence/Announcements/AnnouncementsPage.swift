@@ -46,7 +46,7 @@ extension AnnouncementsPage {
         let reader = visit.viewer.personID
         let read = try await database.read { tx -> Reading in
             let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
-            let family: AskedFamily = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
+            let family = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
             let told = try Announcement.all(for: audiences, by: reader, of: family, in: tx)
             let places = try Directory.places(of: visit.viewer, .writeAnnouncements, in: tx)
             let schools = places.filter { $0.classID == nil }.map(\.schoolID)

@@ -162,11 +162,11 @@ extension AskFamilies {
         func said(_ id: UUID, asks: Bool, heading: Heading?, note: (@Sendable (Words) -> String)?) -> SendCopies.Said {
             let question: Question = question
             let zone: SchoolZone = school.zone
-            var said: SendCopies.Said = SendCopies.Said(
+            var said = SendCopies.Said(
                 id: id, kind: .announcement, title: announcement.title, text: announcement.text, from: school.name,
                 school: school.id, place: announcement.isWithdrawn ? "/notifier/announcements" : announcement.address)
             said.note = { reader in
-                let words: Words = Words(catalogue: reader.catalogue, language: reader.language, zone: zone)
+                let words = Words(catalogue: reader.catalogue, language: reader.language, zone: zone)
                 let plea: String? = asks ? words.tr("Please answer by %@.", words.deadline(of: question)) : nil
                 let all: [String] = [note?(words), plea].compactMap(\.self)
                 return all.isEmpty ? nil : all.joined(separator: " ")

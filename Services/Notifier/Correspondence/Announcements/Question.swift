@@ -134,7 +134,7 @@ extension Announcement {
     /// Returns the children whose families it addresses today.
     func children(on today: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let families: Set<Audience> = audiences.filter { $0.people == .guardians }
-        let members: AudienceMembers = try AudienceMembers(of: families, on: today, in: tx)
+        let members = try AudienceMembers(of: families, on: today, in: tx)
         return families.sorted { $0.key < $1.key }.flatMap(members.pupils(of:)).filter { !$0.hasLeft }.withoutRepeats
     }
 }
@@ -152,7 +152,7 @@ struct AskedFamily: Sendable {
     let now: Date
 
     /// Of a reader who answers for nobody.
-    static let nobody: AskedFamily = AskedFamily(children: [], now: Date(timeIntervalSince1970: 0))
+    static let nobody = AskedFamily(children: [], now: Date(timeIntervalSince1970: 0))
 
     /// The array of those children whose answer `announcement a`, joined with `question q`, still waits for.
     var silent: SQL {

@@ -64,7 +64,7 @@ extension MailboxPage {
 
     init(for visit: Visit, _ database: Database) async throws {
         let search = Search(MailboxPlace.query.words, for: visit)
-        let asked: MailboxPlace = MailboxPlace(visit.queryReader, words: search.words)
+        let asked = MailboxPlace(visit.queryReader, words: search.words)
         let isSent: Bool = asked.isSent
         let order: Mailbox.Order = asked.order
         let words: String = asked.words

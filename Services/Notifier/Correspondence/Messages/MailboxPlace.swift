@@ -15,7 +15,7 @@ struct MailboxPlace: Sendable {
         let isStartBehind: Input<Bool> = Input.tick("behind")
     }
 
-    static let query: Query = Query()
+    static let query = Query()
 
     let isSent: Bool
     let order: Mailbox.Order

@@ -62,7 +62,7 @@ extension WriteMessagePage {
     /// The audience whose people are shown one by one.
     private static let opened = Input.line("open", maximumLength: 100)
     static let query = SendMessage.inputs.recipients.and(SendMessage.inputs.answers).and(opened).and(teacher)
-    private static let teacher: WantedTeacher = WantedTeacher()
+    private static let teacher = WantedTeacher()
     /// With more audiences than this, a group's people are listed only when it is opened.
     private static let maximumExpanded = 12
     /// How many of the school's groups are never collapsed, besides opened ones and each child's teachers.

@@ -182,7 +182,7 @@ struct ChildWeek: Sendable {
     }
 
     /// Money for fewer school days than these will not last the next week.
-    private static let daysToLast: Int = 5
+    private static let daysToLast = 5
 
     func report(sentOn day: Day, _ words: Words) -> ChildReport {
         let background = ChildReport.Background(

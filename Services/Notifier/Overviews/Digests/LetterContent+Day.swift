@@ -7,7 +7,7 @@ import Web
 /// A child's part of the daily letter.
 extension LetterContent.Kid {
     /// Money for fewer school days than these is told as running out.
-    private static let daysToLast: Int = 3
+    private static let daysToLast = 3
 
     /// Nil when the child has neither news nor lessons that no letter has told of.
     ///

@@ -42,9 +42,9 @@ struct AheadView: Encodable, Sendable {
             }
         }
         var addresses: [String: String] = [:]
-        var isNear: Bool = false
+        var isNear = false
         let outings: [Line] = lines { child in
-            let own: Words = Words(catalogue: words.catalogue, language: words.language, zone: child.zone)
+            let own = Words(catalogue: words.catalogue, language: words.language, zone: child.zone)
             let shown: Day? = NextDayView(child, own) == nil ? nil : child.nextSchoolDay
             return child.outingsAtHome.compactMap { outing -> (day: Day, text: String)? in
                 if let shown, outing.touches(shown, in: child.zone) { return nil }

@@ -12,7 +12,7 @@ struct HomeNews: Encodable, Sendable, Equatable {
     /// Whether the reader has yet to answer it, or to confirm that he has read it.
     let isWaiting: Bool
     /// Whether it waits for an answer; `note` then says for whom and until when.
-    var isQuestion: Bool = false
+    var isQuestion = false
 }
 
 extension HomeNews {
@@ -23,7 +23,7 @@ extension HomeNews {
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [HomeNews] {
         let reader = visit.viewer.personID
         let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
-        let family: AskedFamily = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
+        let family = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
         let all = try Announcement.open(for: audiences, by: reader, of: family, on: visit.today, in: tx)
         let open: [Announcement] = all.filter(\.silent.isEmpty)
         let asked: [HomeNews] = try all.waitingFirst.compactMap { one in

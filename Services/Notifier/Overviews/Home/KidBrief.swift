@@ -144,7 +144,7 @@ extension KidBrief {
             }
         }
         let lines: [String] = changes.prefix(3).map { words.line($0, isWoman: day.isWoman, showsMoney: false) }
-        let meals: KidView.Link = KidView.Link(
+        let meals = KidView.Link(
             title: words.tr("Open the meal orders"),
             path: Routes.address("/canteen/children/{child}/menu", day.child.id))
         return lines.isEmpty ? [] : [Flag(title: nil, text: lines.joined(separator: ". ") + ".", more: meals)]

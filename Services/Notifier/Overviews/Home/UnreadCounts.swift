@@ -19,7 +19,7 @@ struct UnreadCounts: Encodable, Sendable {
         let reader = visit.viewer.personID
         let (announcements, messages) = try await database.read(keepingPlans: true) { tx in
             let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
-            let family: AskedFamily = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
+            let family = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
             let unread = try UnreadPost(of: reader, in: tx)
             return (
                 try Announcement.countOpen(for: audiences, by: reader, of: family, on: visit.today, in: tx)

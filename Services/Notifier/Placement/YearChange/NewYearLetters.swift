@@ -69,7 +69,7 @@ struct NewYearLetters: Sendable {
         guard !people.isEmpty else { return 0 }
         let addresses: [UUID: Addresses] = try ContactAddress.emails(of: people, in: tx)
         let readers: [UUID: MailReaders.Reader] = try MailReaders.of(addresses.keys.sorted(), in: tx)
-        let choices: AlertChoices = try AlertChoices(of: people, in: tx)
+        let choices = try AlertChoices(of: people, in: tx)
         let hours: [UUID: QuietHours] = try QuietHours.of(people, in: tx)
         let children: [ChildRecord] = try Directory.childrenBySurname(due.values.flatMap { $0.map(\.child) }, in: tx)
         let names: [UUID: String] = children.reduce(into: [:]) { $0[$1.id] = $1.name?.given }
@@ -84,7 +84,7 @@ struct NewYearLetters: Sendable {
             let id: UUID = .derived(from: change, "letter \(person.text) \(edition)")
             let content: Letter = letter(
                 parts, names, reader, Words(catalogue: pages.catalogue, language: reader.language, zone: zone))
-            let queued: QueuedLetter = QueuedLetter(
+            let queued = QueuedLetter(
                 id: id, personID: person, kind: .announcement, email: address, subject: content.subject,
                 text: pages.render(content, template: "access/text", language: reader.language) ?? "",
                 html: pages.render(content, template: "access/html", language: reader.language) ?? "",
@@ -120,7 +120,7 @@ struct NewYearLetters: Sendable {
         let children: [UUID] = Set(news.keys).union(told.values.flatMap { $0.map(\.child) }).sorted()
         let grants: [(guardianID: UUID, childID: UUID, topics: Set<Topic>)] = try Directory.grants(
             about: children, on: zone.day(of: now), in: tx)
-        let consents: LetterConsents = try LetterConsents(of: children + grants.map(\.guardianID), in: tx)
+        let consents = try LetterConsents(of: children + grants.map(\.guardianID), in: tx)
         var parts: [UUID: [Part]] = [:]
         for (person, child, topics) in grants {
             guard !consents.stop(lettersTo: person), !consents.stop(lettersAbout: child, to: person) else { continue }

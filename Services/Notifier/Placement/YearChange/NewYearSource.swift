@@ -33,7 +33,7 @@ enum NewYearSource: String, CaseIterable, Sendable {
 
     static func remember(_ heard: Received<NewYearMealsChanged>, in tx: borrowing Transaction) throws {
         let facts: [(UUID, NewYearNews)] = heard.event.children.map { child in
-            let news: NewYearNews = NewYearNews(
+            let news = NewYearNews(
                 noLongerFree: child.noLongerFree, newlyFree: child.newlyFree, orderedAsPaid: child.orderedAsPaid)
             return (child.personID, news)
         }

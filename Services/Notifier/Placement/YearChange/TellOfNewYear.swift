@@ -9,9 +9,9 @@ import Web
 
 /// Tells families of the new school year, in the feed and by one letter, and corrects what has become false.
 struct TellOfNewYear: ScheduledJob {
-    static let name: String = "letters of the new year"
+    static let name = "letters of the new year"
     /// A scheduled change is told this many days ahead.
-    static let daysAhead: Int = 7
+    static let daysAhead = 7
     /// How long a silent Journal, Canteen or Ledger is waited for.
     static let longestWait: TimeInterval = 1800
     /// How long a change may stay withdrawn or undone before families are told: most are made again at once.
@@ -105,7 +105,7 @@ struct TellOfNewYear: ScheduledJob {
 
 extension TellOfNewYear {
     init(_ parts: Parts) {
-        let letters: NewYearLetters = NewYearLetters(pages: parts.pages, publicAddress: parts.publicAddress)
+        let letters = NewYearLetters(pages: parts.pages, publicAddress: parts.publicAddress)
         self.init(
             context: JobContext(parts), letters: MailSettings(parts.configuration) == nil ? nil : letters)
     }

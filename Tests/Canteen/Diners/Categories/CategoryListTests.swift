@@ -22,7 +22,7 @@ struct CategoryListTests {
 
     /// Returns a digit for each child's row: its category's index, `-` for none, `!` for a refusal.
     private func read(_ text: String, choosesFirst: Bool = true) throws -> String {
-        let table: Table = try Table(TableFile(text: text, name: "list.csv"), as: [ImportCategories.kind])
+        let table = try Table(TableFile(text: text, name: "list.csv"), as: [ImportCategories.kind])
         let listed: ListedCategories = ListedCategories(
             table, among: categories, chosen: choosesFirst ? categories[0] : nil
         ) {
@@ -50,7 +50,7 @@ struct CategoryListTests {
 
     @Test("SM-2: a heading gives its category to its block, and one that is not understood gives none")
     func headings() throws {
-        let inNames: String = """
+        let inNames = """
             ФИО;Класс
             ОВЗ;
             Агеев Иван;5А
@@ -60,7 +60,7 @@ struct CategoryListTests {
             Гусев Лев;5Б
             """
         try expectEqual(read(inNames), "1!2")
-        let inCounters: String = """
+        let inCounters = """
             Список детей с ОВЗ;;
             №;ФИО;Класс
             1;Агеев Иван;5А
@@ -74,7 +74,7 @@ struct CategoryListTests {
 
     @Test("SM-2: the category beside the file holds only for a list that tells nobody apart")
     func chosen() throws {
-        let plain: String = "ФИО;Класс\nАгеев Иван;5А\nБелов Олег;5А\n"
+        let plain = "ФИО;Класс\nАгеев Иван;5А\nБелов Олег;5А\n"
         try expectEqual(read(plain), "00")
         try expectEqual(read(plain, choosesFirst: false), "!!")
         try expectEqual(read("ФИО;Класс;Заметка\nАгеев Иван;5А;многодетные\nБелов Олег;5А;\n"), "!!")

@@ -305,8 +305,8 @@ extension CanteenOfTests {
             }
             _ = try await load()
             // Nothing need be chosen beside the file, and an empty cell gives nothing.
-            let bare: Data = Data("ФИО;Класс;Льгота\nКим Тимур;7А;\n".utf8)
-            let door: String = "/canteen/schools/\(canteen.school.text)/category-lists"
+            let bare = Data("ФИО;Класс;Льгота\nКим Тимур;7А;\n".utf8)
+            let door = "/canteen/schools/\(canteen.school.text)/category-lists"
             let empty: String = try #require(
                 try await pedagogue.post(door, [:], file: "file", named: "7А.csv", bare).location)
             try await expect(pedagogue.get(empty).body.contains("Строк без категории: 1 (Ким Тимур)"))
@@ -347,7 +347,7 @@ extension CanteenOfTests {
         let ended = try await canteen.category("Временная", .document, 1...11, [.lunch], roubles: 90)
         try await canteen.give(poor, to: canteen.timur, number: "holds", from: canteen.today, until: nil)
         try await canteen.give(ended, to: canteen.timur, number: "ends", from: canteen.today, until: day - 1)
-        let moved: PupilChanged = PupilChanged(
+        let moved = PupilChanged(
             personID: canteen.timur, version: 9, schoolID: .v7(), classID: .v7(), accountNumber: "0270000009",
             pupilCode: "I44F2EUE9")
         let kept: [[UUID]?] = try await canteen.database.transaction { tx in

@@ -53,7 +53,7 @@ import Web
             #expect(back.hasPrefix("/canteen/diets?"))
             try await expect(nurse.get(back).body.contains(/role="status">Подтверждено: .*аллергия: орехи/))
             try await expect(mother.get(path).body.contains("подтвердила медсестра"))
-            let file: String = "/canteen/schools/\(canteen.school.text)/diets.zip"
+            let file = "/canteen/schools/\(canteen.school.text)/diets.zip"
             #expect(waiting.body.contains(file))
             let exported: Data = try #require(try Archive(try await nurse.bytes(file))?.content(of: "diets.csv"))
             #expect(String(decoding: exported, as: UTF8.self).contains(";аллергия;орехи <и мёд>;;"))

@@ -233,7 +233,7 @@ private struct ChangingCanteen: Sendable {
             try await canteen.give(poor, to: canteen.masha, from: canteen.today, until: nil)
             try await expectEqual(director.get(path + "/diets.zip").status, .notFound)
             let zip = try #require(Archive(try await director.bytes(path + "/export.zip")))
-            let documents: String = String(decoding: try zip.content(of: "free-meals.csv") ?? Data(), as: UTF8.self)
+            let documents = String(decoding: try zip.content(of: "free-meals.csv") ?? Data(), as: UTF8.self)
             #expect(documents.contains(";Малоимущие;") && documents.contains(canteen.masha.text))
             let texts = try zip.names.map { String(decoding: try zip.content(of: $0) ?? Data(), as: UTF8.self) }.joined()
             #expect(zip.names.count == 7 && texts.contains("Булочка;Выпечка;\"32,50\""))

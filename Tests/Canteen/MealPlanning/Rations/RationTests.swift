@@ -126,7 +126,7 @@ import Web
             #expect(gone.status == .unprocessableContent && gone.body.contains("Такого рациона в меню больше нет."))
             try await expectEqual(teacher.post(path, ["class": "5-11 классы|", field: ""]).status, .seeOther)
             try await expect(counter.mother().get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
-            let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day="
+            let short = "/canteen/children/\(canteen.masha.text)/meals-in-short?day="
             try await expect(counter.mother().get(short + canteen.today.iso).body.contains("Борщ"))
             try await expect(counter.mother().get(short + (canteen.today + 30).iso).body.isEmpty)
             let cook = try await counter.reader(canteen.cook, sections: ["menu"])

@@ -162,7 +162,7 @@ import Web
             struct Letter: Decodable { let data: PupilChangedMeal }
             let canteen = counter.canteen
             let tomorrow: Day = canteen.today + 1
-            let orders: String = "/canteen/children/\(canteen.masha.text)/orders"
+            let orders = "/canteen/children/\(canteen.masha.text)/orders"
             let form: [String: String] = ["day": tomorrow.iso, "meal": "lunch", "until": "all"]
             func told() async throws -> [String] {
                 try await canteen.database.rows(

@@ -9,13 +9,13 @@ import Testing
 @testable import Canteen
 
 @Suite("An order for a free meal", .database(CanteenService.migrations)) struct FreeOrderTests {
-    private let canteen: CanteenOfTests = CanteenOfTests()
+    private let canteen = CanteenOfTests()
 
     @Test(
         "SM-3: whenever a document ends, what was ordered while it held is not ordered at the family's expense",
         arguments: Seeds.of(UInt64(1)...6, atLeast: 3))
     func neverBecomesPaid(_ seed: UInt64) async throws {
-        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        var dice = SeededGenerator(seed: seed)
         try await canteen.open()
         let canteen: CanteenOfTests = canteen
         let start: Day = canteen.today + 1
@@ -23,10 +23,10 @@ import Testing
         let side: OrderSide = seed % 2 == 0 ? .family : .schoolClass
         let ordered: Day = start + dice.below(5)
         let anew: Day = free.upperBound + 2 + dice.below(3)
-        let category: MealCategory = MealCategory(
+        let category = MealCategory(
             id: .v7(), schoolID: canteen.school, title: "Малоимущие", kind: .document, grades: 1...11, meals: [.lunch],
             budget: .regional, rates: [MealRate(from: start - 100, amount: Money(roubles: 120))])
-        let document: MealEntitlement = MealEntitlement(
+        let document = MealEntitlement(
             id: .v7(), categoryID: category.id, schoolID: canteen.school, personID: canteen.timur,
             documentKind: "Справка", documentNumber: "1", validFrom: free.lowerBound, validUntil: free.upperBound)
         @Sendable func order(_ meal: MealKind, from day: Day, in tx: borrowing Transaction) throws {

@@ -14,7 +14,7 @@ import Testing
 
 /// Tomorrow Masha goes from the third grade to the seventh, which a subject teacher will lead, and Timur leaves.
 @Suite("Requests of the coming classes", .database(CanteenService.migrations)) struct RequestAheadTests {
-    private let canteen: CanteenOfTests = CanteenOfTests()
+    private let canteen = CanteenOfTests()
     private let change: UUID = .v7()
     private let teacher: UUID = .v7()
 
@@ -47,14 +47,14 @@ import Testing
     func prepared() async throws {
         try await Counter.story(canteen) { counter in
             try await canteen.serve()
-            let role: RoleHeld = RoleHeld(schoolID: canteen.school, role: .subjectTeacher)
-            let rights: RightsChanged = RightsChanged(personID: teacher, version: 1, roles: [role], children: [])
+            let role = RoleHeld(schoolID: canteen.school, role: .subjectTeacher)
+            let rights = RightsChanged(personID: teacher, version: 1, roles: [role], children: [])
             try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
             try await canteen.order(canteen.today, of: canteen.timur, isStanding: true, at: canteen.now - 86_400)
             let coming: Browser = try await counter.reader(teacher)
             let present: Browser = try await counter.reader(canteen.classTeacher)
-            let path: String = "/canteen/coming-classes/\(canteen.otherClass.text)/meals"
-            let tick: String = "\(canteen.masha.text).lunch"
+            let path = "/canteen/coming-classes/\(canteen.otherClass.text)/meals"
+            let tick = "\(canteen.masha.text).lunch"
             let form: [String: String] = ["day": day.iso, "seen": tick, "eats": tick, "until": "all"]
             try await expectEqual(coming.get(path).status, .notFound)
 
@@ -67,7 +67,7 @@ import Testing
                 try Places(of: Directory.children([canteen.timur], in: tx), school: canteen.school, on: day, in: tx)
             }
             #expect(family.pupils.count == 1 && family.all.isEmpty && family.unserved.isEmpty)
-            let own: String = "/canteen/classes/\(canteen.ownClass.text)/meals"
+            let own = "/canteen/classes/\(canteen.ownClass.text)/meals"
             try await expect(present.get(own + "?day=\(day)").body.contains("в этом классе другие ученики"))
             try await expectEqual(present.post(own, form).status, .unprocessableContent)
             let early: [String: String] = form.merging(["day": canteen.today.iso]) { $1 }
@@ -90,7 +90,7 @@ import Testing
     @Test("MV-13: a free meal that ends with the grade is published ahead, and its order does not outlive it")
     func toldAhead() async throws {
         try await canteen.open()
-        let free: MealCategory = MealCategory(
+        let free = MealCategory(
             id: .v7(), schoolID: canteen.school, title: "Начальная школа", kind: .grade, grades: 1...4, meals: [.lunch],
             budget: .federal, rates: [MealRate(from: day - 200, amount: Money(roubles: 80))])
         try await canteen.database.transaction { try SaveCategory(category: free).run(in: $0, outbox: canteen.outbox) }
@@ -98,7 +98,7 @@ import Testing
         try await expect(isOrdered())
         try await schedule(1, masha: canteen.otherClass)
         try await expect(!isOrdered())
-        let round: PublishNewYearMeals = PublishNewYearMeals(context: JobContext(canteen.database, canteen.outbox))
+        let round = PublishNewYearMeals(context: JobContext(canteen.database, canteen.outbox))
         try await expectEqual(round.round(at: canteen.now), 1)
         try await expectEqual(round.round(at: canteen.now + 3600), 0)
         let told: [NewYearMealsChanged] = try await canteen.database.read {

@@ -12,7 +12,7 @@ import Testing
 @testable import Canteen
 
 @Suite("A month's sheet and sums to pay", .serialized, .database(CanteenService.migrations)) struct MealSheetTests {
-    let canteen: CanteenOfTests = CanteenOfTests()
+    let canteen = CanteenOfTests()
 
     private struct Sheet: Decodable {
         struct Pupil: Decodable { let marks: [String] }
@@ -29,7 +29,7 @@ import Testing
     private static func accountant(at counter: Counter) async throws -> Browser {
         let person: UUID = .v7()
         let roles: [RoleHeld] = [RoleHeld(schoolID: counter.canteen.school, role: .accountant, classID: nil)]
-        let rights: RightsChanged = RightsChanged(
+        let rights = RightsChanged(
             personID: person, version: 1, roles: roles, children: [], ended: false)
         _ = try await counter.canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
         return try await counter.reader(person, sections: ["month"])
@@ -38,7 +38,7 @@ import Testing
     private static func hear(
         version: Int64, isClosed: Bool, accounts: [MealMonthAccount] = [], _ canteen: CanteenOfTests
     ) async throws {
-        let month: MealMonthChanged = MealMonthChanged(
+        let month = MealMonthChanged(
             monthID: canteen.school, version: version, schoolID: canteen.school,
             month: SheetMonth(of: canteen.today).first,
             sums: [], accounts: accounts, until: canteen.now, closedAt: isClosed ? canteen.now : nil)
@@ -54,10 +54,10 @@ import Testing
         try await Counter.story(canteen) { counter in
             let canteen: CanteenOfTests = counter.canteen
             try await canteen.serve()
-            let ledger: LedgerOfTests = LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)])
+            let ledger = LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)])
             let accountant: Browser = try await Self.accountant(at: counter)
-            let path: String = "/canteen/schools/\(canteen.school.text)/meal-sheet"
-            let query: String = "?month=2026-11&class=\(canteen.ownClass.text)"
+            let path = "/canteen/schools/\(canteen.school.text)/meal-sheet"
+            let query = "?month=2026-11&class=\(canteen.ownClass.text)"
             func sheet() async throws -> Sheet {
                 try JSONDecoder().decode(Sheet.self, from: await accountant.bytes("\(path).json\(query)"))
             }
@@ -69,7 +69,7 @@ import Testing
             try await canteen.sell([.lunch])
             try await ledger.answerAll()
             try await expectEqual(sheet().marks, ["+•"])
-            let account: MealMonthAccount = MealMonthAccount(
+            let account = MealMonthAccount(
                 personID: canteen.masha, paidIn: Money(roubles: 400),
                 balance: try #require(ledger.balances[canteen.masha]),
                 opening: Money(roubles: 300), transferred: Money(roubles: -200))

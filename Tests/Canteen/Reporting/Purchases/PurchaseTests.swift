@@ -57,7 +57,7 @@ import Web
             try await expectEqual(undoable(after: UndoSale.longest - 1), [first, last])
             try await expectEqual(undoable(after: UndoSale.longest + 1), [])
             for (by, seconds) in [(canteen.cashier, UndoSale.longest + 1), (canteen.cook, 0)] {
-                let late: UndoSale = UndoSale(saleID: first, reason: "не тот товар", by: by)
+                let late = UndoSale(saleID: first, reason: "не тот товар", by: by)
                 let refusal: UndoSale.Refused? = try await canteen.database.transaction { tx in
                     do {
                         try late.run(in: tx, outbox: canteen.outbox, at: canteen.now + seconds)

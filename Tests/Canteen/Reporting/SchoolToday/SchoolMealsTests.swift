@@ -39,7 +39,7 @@ import Testing
             try await expectEqual(cook.get(address).status, .notFound)
 
             // A class that is on a trip has not forgotten to order, nor has the family.
-            let place: TripPlaceChanged = TripPlaceChanged(
+            let place = TripPlaceChanged(
                 placeID: .v7(), version: 1, tripID: .v7(), schoolID: canteen.school, personID: canteen.masha,
                 title: "Поход", destination: "", from: canteen.today, until: canteen.today, leavesAt: .midnight,
                 returnsAt: .midnight, owed: .zero, cancelsMeals: true, leaderID: person, at: canteen.morning,
@@ -50,7 +50,7 @@ import Testing
             try await expect(head.get(address + "/line").body.contains("Нет заявки от 7\u{a0}«А»."))
             let portions: String = try await cook.get("/canteen/kitchen/portions?day=\(canteen.today)").body
             #expect(portions.contains("без питания: 3") && portions.contains("Нет заявки: 7"))
-            let short: String = "/canteen/children/\(canteen.masha.text)/meals-in-short?day=\(canteen.today)"
+            let short = "/canteen/children/\(canteen.masha.text)/meals-in-short?day=\(canteen.today)"
             try await expect(counter.mother().get(short).body.contains("Обед</a> отменён."))
         }
     }
@@ -60,14 +60,14 @@ import Testing
         try await Counter.story(canteen) { counter in
             let canteen: CanteenOfTests = counter.canteen
             let person: UUID = .v7()
-            let role: RoleHeld = RoleHeld(schoolID: canteen.school, role: .curator)
-            let rights: RightsChanged = RightsChanged(personID: person, version: 1, roles: [role], children: [])
+            let role = RoleHeld(schoolID: canteen.school, role: .curator)
+            let rights = RightsChanged(personID: person, version: 1, roles: [role], children: [])
             try await canteen.database.transaction { tx in
                 try Directory.apply([Told(rights)], in: tx)
                 try tx.execute("delete from menu")
             }
             let curator: Browser = try await counter.reader(person)
-            let address: String = "/canteen/schools/\(canteen.school.text)/needs"
+            let address = "/canteen/schools/\(canteen.school.text)/needs"
             let empty: String = try await curator.get(address).body
             #expect(empty.contains("ещё не опубликовано. Кто это делает") && !empty.contains("/canteen/kitchen"))
             for (day, isDone) in [(canteen.today - 1, false), (canteen.today, true)] {

@@ -11,7 +11,7 @@ import Testing
 @testable import Canteen
 
 @Suite("Cash, scans and undoings at the till", .serialized, .database(CanteenService.migrations)) struct CashTests {
-    let canteen: CanteenOfTests = CanteenOfTests()
+    let canteen = CanteenOfTests()
 
     private func cashier(_ counter: Counter) async throws -> Browser {
         try await counter.reader(canteen.cashier, sections: ["till"])
@@ -19,7 +19,7 @@ import Testing
 
     private func prices() async throws -> PriceList {
         try await canteen.database.transaction { [canteen] tx in
-            let list: PriceList = PriceList(
+            let list = PriceList(
                 school: canteen.school, day: canteen.today,
                 served: try MenuOfDay.served(school: canteen.school, day: canteen.today, in: tx),
                 products: try Product.all(of: canteen.school, in: tx))
@@ -65,7 +65,7 @@ import Testing
                 try await expect(
                     cashier.get("/canteen/till/\(report).json").body.contains("\"takings\":\"32,50\u{a0}₽\""))
             }
-            let address: String = "/canteen/till/sales/\(sale.text)/undoing"
+            let address = "/canteen/till/sales/\(sale.text)/undoing"
             try await expect(cashier.post(address, ["reason": "не тот товар"]).body.contains("верните 32,50\u{a0}₽"))
             try await expectEqual(cashier.post(address, ["reason": "не тот товар"]).status, .conflict)
             try await expectEqual(canteen.said(sale), [CashSaleChanged.name, CashSaleChanged.name])
@@ -77,7 +77,7 @@ import Testing
     func withCard() async throws {
         try await Counter.story(canteen) { counter in
             try await canteen.serve()
-            let ban: ChangeBans = ChangeBans(
+            let ban = ChangeBans(
                 child: canteen.masha, change: .set(Ban(scope: .product, name: "Булочка")), by: canteen.mother)
             _ = try await canteen.database.transaction { try ban.run(in: $0, canteen.outbox, at: canteen.now) }
             let cashier: Browser = try await cashier(counter)

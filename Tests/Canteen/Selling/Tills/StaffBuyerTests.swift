@@ -12,18 +12,18 @@ import Testing
 @testable import Canteen
 
 @Suite("Staff at the till", .database(CanteenService.migrations)) struct StaffBuyerTests {
-    private static let card: String = "04F1E2D3C4"
-    private let canteen: CanteenOfTests = CanteenOfTests()
+    private static let card = "04F1E2D3C4"
+    private let canteen = CanteenOfTests()
 
     /// Gives the class teacher a name, a card and an account.
     private static func introduce(_ canteen: CanteenOfTests) async throws {
         let teacher: UUID = canteen.classTeacher
-        let person: PersonChanged = PersonChanged(
+        let person = PersonChanged(
             personID: teacher, version: 1, name: PersonName(surname: "Орлова", given: "Вера", patronymic: "Ильинична"),
             gender: .female, accent: .sea, schoolID: canteen.school, isPupil: false)
-        let given: CardChanged = CardChanged(
+        let given = CardChanged(
             cardID: .v7(), version: 1, personID: teacher, number: card, kind: .serviceCard, status: .active)
-        let account: AccountState = AccountState(
+        let account = AccountState(
             accountID: .v7(), version: 1, personID: teacher, schoolID: canteen.school, accountNumber: "5550001112",
             balance: Money(roubles: 500), spentToday: .zero, day: canteen.today, isOpen: true)
         try await canteen.database.transaction { tx in
@@ -47,7 +47,7 @@ import Testing
         try await expectEqual(found(Self.card, at: canteen.school), canteen.classTeacher)
         try await expect(found("Орлова", at: canteen.school) == nil)
         try await expect(found(Self.card, at: second) == nil)
-        let moved: RightsChanged = RightsChanged(
+        let moved = RightsChanged(
             personID: canteen.classTeacher, version: 2, roles: [RoleHeld(schoolID: second, role: .employee)],
             children: [])
         let offline: [ChildRecord] = try await canteen.database.transaction { tx in
@@ -65,7 +65,7 @@ import Testing
         try await Self.introduce(canteen)
         try await canteen.serve()
         try await canteen.category("Все", .grade, 1...11, [.lunch], roubles: 40)
-        let ledger: LedgerOfTests = LedgerOfTests(canteen, [canteen.classTeacher: Money(roubles: 500)])
+        let ledger = LedgerOfTests(canteen, [canteen.classTeacher: Money(roubles: 500)])
         let sell: SellGoods = canteen.selling(.v7(), of: [(try await canteen.item(.lunch), 1)], to: canteen.classTeacher)
         let sale: Sale = try await canteen.database.transaction { [canteen] in
             try sell.run(now: canteen.now, in: $0, outbox: canteen.outbox)
@@ -86,7 +86,7 @@ import Testing
             let canteen: CanteenOfTests = counter.canteen
             try await Self.introduce(canteen)
             let accountant: UUID = .v7()
-            let rights: RightsChanged = RightsChanged(
+            let rights = RightsChanged(
                 personID: accountant, version: 1, roles: [RoleHeld(schoolID: canteen.school, role: .accountant)],
                 children: [])
             _ = try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }

@@ -11,20 +11,20 @@ import Testing
 @testable import Canteen
 
 @Suite("The page of tills", .database(CanteenService.migrations)) struct TillsPageTests {
-    let canteen: CanteenOfTests = CanteenOfTests()
+    let canteen = CanteenOfTests()
 
     @Test("A curator adds, renames and ends his school's tills; a key is shown once") func setsUp() async throws {
         try await Counter.story(canteen) { counter in
             let person: UUID = .v7()
-            let role: RoleHeld = RoleHeld(schoolID: canteen.school, role: .curator, classID: nil)
-            let rights: RightsChanged = RightsChanged(
+            let role = RoleHeld(schoolID: canteen.school, role: .curator, classID: nil)
+            let rights = RightsChanged(
                 personID: person, version: 1, roles: [role], children: [], ended: false)
             let foreign: UUID = try await canteen.database.transaction { tx in
                 try Directory.apply([Told(rights)], in: tx)
                 return try RegisterTill(school: .v7(), name: "Чужая").run(in: tx, outbox: canteen.outbox).tillID
             }
             let curator: Browser = try await counter.reader(person, sections: ["tills"])
-            let address: String = "/canteen/schools/\(canteen.school.text)/tills"
+            let address = "/canteen/schools/\(canteen.school.text)/tills"
             let added: Browser.Seen = try await curator.post(address, ["name": "Касса 1"])
             PagesTests.isWhole(added)
             let key: String = String(try #require(added.body.firstMatch(of: /till-key">([^<]+)/)).1)

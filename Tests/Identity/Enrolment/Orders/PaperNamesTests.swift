@@ -9,7 +9,7 @@ import Testing
 @testable import Identity
 
 @Suite("What papers look like, and the names that they keep", .database(School.migrations)) struct PaperNamesTests {
-    private let school: School = School(database: TestDatabase.current.database)
+    private let school = School(database: TestDatabase.current.database)
 
     private func rename(_ number: String, to surname: String) async throws {
         _ = try await school.database.execute(
@@ -63,7 +63,7 @@ import Testing
                 #expect(found.contains("Громова Анна") && found.contains("ранее: Ветрова Анна Михайловна"), "\(page)")
             }
             for letter in ["%D0%92", "%D0%93"] {
-                let address: String = "\(office.path)/alphabetical-book?letter=\(letter)"
+                let address = "\(office.path)/alphabetical-book?letter=\(letter)"
                 try await expect(office.browser.get(address).body.contains("Громова Анна"), "\(letter)")
             }
 
@@ -101,7 +101,7 @@ import Testing
             try await school.store(.deputyHead, of: "S3", at: "demo")
             try await school.give("P1", login: "anna-v")
             let deputy: Browser = try await school.signedIn("S3", at: client)
-            let card: String = "/identity/people/\(try await school.id("P1").text)"
+            let card = "/identity/people/\(try await school.id("P1").text)"
             try await expect(deputy.get(card).body.contains("Выдать справку об обучении"))
             try await expect(!deputy.get(card + ".json").body.contains("anna-v"))
             try await expectEqual(deputy.get(card + "/data").status, .notFound)

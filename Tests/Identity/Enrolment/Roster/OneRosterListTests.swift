@@ -39,7 +39,7 @@ import Testing
         "results.csv": "sourcedId\n",
     ]
 
-    private static let usersOfDistrict: String = """
+    private static let usersOfDistrict = """
         sourcedId,role,orgSourcedIds,givenName,familyName,middleName,grades
         d1,student,A,Глеб,Районов,Ильич,07
         d2,student,B,Фома,Районов,Ильич,07
@@ -102,7 +102,7 @@ import Testing
         ]
         let content: Data = try await ZipWriter.zip(files.map { ($0.key, Data($0.value.utf8)) })
         let zip: OneRoster = try #require(try OneRoster(content, name: "school.zip"))
-        let roster: Roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
+        let roster = try Roster(zip, known: KnownPeople(), today: try #require(Day("2026-11-20")))
         #expect(roster.staff.map(\.content.person.number) == ["t3"])
         #expect(roster.guardians.isEmpty && roster.bad.isEmpty)
         #expect(roster.pupils.map(\.content.className.compact) == ["7"])

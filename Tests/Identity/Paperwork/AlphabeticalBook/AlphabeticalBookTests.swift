@@ -89,7 +89,7 @@ import Testing
                 String(decoding: try #require(try zip.content(of: name)), as: UTF8.self)
             }
             let workbook: Data = try #require(try zip.content(of: "guardians.xlsx"))
-            let again: Roster = try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians])
+            let again = try Roster(try TableFile(workbook, name: "guardians.xlsx"), as: [.guardians])
             #expect(again.bad.isEmpty && again.guardians.map(\.content.contact.phone).contains("+79160000007"))
             #expect(PhoneNumber("'+375291234567")?.text == "+375291234567", "as our CSV writes a foreign number")
             let accounts: [String] = try await school.database.rows(

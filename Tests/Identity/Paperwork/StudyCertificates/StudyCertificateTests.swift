@@ -23,7 +23,7 @@ extension Office {
 }
 
 @Suite("Certificates of study", .database(School.migrations)) struct StudyCertificateTests {
-    private let school: School = School(database: TestDatabase.current.database)
+    private let school = School(database: TestDatabase.current.database)
 
     @Test("One press gives a numbered certificate in the register, and a second press the same")
     func issued() async throws {
@@ -55,7 +55,7 @@ extension Office {
         try await school.office { office in
             _ = try await office.order(.leaving, "P1", ["order": "1", "reason": "familysWish"])
             for number in ["P1", "G1", "S2"] {
-                let address: String = "\(office.path)/pupils/\(try await school.id(number).text)/study-certificates"
+                let address = "\(office.path)/pupils/\(try await school.id(number).text)/study-certificates"
                 try await expectEqual(office.browser.post(address).status, .notFound, "\(number)")
             }
             let own: String = try await office.issue(to: "P3")
@@ -73,8 +73,8 @@ extension Office {
             let curator: Browser = try await school.signedIn("S1", at: client)
             let office = Office(school: school, browser: curator, id: try await school.place(coded: "demo"))
             let anna: UUID = try await school.id("P1")
-            let order: String = "/identity/children/\(anna.text)/study-certificate"
-            let ready: String = "\(office.path)/pupils/\(anna.text)/study-certificates/ready"
+            let order = "/identity/children/\(anna.text)/study-certificate"
+            let ready = "\(office.path)/pupils/\(anna.text)/study-certificates/ready"
             try await expectEqual(stranger.post(order).status, .notFound)
             for _ in 1...2 { try await expectEqual(mother.post(order).status, .seeOther) }
             try await expect(mother.get("/identity/family/study-certificates").body.contains("Вы заказали справку"))

@@ -9,10 +9,10 @@ import Testing
 @testable import Identity
 
 @Suite("A new school's first week", .database(School.migrations)) struct FirstWeekTests {
-    let school: School = School(database: TestDatabase.current.database)
+    let school = School(database: TestDatabase.current.database)
 
-    private static let pupils: String = "ФИО;Дата рождения;Класс\nЛосев Илья Ильич;14.05.2013;7Б\n"
-    private static let staff: String = """
+    private static let pupils = "ФИО;Дата рождения;Класс\nЛосев Илья Ильич;14.05.2013;7Б\n"
+    private static let staff = """
         ФИО;Должность
         Орлов Глеб Ильич;Учитель физики
         Зуева Вера Львовна;Садовник
@@ -25,15 +25,15 @@ import Testing
         async throws
     {
         try await school.open()
-        let name: PersonName = PersonName(surname: "Белова", given: "Инна", patronymic: "Петровна")
-        let found: FoundSchool = FoundSchool(
+        let name = PersonName(surname: "Белова", given: "Инна", patronymic: "Петровна")
+        let found = FoundSchool(
             code: "s5", name: "Школа № 5", zone: .moscow, curator: name, gender: .female, now: Date())
         let (id, curator) = try await school.database.transaction { try found.run(in: $0, school.outbox) }
         var invitations = IssueInvitations(circle: .staff(school: id), kinds: [.staff], issuedBy: nil, now: Date())
         invitations.only = [curator]
         let code: String = try #require(try await invitations.run(school.database, school.bench).first?.code.text)
         try await school.withPages { client in
-            let browser: Browser = Browser(client)
+            let browser = Browser(client)
             try await expect(browser.get("/identity/registration?code=\(code)").body.contains("сбросить ваш пароль"))
             let form: [String: String] = [
                 "code": code, "login": "belova", "password": "gz7mtk4q", "repeated": "gz7mtk4q",

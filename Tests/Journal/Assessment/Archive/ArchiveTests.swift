@@ -19,7 +19,7 @@ import Web
     private static let autumn: Date = School.noon.addingTimeInterval(350 * 86400)
 
     /// Python's own readers and `sha256sum`; prints each file's name, and each row of a table.
-    private static let reader: String = """
+    private static let reader = """
         import csv, re, subprocess, sys, tempfile, pathlib, zipfile
         with tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(sys.argv[1]) as whole:
             whole.extractall(folder)
@@ -37,7 +37,7 @@ import Web
                         print(name, *row[:-1], sep="|")
         """
 
-    private let school: School = School()
+    private let school = School()
     private var page: String { "/journal/schools/\(school.school.text)/archive" }
 
     /// One lesson with a mark, an illness and a comment, a remark, a result; then the year closes.

@@ -174,7 +174,7 @@ import Web
         }
         try await school.serve { [self] client in
             let reader = try await school.reader(secretary, client)
-            let path: String = "/journal/schools/\(school.school.text)/movement"
+            let path = "/journal/schools/\(school.school.text)/movement"
             try await expectEqual(reader.get("/journal/movement").location, path)
             let page: String = try await reader.get(path).body
             #expect(page.contains("Тверь, лицей") && page.contains("/leavers/\(school.masha.text)"))

@@ -66,7 +66,7 @@ import Web
     @Test("MV-8: a failed final result is one debt, whatever the year's is, and a pass corrects what has failed")
     func finalResult() async throws {
         try await school.story { [school] client in
-            let list: String = """
+            let list = """
                 pupil_number,year,grade,part,subject,value
                 P1,2025,9,year,Алгебра,3
                 P1,2025,9,final,Алгебра,2
@@ -77,7 +77,7 @@ import Web
                 try ImportResults(table: NamedRows(text: list))
                     .run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
             }
-            let home: String = "/journal/schools/\(school.school.text)/debts"
+            let home = "/journal/schools/\(school.school.text)/debts"
             let director = try await school.reader(school.director, client)
             let page: String = try await director.get(home).body
             let ids: [String] = page.matches(of: /id="debt-([0-9a-f-]{36})"/).map { String($0.output.1) }
@@ -94,7 +94,7 @@ import Web
         async throws
     {
         try await school.story { [school] client in
-            let list: String = """
+            let list = """
                 pupil_number,year,grade,part,subject,value
                 P1,2023,4,year,Музыка,2
                 P1,2024,5,year,Музыка,4
@@ -105,7 +105,7 @@ import Web
                 try ImportResults(table: NamedRows(text: list))
                     .run(school: school.school, at: School.noon, in: tx, outbox: school.outbox)
             }
-            let home: String = "/journal/schools/\(school.school.text)/debts"
+            let home = "/journal/schools/\(school.school.text)/debts"
             let director = try await school.reader(school.director, client)
             let page: String = try await director.get(home).body
             #expect(page.contains("Белова") && !page.contains("Агапов"))

@@ -11,7 +11,7 @@ import Testing
 
 @Suite("What reports count quickly is what a plain count gives", .database(JournalService.migrations))
 struct MarkSumsTests {
-    private let year: SeededYear = SeededYear()
+    private let year = SeededYear()
     private var school: School { year.school }
 
     /// Holds the sums of a quarter, of the year and of days that fit no term to the marks of the report cards.
@@ -38,7 +38,7 @@ struct MarkSumsTests {
             let found: [String: [Int]] = Dictionary(uniqueKeysWithValues: sums.map { ("\($0.0) \($0.1)", $0.2) })
             let bySubject: [String: [WorkMark]] = Dictionary(grouping: marks) { "\($0.personID) \($0.subject)" }
             let expected: [String: [Int]] = bySubject.mapValues { own in
-                let average: Average = Average(own)
+                let average = Average(own)
                 let numbers: [Int] = own.filter { $0.tenths > 0 }.compactMap(\.countedNumber)
                 let firsts: Int = own.count { $0.attempt == 1 && $0.tenths > 0 }
                 let scale: Int = 6 / average.unit
@@ -53,7 +53,7 @@ struct MarkSumsTests {
 
     @Test("the kept sums hold at once after every kind of change, and after the round") func sums() async throws {
         try await year.open(seed: 63)
-        var random: SeededGenerator = SeededGenerator(seed: 63)
+        var random = SeededGenerator(seed: 63)
         func some(_ table: SQL, _ order: SQL) async throws -> [UUID] {
             let all: [UUID] = try await school.database.rows("select id from \(table) order by \(order)", as: UUID.self)
             return random.some(of: all, percent: 10)
@@ -80,7 +80,7 @@ struct MarkSumsTests {
             ),
             ("deleted marks", "delete from mark where part = 9"),
         ]
-        let round: SumMarks = SumMarks(context: JobContext(school.database, school.outbox))
+        let round = SumMarks(context: JobContext(school.database, school.outbox))
         func compareAroundRound(after change: String) async throws {
             try await compare(after: change)
             try await expect(round.round() > 0, "\(change)")
@@ -109,7 +109,7 @@ struct MarkSumsTests {
         let today: Day = try SeededYear.day("2027-06-02")
         try await school.database.read { [school] tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
-            let periods: StudyPeriods = StudyPeriods(timetable.calendar, grade: 7, today: today)
+            let periods = StudyPeriods(timetable.calendar, grade: 7, today: today)
             let whole: StudyPeriods.Period = periods.year(of: periods.period(on: today))
             for id in classes {
                 var found: [Day: [SchoolTimetable.Slot]] = [:]
@@ -119,8 +119,8 @@ struct MarkSumsTests {
                 let wrong: [Day] = (whole.starts...today).filter { found[$0] ?? [] != timetable.slots(of: id, on: $0) }
                 #expect(wrong.isEmpty && found.count > 30)
             }
-            let counted: CountedDays = CountedDays(whole, among: periods, today: today)
-            let absences: ClassAbsences = try ClassAbsences(
+            let counted = CountedDays(whole, among: periods, today: today)
+            let absences = try ClassAbsences(
                 SchoolStays(school: school.school, classes: classes, in: tx),
                 [classes[0]: counted, classes[1]: counted], in: tx)
             let pupils: [UUID] = Array(absences.pupils.values.joined())

@@ -15,7 +15,7 @@ import Testing
 
 /// The quarter runs from 2 November to 28 December; it is 20 November.
 @Suite("Warnings of a failing period", .database(JournalService.migrations)) struct TermRiskWarningTests {
-    private let school: School = School()
+    private let school = School()
 
     /// Writes the biology lesson of a Friday in November, as its teacher does.
     private func write(_ cells: [UUID: String], on date: Int) async throws {
@@ -105,7 +105,7 @@ import Testing
         try await school.database.transaction { [school] tx in
             let changed = ClassChanged(classID: school.schoolClass, schoolID: school.school, version: 2, grade: grade, letter: "Б")
             try Directory.apply([Told(changed)], in: tx)
-            let terms: String = "1,2026-09-01,2026-11-21\n2,2026-11-23,2026-12-28\n3,2027-01-11,2027-03-20\n4,2027-04-01,2027-05-25\n"
+            let terms = "1,2026-09-01,2026-11-21\n2,2026-11-23,2026-12-28\n3,2027-01-11,2027-03-20\n4,2027-04-01,2027-05-25\n"
             try tx.execute("delete from term")
             try expect(ImportTerms(table: NamedRows(text: "name,starts,ends\n" + terms)).run(school: school.school, in: tx).bad.isEmpty)
         }

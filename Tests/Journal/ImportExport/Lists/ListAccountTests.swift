@@ -74,7 +74,7 @@ import Testing
     @Test("Bells that were typed as numbers keep their last zeros") func bellsAsNumbers() async throws {
         try await school.open()
         let id: UUID = school.school
-        let book: SampleBook = SampleBook("Урок;Начало;Конец\n1;8.3;9.15\n2;9,25;10,1\n3;11;11.45")
+        let book = SampleBook("Урок;Начало;Конец\n1;8.3;9.15\n2;9,25;10,1\n3;11;11.45")
         let stored: String = try await tried(book.xlsx, as: ListKind.bells, into: "bell") {
             try ImportBells(table: $0).run(school: id, in: $1)
         }

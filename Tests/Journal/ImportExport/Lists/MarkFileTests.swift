@@ -8,7 +8,7 @@ import Testing
 @testable import JournalCore
 
 @Suite("Tables of marks from other journals") struct MarkFileTests {
-    private let subjects: GridSubjects = GridSubjects(["Биология", "История", "Русский язык", "Литература"])
+    private let subjects = GridSubjects(["Биология", "История", "Русский язык", "Литература"])
 
     private func read(_ text: String, merges: [String] = []) throws -> MarkFile {
         try MarkFile(TableFile(SampleBook(text, merges: merges).xlsx, name: "журнал.xlsx"), subjects)

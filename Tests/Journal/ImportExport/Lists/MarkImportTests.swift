@@ -15,7 +15,7 @@ import Web
 
 /// 7 «Б» has biology on Wednesdays and Fridays, and history on Fridays. Today is Friday, 20 November 2026.
 @Suite("A school brings its marks", .serialized, .database(JournalService.migrations)) struct MarkImportTests {
-    private let school: School = School()
+    private let school = School()
     private let otherClass: UUID = .v7()
 
     private var door: String { "/journal/schools/\(school.school.text)/mark-lists" }
@@ -64,7 +64,7 @@ import Web
     }
 
     private func command(_ list: PupilList, _ text: String) async throws -> ImportReport {
-        let list: ImportPupilList = ImportPupilList(list: list, table: try NamedRows(text: text))
+        let list = ImportPupilList(list: list, table: try NamedRows(text: text))
         return try await school.database.transaction { [school] in
             try list.run(school: school.school, at: School.noon, in: $0, outbox: school.outbox)
         }
@@ -72,22 +72,22 @@ import Web
 
     /// Masha moves to 7 «А» on 16 November; Egor is recorded only since the 19th.
     private func move() async throws {
-        let moved: PupilChanged = PupilChanged(
+        let moved = PupilChanged(
             personID: school.masha, version: 2, schoolID: school.school, classID: otherClass,
             accountNumber: "0270000001", pupilCode: "I44F2EUE1", rosterNumber: "P1", since: Day("2026-11-16"),
             pastClasses: [
                 PastClass(schoolID: school.school, classID: school.schoolClass, until: try #require(Day("2026-11-15")))
             ])
-        let late: PupilChanged = PupilChanged(
+        let late = PupilChanged(
             personID: school.egor, version: 2, schoolID: school.school, classID: school.schoolClass,
             accountNumber: "0270000002", pupilCode: "I44F2EUE2", rosterNumber: "P2", since: Day("2026-11-19"),
             pastClasses: [])
         try await school.database.transaction { [school, otherClass] tx in
-            let opened: ClassChanged = ClassChanged(
+            let opened = ClassChanged(
                 classID: otherClass, schoolID: school.school, version: 1, grade: 7, letter: "А", ended: false)
             try Directory.apply([Told(opened)], in: tx)
             try Directory.apply([Told(moved), Told(late)], in: tx)
-            let week: NamedRows = try NamedRows(text: "class,day,number,subject\n7А,wed,3,Биология\n")
+            let week = try NamedRows(text: "class,day,number,subject\n7А,wed,3,Биология\n")
             _ = try ImportTimetable(table: week).run(school: school.school, at: School.noon, in: tx)
         }
     }
@@ -97,7 +97,7 @@ import Web
     {
         try await school.story { client in
             let head: Browser = try await school.reader(school.director, client)
-            let text: String = "ФИО;Ноябрь;;\n;11;17;18\nБелова Маша;5/4;3;н\nАгапов Е. П.;б 3;;\nЧужой Иван;2;;"
+            let text = "ФИО;Ноябрь;;\n;11;17;18\nБелова Маша;5/4;3;н\nАгапов Е. П.;б 3;;\nЧужой Иван;2;;"
             let address: String = try await upload("Биология", text, by: head)
             let preview: String = try await head.get(address).body
             for said in ["2026/27", "весом 1", "нет урока, не загружается: 17.11", "Чужой Иван", "это 7Б"] {
@@ -130,7 +130,7 @@ import Web
         try await school.story { client in
             let head: Browser = try await school.reader(school.director, client)
             _ = try await command(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,3\n")
-            let text: String = "ФИО;18.11.2026\nБелова Маша;5\nАгапов Егор;4"
+            let text = "ФИО;18.11.2026\nБелова Маша;5\nАгапов Егор;4"
             try await expect(load("Биология", text, by: head).contains("здесь стоит «3»"))
             try await expectEqual(stored(), ["11-18 7Б Егор 4", "11-18 7Б Маша 3"])
             let report: ImportReport = try await command(.marks, "pupil_number,date,number,value\nP1,2026-11-18,2,5\n")
@@ -144,10 +144,10 @@ import Web
             try await move()
             if onPage {
                 let head: Browser = try await school.reader(school.director, client)
-                let text: String = "ФИО;11.11;13.11;18.11\nБелова Маша;5;н;4\nАгапов Егор;3;;"
+                let text = "ФИО;11.11;13.11;18.11\nБелова Маша;5;н;4\nАгапов Егор;3;;"
                 try await expect(load("7Б Биология", text, by: head).contains("более позднего дня: Агапов Егор"))
             } else {
-                let lines: String = "P1,2026-11-11,Биология,5\nP1,2026-11-18,Биология,4\nP2,2026-11-11,Биология,3\n"
+                let lines = "P1,2026-11-11,Биология,5\nP1,2026-11-18,Биология,4\nP2,2026-11-11,Биология,3\n"
                 try await expectEqual(command(.marks, "pupil_number,date,subject,value\n" + lines).taken, 3)
                 try await expectEqual(command(.absences, "pupil_number,date,number,state\nP1,2026-11-13,3,н\n").taken, 1)
             }
@@ -159,7 +159,7 @@ import Web
     @Test("A pupil's sheet is asked about where it names nobody") func ownSheet() async throws {
         try await school.story { client in
             let head: Browser = try await school.reader(school.director, client)
-            let grid: String = "Предмет;13.11.2026\nБиология;5\nИстория;4\nЧерчение;3"
+            let grid = "Предмет;13.11.2026\nБиология;5\nИстория;4\nЧерчение;3"
             try await load("Лист1", "Ученица: Белова Маша, 7Б класс\n" + grid, by: head)
             try await expectEqual(stored(), ["11-13 7Б Маша 4", "11-13 7Б Маша 5"])
             let address: String = try await upload("Лист1", grid, by: head)
@@ -173,7 +173,7 @@ import Web
 
     @Test("Namesakes get no marks until a number tells them apart") func namesakes() async throws {
         try await school.story { client in
-            let twin: PersonChanged = PersonChanged(
+            let twin = PersonChanged(
                 personID: school.egor, version: 2, name: PersonName(surname: "Белова", given: "Мила"), gender: .female,
                 accent: .sea, rosterNumber: "P2", schoolID: school.school, isPupil: true, ended: false)
             try await school.database.transaction { try Directory.apply([Told(twin)], in: $0) }
@@ -189,7 +189,7 @@ import Web
         try await school.open()
         try await school.serve(at: School.noon + 40 * 86_400) { client in
             let head: Browser = try await school.reader(school.director, client)
-            let quarters: String = "ФИО;1 четверть;2 четверть\nБелова Маша;3;5"
+            let quarters = "ФИО;1 четверть;2 четверть\nБелова Маша;3;5"
             try await expect(load("История", quarters, by: head).contains("нет такого периода"))
             try await load("Лист1", "Годовые оценки 6Б, 2025/2026\nФИО;Биология\nАгапов Егор;4", by: head)
             let results: [String] = try await school.database.rows(
@@ -203,7 +203,7 @@ import Web
     @Test("A preview begins with lost marks and with news, and names a result's class") func order() async throws {
         try await school.story { client in
             let head: Browser = try await school.reader(school.director, client)
-            let text: String = "ФИО;11.11;13.11;18.11;2 четверть;Средний балл\nБелова Маша;5/4;55;?!;5;4,5"
+            let text = "ФИО;11.11;13.11;18.11;2 четверть;Средний балл\nБелова Маша;5/4;55;?!;5;4,5"
             let preview: String = try await head.get(upload("Биология", text, by: head)).body
             for (first, second) in [("Это не оценка", "Средний балл"), ("2-я четверть»", "2026/27 учебному")] {
                 let earlier: Range<String.Index> = try #require(preview.range(of: first))
@@ -218,7 +218,7 @@ import Web
         try await school.story { client in
             try await school.database.execute("update timetable_line set from_on = '2026-11-19'")
             let head: Browser = try await school.reader(school.director, client)
-            let text: String = "ФИО;28.10;10.11;11.11\nБелова Маша;2;4;5"
+            let text = "ФИО;28.10;10.11;11.11\nБелова Маша;2;4;5"
             let preview: String = try await load("Биология", text, by: head)
             #expect(preview.contains("не учебный, не загружается: 28.10") && preview.contains("в журнал: 10.11, 11.11"))
             try await load("Биология", text, by: head)

@@ -28,7 +28,7 @@ import Testing
         ])
     func newSchool(day: String, year: Int) throws {
         let today: Day = try #require(Day(day))
-        let empty: SchoolCalendar = SchoolCalendar(terms: [], unusual: [:])
+        let empty = SchoolCalendar(terms: [], unusual: [:])
         let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: empty, today: today).proposal(after: empty)
         #expect(proposed.first?.starts.year == year)
         #expect(ComingYear(toEnterIn: SchoolCalendar(terms: proposed, unusual: [:]), today: today).year == year)
@@ -37,7 +37,7 @@ import Testing
     @Test("In August a school is proposed its own terms again") func august() throws {
         let today: Day = try #require(Day("2027-08-15"))
         let own: SchoolCalendar.Term = .init(name: "1 триместр", starts: today - 348, ends: today - 260)
-        let calendar: SchoolCalendar = SchoolCalendar(terms: [own], unusual: [:])
+        let calendar = SchoolCalendar(terms: [own], unusual: [:])
         let proposed: [SchoolCalendar.Term] = ComingYear(toEnterIn: calendar, today: today).proposal(after: calendar)
         #expect(proposed.map(\.name) == ["1 триместр"] && proposed.first?.starts.iso == "2027-09-01")
     }
@@ -45,7 +45,7 @@ import Testing
     @Test("The Labour Code's days off lie within them, with the Mondays that stand for a weekend")
     func holidays() throws {
         let today: Day = try #require(Day("2026-12-01"))
-        let calendar: SchoolCalendar = SchoolCalendar(terms: [], unusual: [:])
+        let calendar = SchoolCalendar(terms: [], unusual: [:])
         let days: [Day] = PublicHolidays(within: UsualYear.terms(from: today), calendar, today: today).days
         let expected: [String] = ["2026-11-04", "2027-02-23", "2027-03-08", "2027-05-01", "2027-05-03", "2027-05-10"]
         #expect(days.map(\.iso) == expected)
@@ -54,7 +54,7 @@ import Testing
 
 @Suite("What a school still needs of Journal", .serialized, .database(JournalService.migrations))
 struct LessonNeedsTests {
-    private let school: School = School()
+    private let school = School()
     private var root: String { "/journal/schools/\(school.school.text)" }
 
     /// Returns the addresses of the open lines, or their keys where they lead nowhere.

@@ -15,7 +15,7 @@ import Web
 @testable import JournalCore
 
 @Suite("Pupils without a subgroup", .serialized, .database(JournalService.migrations)) struct PlacementTests {
-    private let divided: DividedClass = DividedClass()
+    private let divided = DividedClass()
     private var school: School { divided.school }
     private var reported: ReportedSchool { ReportedSchool(school: school) }
     private var root: String { "/journal/schools/\(school.school.text)" }
@@ -46,7 +46,7 @@ import Web
         let second: UUID = try #require(try await divided.groups()["2 группа"])
         try await school.serve { [self] client in
             let head = try await school.reader(school.director, client)
-            let words: String = "1 ученик без подгруппы"
+            let words = "1 ученик без подгруппы"
             for page in [root + "/today", "/journal/periods?part=1", reported.ofClass + "/view?part=1"] {
                 try await expect(head.get(page).body.replacing("\u{A0}", with: " ").contains(words), "\(page)")
             }
@@ -54,7 +54,7 @@ import Web
             #expect(report.figure("Отличники")?.text == "1")
             #expect(report.lines("Не по всем предметам есть оценки") == ["Белова Маша | Английский язык"])
 
-            let own: String = "?pupil=\(school.masha.text)"
+            let own = "?pupil=\(school.masha.text)"
             for page in [root + "/placement", root + "/placement/part" + own] {
                 let body: String = try await head.get(page).body
                 #expect(body.contains(second.text) && body.contains("Белова") && !body.contains("[["), "\(page)")

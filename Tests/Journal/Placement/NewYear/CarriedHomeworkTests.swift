@@ -13,7 +13,7 @@ import Web
 @testable import JournalCore
 
 @Suite("Homework over the summer", .serialized, .database(JournalService.migrations)) struct CarriedHomeworkTests {
-    private let turning: TurningSchool = TurningSchool()
+    private let turning = TurningSchool()
     private let turn: Day = TurningSchool.day("2026-09-01")
 
     private var school: School { turning.school }
@@ -45,13 +45,13 @@ import Web
         try await open()
         try await turning.move(on: turn, version: 2)
         try await turning.hear(.applied, version: 2, times: 1, on: turn)
-        let line: TimetableLine = TimetableLine(
+        let line = TimetableLine(
             id: .v7(), group: turning.eighth, weekday: 2, number: 2, subject: "Биология", rooms: [],
             teachers: [school.biologist], from: turn)
         try await school.database.transaction { tx in _ = try ReviseLine.save(line, school: school.school, in: tx) }
         try await school.serve(at: TurningSchool.noon(turn)) { client in
             let head = try await school.reader(school.director, client)
-            let lesson: String = "/journal/classes/\(turning.eighth.text)/gradebook\(School.biology)&number=2&day="
+            let lesson = "/journal/classes/\(turning.eighth.text)/gradebook\(School.biology)&number=2&day="
             let first: String = try await head.get(lesson + "2026-09-01").body
             #expect(first.contains("Наблюдения") && !first.contains("Гербарий"))
             let second: String = try await head.get(lesson + "2026-09-08").body

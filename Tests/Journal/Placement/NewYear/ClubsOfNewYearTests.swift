@@ -19,7 +19,7 @@ extension TurningSchool {
         var pupils: [ComingPlaces.Place] = [school.masha, school.egor].map { .init(personID: $0, classID: eighth) }
         pupils += younger.map { ComingPlaces.Place(personID: $0, classID: seventh) }
         pupils += graduates.map { ComingPlaces.Place(personID: $0, classID: nil) }
-        let event: YearChangeChanged = YearChangeChanged(
+        let event = YearChangeChanged(
             changeID: change, version: version, schoolID: school.school, year: 2025, state: .scheduled, day: day,
             coming: ComingPlaces(pupils: pupils, teachers: []))
         try await school.database.transaction {
@@ -29,7 +29,7 @@ extension TurningSchool {
 }
 
 @Suite("Clubs of a new year", .serialized, .database(JournalService.migrations)) struct ClubsOfNewYearTests {
-    private let turning: TurningSchool = TurningSchool()
+    private let turning = TurningSchool()
     private let chess: UUID = .v7()
     private let choir: UUID = .v7()
     /// For the pupils of 7Б alone.

@@ -60,7 +60,7 @@ import Web
     func firstMorning() async throws {
         let turning = TurningSchool()
         let school: School = turning.school
-        let people: String = "/journal/classes/\(turning.eighth.text)/people"
+        let people = "/journal/classes/\(turning.eighth.text)/people"
         try await turning.open()
         try await schedule(turning, version: 1)
         try await acceptAll(turning)

@@ -76,7 +76,7 @@ import Testing
     }
 
     @Test("hours that are merged over several topics are shared by them") func mergedHours() throws {
-        let book: SampleBook = SampleBook("Тема;Часов\nДроби;2\nДоли\nУглы;1", merges: ["B2:B3"])
+        let book = SampleBook("Тема;Часов\nДроби;2\nДоли\nУглы;1", merges: ["B2:B3"])
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Доли", "Углы"])
     }
 
@@ -93,7 +93,7 @@ import Testing
     }
 
     @Test("topics need no head, with or without their numbers and hours") func headless() throws {
-        let column: PlanFile = try PlanFile(SampleBook(";Дроби\n;Углы").xlsx, name: "план.xlsx", grade: 7)
+        let column = try PlanFile(SampleBook(";Дроби\n;Углы").xlsx, name: "план.xlsx", grade: 7)
         #expect(topics(column) == ["Дроби", "Углы"] && says(column, "no head"))
         let wide: PlanFile = try read("1;Дроби, доли;2\n2;Углы;1\n;Итого;3")
         #expect(topics(wide) == ["Дроби, доли", "Дроби, доли", "Углы"] && says(wide, "Column C is taken as the hours"))

@@ -69,13 +69,13 @@ import Web
     func controlWork() async throws {
         let school = School()
         try await school.open()
-        let root: String = "/journal/classes/\(school.schoolClass.text)"
+        let root = "/journal/classes/\(school.schoolClass.text)"
         try await school.serve { [self] client in
             let desk: Desk = try await history(school, client)
             let (plan, _) = try await desk.bring(8)
             // History is on Fridays: today has the third line, and 27 November the fourth, which is the control work.
             try await expectEqual(desk.send("/preview", ["plan": plan, "line": "3"]), .seeOther)
-            let title: String = "Контрольная работа: Тема 4"
+            let title = "Контрольная работа: Тема 4"
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             try await expect(
                 mother.get("/journal/children/\(school.masha.text)/results/control-works").body.contains(
@@ -153,7 +153,7 @@ import Web
     }
 
     @Test("Earlier marks without topics do not put a plan behind") func earlierMarks() async throws {
-        let school: School = School()
+        let school = School()
         try await school.story { client in
             let desk: Desk = try await biology(school, client)
             try await desk.send("/preview", ["plan": desk.bring(20).plan])

@@ -67,7 +67,7 @@ import Web
             let given: [Given]
         }
         try await divided.open()
-        let hours: String = "\(root)/substitution-hours.json?month=2026-11-01"
+        let hours = "\(root)/substitution-hours.json?month=2026-11-01"
         let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2)
             .lessonID
         try await school.serve { [self] client in

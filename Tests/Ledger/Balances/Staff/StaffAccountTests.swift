@@ -17,7 +17,7 @@ extension SchoolOfTests {
     func employ(
         _ person: UUID, at schools: [UUID], version: Int64 = 1, parentOf children: [UUID] = []
     ) async throws -> Account? {
-        let rights: RightsChanged = RightsChanged(
+        let rights = RightsChanged(
             personID: person, version: version, roles: schools.map { RoleHeld(schoolID: $0, role: .subjectTeacher) },
             children: children.map { Guardianship(childID: $0, topics: Topic.allCases, isPrimary: true) })
         try await database.transaction { tx in
@@ -29,7 +29,7 @@ extension SchoolOfTests {
 }
 
 @Suite("Accounts of staff", .database(LedgerService.migrations)) struct StaffAccountTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
     let teacher: UUID = .v7()
 
     @Test("One account follows a teacher through two schools, his leaving and his return; old news changes nothing")
@@ -41,14 +41,14 @@ extension SchoolOfTests {
         #expect(opened.isStaff && opened.isOpen)
         try await school.topUp(teacher, 300)
         try await expectEqual(school.employ(teacher, at: [second, school.school], version: 3)?.schoolID, school.school)
-        let lunch: Charge = Charge(
+        let lunch = Charge(
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: teacher, amount: .roubles(100), kind: .personal,
             what: "Обед", soldAt: school.now, schoolID: second)
         try await school.database.transaction { [school] in
             try $0.openBooks(of: second, version: 1, zone: .moscow, at: school.now)
         }
         try await school.decide([lunch])
-        let month: Month = Month(of: school.today)
+        let month = Month(of: school.today)
         let acts: [Money] = try await school.database.read { [school] in
             try [
                 $0.supplierAct(of: school.school, month: month).total,
@@ -75,10 +75,10 @@ extension SchoolOfTests {
 
     @Test("A staff number has ten digits and fails the check of a pupil's", arguments: Seeds.of(UInt64(1)...4))
     func number(_ seed: UInt64) {
-        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        var dice = SeededGenerator(seed: seed)
         for draw in 0..<50 {
             let digits: [Int] = WhenStaffChange.number(of: dice.uuid(), draw: draw).compactMap(\.wholeNumberValue)
-            var luhn: Int = 0
+            var luhn = 0
             for (place, digit) in digits.enumerated() {
                 luhn += place.isMultiple(of: 2) ? digit * 2 / 10 + digit * 2 % 10 : digit
             }
@@ -94,7 +94,7 @@ extension SchoolOfTests {
                 try await school.employ(teacher, at: [school.school], parentOf: [school.timur]))
             try await school.employ(cabinet.classTeacher, at: [school.school])
             let accountant: Browser = try await cabinet.bookkeeper()
-            let path: String = "/ledger/schools/\(school.school.text)/staff-accounts/\(account.number)"
+            let path = "/ledger/schools/\(school.school.text)/staff-accounts/\(account.number)"
             try await expect(accountant.get("/ledger/desk?code=\(account.number)").body.contains("\(path)/top-ups"))
             let form: [String: String] = ["id": UUID.v7().text, "amount": "500", "receipt": "С-1"]
             for _ in 1...2 { try await expectEqual(accountant.post("\(path)/top-ups", form).status, .seeOther) }
@@ -105,7 +105,7 @@ extension SchoolOfTests {
                 #expect(page.status == .ok && page.body.contains("372<small>") && page.body.contains("Суп с клёцками"))
                 #expect(!page.body.contains("[[") && !page.body.contains("/canteen/children/"))
             }
-            let topUp: String = "/ledger/children/\(teacher.text)/top-up"
+            let topUp = "/ledger/children/\(teacher.text)/top-up"
             try await expect(own.get(topUp).body.contains("/ledger/my-account"))
             try await expectEqual(own.get("/ledger/children/\(teacher.text)/auto-top-up").status, .notFound)
             let family: String = try await own.get("/ledger/money.json").body
@@ -117,7 +117,7 @@ extension SchoolOfTests {
                 try await expectEqual(stranger.get(topUp).status, .notFound)
                 try await expectEqual(stranger.post("\(path)/top-ups", form).status, .notFound)
             }
-            let ofPupil: String = "/ledger/schools/\(school.school.text)/staff-accounts/0270000001"
+            let ofPupil = "/ledger/schools/\(school.school.text)/staff-accounts/0270000001"
             try await expectEqual(accountant.get(ofPupil).status, .notFound)
             try await expect(!accountant.get("/ledger/refunds").body.contains("Суп с клёцками"))
             let others: [Account] = try await school.database.read {
@@ -138,7 +138,7 @@ extension SchoolOfTests {
             for list in ["/ledger/leavers", "/ledger/cash-outs"] {
                 try await expect(!accountant.get(list).body.contains(number.spacedNumber), "\(list)")
             }
-            let waiting: String = "Бывшие сотрудники с остатком или долгом"
+            let waiting = "Бывшие сотрудники с остатком или долгом"
             try await expect(accountant.get("/ledger/desk").body.contains(waiting))
             try await expect(accountant.get("/ledger/leavers?code=\(number)").body.contains("Выплатить остаток"))
             let paid: Browser.Seen = try await accountant.post(

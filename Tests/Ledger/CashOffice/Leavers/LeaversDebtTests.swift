@@ -24,7 +24,7 @@ import Testing
             try await school.database.transaction { try Directory.apply([Told(told)], in: $0) }
             try await school.decide([school.charge(school.masha, 80, offline: school.today)])
             let accountant: Browser = try await cabinet.accountant()
-            let path: String = "/ledger/schools/\(school.school.text)/leavers/0270000001/write-off"
+            let path = "/ledger/schools/\(school.school.text)/leavers/0270000001/write-off"
             try await expectEqual(accountant.get(path).status, .notFound)
             let gone: PupilChanged = school.pupil(school.masha, number: 1, version: 2, ended: true)
             try await school.database.transaction {

@@ -194,13 +194,13 @@ private struct ChangingSchool: Sendable {
         try await year.open()
         let school: SchoolOfTests = year.school
         let first: Date = try ChangingSchool.noon("2027-09-01")
-        let round: PublishNewYearServices = PublishNewYearServices(context: JobContext(school.database, school.outbox))
+        let round = PublishNewYearServices(context: JobContext(school.database, school.outbox))
         func told() async throws -> Set<ChildServicesChange> {
             try await Set(
                 school.database.read { try PublishNewYearServices.told(KeysetPage(limit: 9), in: $0) }
                     .flatMap(\.children))
         }
-        let scheduled: YearChangeChanged = YearChangeChanged(
+        let scheduled = YearChangeChanged(
             changeID: year.change, version: 2, schoolID: school.school, year: 2026, state: .scheduled,
             day: Day("2027-09-01"), classes: year.moves.map { ClassStep(fromClassID: $0.from, toClassID: $0.to) },
             coming: ComingPlaces(pupils: year.moves.map { ComingPlaces.Place(personID: $0.child, classID: $0.to) }))
@@ -230,7 +230,7 @@ private struct ChangingSchool: Sendable {
         let school: SchoolOfTests = year.school
         func set(_ isPaid: Bool, on day: String) async throws {
             let now: Date = try ChangingSchool.noon(day)
-            let terms: ChangeTerms = ChangeTerms(
+            let terms = ChangeTerms(
                 service: year.services[0], school: school.school, about: "", until: nil, places: nil,
                 audience: ServiceAudience(grades: [], classes: []), isPaidInHolidays: isPaid)
             try await school.database.transaction { try terms.run(in: $0, at: now) }

@@ -20,10 +20,10 @@ struct RecountSchool: Sendable {
 
     /// Puts the three children into the class, and 1000 ₽ on each account.
     func seat() async throws {
-        let school: SchoolChanged = SchoolChanged(
+        let school = SchoolChanged(
             schoolID: books.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [],
             ended: false)
-        let grade: ClassChanged = ClassChanged(classID: schoolClass, schoolID: books.school, version: 1, grade: 4, letter: "А")
+        let grade = ClassChanged(classID: schoolClass, schoolID: books.school, version: 1, grade: 4, letter: "А")
         try await books.database.transaction { tx in
             try Directory.apply([Told(school)], in: tx)
             try Directory.apply([Told(grade)], in: tx)
@@ -37,7 +37,7 @@ struct RecountSchool: Sendable {
     /// - Parameter day: his first at another school.
     func place(_ child: UUID, at school: UUID, since day: Day? = nil, version: Int64) async throws {
         let number: Int = (books.children.firstIndex(of: child) ?? 0) + 1
-        let pupil: PupilChanged = PupilChanged(
+        let pupil = PupilChanged(
             personID: child, version: version, schoolID: school, classID: day == nil ? schoolClass : nil,
             accountNumber: "027000000\(number)", pupilCode: "I44F2EUE\(number)", since: day,
             pastClasses: day.map { [PastClass(schoolID: books.school, classID: schoolClass, until: $0 - 1)] } ?? [])
@@ -53,7 +53,7 @@ struct RecountSchool: Sendable {
     }
 
     func rate(_ kopecks: Int64, of category: UUID, meals: [String] = ["lunch"], version: Int64 = 1) async throws {
-        let changed: MealCategoryChanged = MealCategoryChanged(
+        let changed = MealCategoryChanged(
             categoryID: category, version: version, schoolID: books.school,
             title: category == poor ? "Малоимущие" : "Начальная школа", kind: category == poor ? .document : .grade,
             gradeFrom: 1, gradeTo: 4, meals: meals, budget: category == poor ? .regional : .federal,
@@ -62,7 +62,7 @@ struct RecountSchool: Sendable {
     }
 
     func document(of child: UUID, from: Day, until: Day? = nil, ended: Bool = false, version: Int64 = 1) async throws {
-        let changed: MealEntitlementChanged = MealEntitlementChanged(
+        let changed = MealEntitlementChanged(
             entitlementID: .derived(from: child, "document"), version: version, categoryID: poor, personID: child,
             schoolID: books.school, validFrom: from, validUntil: until, ended: ended)
         try await books.database.transaction { try WhenRightsChange.react(to: Received(changed), in: $0, at: books.now) }
@@ -83,7 +83,7 @@ struct RecountSchool: Sendable {
             return CoveredPortion(meal: portion.meal, price: portion.price, covers: covers)
         }
         let at: Date = SchoolZone.moscow.start(of: day) + (meals.first == "lunch" ? 12 : 9) * 3_600
-        let charge: Charge = Charge(
+        let charge = Charge(
             chargeID: .v7(), saleID: .v7(), attempt: 1, personID: child,
             amount: portions.map(\.price).total + .roubles(juice ? 30 : 0), kind: .personal, what: "Обед", soldAt: at,
             mealDay: day, portions: portions, benefit: MealBenefit(schoolID: books.school, grade: 4, portions: covered))
@@ -92,7 +92,7 @@ struct RecountSchool: Sendable {
     }
 
     func refund(_ charge: Charge, lines: Set<Int> = [], _ amount: Money? = nil) async throws {
-        let ask: AskRefund = AskRefund(
+        let ask = AskRefund(
             id: .v7(), chargeID: charge.chargeID, child: charge.personID, amount: amount, reason: "Не ел",
             by: books.mother, lines: lines)
         try await books.database.transaction { tx in
@@ -110,9 +110,9 @@ struct RecountSchool: Sendable {
     @discardableResult
     func recount(_ seen: Recount? = nil) async throws -> Int {
         let fresh: Recount = try await preview()
-        var corrected: Int = 0
+        var corrected = 0
         for differences in (seen ?? fresh).accounts {
-            let meals: RecountMeals = RecountMeals(school: books.school, seen: differences, reason: "Справка", by: books.accountant)
+            let meals = RecountMeals(school: books.school, seen: differences, reason: "Справка", by: books.accountant)
             let isPosted: Bool = try await books.database.transaction { try meals.run(in: $0, books.outbox, at: books.now) }
             if isPosted { corrected += 1 }
         }

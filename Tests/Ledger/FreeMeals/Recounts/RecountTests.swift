@@ -12,7 +12,7 @@ import Testing
 @testable import Ledger
 
 @Suite("Recounting who pays a meal", .serialized, .database(LedgerService.migrations)) struct RecountTests {
-    let school: RecountSchool = RecountSchool(books: SchoolOfTests())
+    let school = RecountSchool(books: SchoolOfTests())
     var books: SchoolOfTests { school.books }
     var masha: UUID { books.masha }
     var today: Day { books.today }
@@ -67,7 +67,7 @@ import Testing
             try await expect(accountant.get(path).body.contains("Справка &lt;соцзащиты&gt;"))
             try await expect(!accountant.get("/ledger/desk").body.contains("нужно пересчитать питание"))
 
-            let month: Month = Month(of: today)
+            let month = Month(of: today)
             let (report, act, settlement) = try await books.database.read { tx in
                 try (
                     BudgetReport(of: books.school, month: month, in: tx), tx.supplierAct(of: books.school, month: month),
@@ -86,10 +86,10 @@ import Testing
     /// Everybody who sees the money reads why; only a parent reads the accountant's words.
     private func familyReads(in cabinet: Cabinet) async throws {
         let person: UUID = .v7()
-        let grant: Guardianship = Guardianship(childID: masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
-        let rights: RightsChanged = RightsChanged(personID: person, version: 1, roles: [], children: [grant], ended: false)
+        let grant = Guardianship(childID: masha, topics: [.money], isPrimary: false, until: nil, isLegal: false)
+        let rights = RightsChanged(personID: person, version: 1, roles: [], children: [grant], ended: false)
         _ = try await books.database.transaction { try Directory.apply([Told(rights)], in: $0) }
-        let path: String = "/ledger/children/\(masha.text)/statement"
+        let path = "/ledger/children/\(masha.text)/statement"
         let ofMother: String = try await cabinet.mother().get(path).body
         let ofAunt: String = try await cabinet.reader(person).get(path).body
         for page in [ofMother, ofAunt] { #expect(page.contains("Перерасчёт питания за") && page.contains("действует льгота")) }
@@ -178,7 +178,7 @@ import Testing
         try await school.document(of: masha, from: today)
         try await school.recount()
         let account: UUID = Account.id(of: masha)
-        let asCharged: Posting = Posting(
+        let asCharged = Posting(
             id: .v7(), kind: .refund, accountID: account, amount: charge.amount, day: today, by: books.accountant,
             refund: .init(chargeID: charge.chargeID, saleID: charge.saleID, purchase: .personal, device: nil),
             legs: [.meals(account, charge.amount), .organisation(OrganisationAccount.supplier.id(of: books.school), -charge.amount)])
@@ -188,7 +188,7 @@ import Testing
 
     @Test("AC-08: the family gets money back before its subsidy, and pays after it") func subsidies() async throws {
         try await open()
-        let subsidy: GrantSubsidy = GrantSubsidy(
+        let subsidy = GrantSubsidy(
             id: .v7(), child: masha, title: "Сироты", certificate: "У-17", issuer: "Опека", validFrom: today,
             validUntil: today + 20, purpose: .any, amount: .roubles(50), rhythm: .once, by: books.accountant)
         _ = try await books.database.transaction { try subsidy.run(in: $0, books.outbox, at: books.now) }
@@ -232,14 +232,14 @@ import Testing
                 await #expect(throws: refusal) { try await school.refund(charge, lines: lines, amount) }
             }
             let mother: Browser = try await cabinet.mother()
-            let path: String = "/ledger/children/\(masha.text)/charges/\(charge.chargeID.text)/refund"
+            let path = "/ledger/children/\(masha.text)/charges/\(charge.chargeID.text)/refund"
             try await expect(mother.get(path).body.contains("Товары буфета"))
             let form: [String: String] = ["id": UUID.v7().text, "line": "0", "amount": "", "reason": "Не обедала"]
             for _ in 1...2 { try await expectEqual(mother.post(path, form).location, path) }
             let waiting: String = try await mother.get(path).body.replacing("\u{A0}", with: " ")
             #expect(waiting.contains("88 ₽") && waiting.contains("за: обед"))
             let requests: [UUID] = try await books.database.rows("select id from refund_request", as: UUID.self)
-            let decision: DecideRefund = DecideRefund(id: try #require(requests.first), child: masha, refusal: nil, by: books.accountant)
+            let decision = DecideRefund(id: try #require(requests.first), child: masha, refusal: nil, by: books.accountant)
             try await books.database.transaction { try decision.run(in: $0, books.outbox, at: books.now) }
             try await expect(school.paid(by: masha) == 3_000 && requests.count == 1)
             try await expectEqual(school.paid(by: school.poor, for: masha), 0)

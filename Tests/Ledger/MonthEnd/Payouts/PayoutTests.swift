@@ -10,7 +10,7 @@ import Testing
 @testable import Ledger
 
 @Suite("Payouts to families", .database(LedgerService.migrations)) struct PayoutTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     private static let order: [String: String] = [
         "name": "Домова Ирина Петровна", "account": SupplierPaymentTests.account, "bic": "044525225",
@@ -22,7 +22,7 @@ import Testing
     private static func list(
         _ kopecks: Int64, for month: Month, id: UUID = .v7(), version: Int64 = 1, at school: SchoolOfTests
     ) async throws -> String {
-        let due: CompensationChanged = CompensationChanged(
+        let due = CompensationChanged(
             compensationID: id, version: version, schoolID: school.school, personID: school.masha, month: month.first,
             amount: Money(kopecks: kopecks))
         try await school.database.transaction { try KnownCompensation.remember(due, version: version, in: $0) }
@@ -35,7 +35,7 @@ import Testing
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
             let accountant: Browser = try await cabinet.bookkeeper()
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             let path: String = try await Self.list(235_256, for: school.october.previous, at: school)
             try await expect(accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
             try await expect(cabinet.reader(cabinet.otherAccountant).get(path).status != .ok)
@@ -98,14 +98,14 @@ import Testing
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
             let accountant: Browser = try await cabinet.bookkeeper()
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             try await school.topUp(school.masha, 500)
-            let ask: AskCashOut = AskCashOut(
+            let ask = AskCashOut(
                 id: .v7(), child: school.masha, amount: .roubles(300), way: .bank,
                 details: "Сомова, к/с 30101810400000000225, счёт \(SupplierPaymentTests.account), БИК 044525225",
                 by: school.mother)
             try await school.database.transaction { try ask.run(in: $0, school.outbox, at: school.now) }
-            let path: String = "\(root)/payouts/\(ask.id.text)"
+            let path = "\(root)/payouts/\(ask.id.text)"
             try await expect(accountant.get("/ledger/cash-outs").body.contains(path))
             let form: String = try await accountant.get(path).body
             for value in [SupplierPaymentTests.account, "044525225"] { #expect(form.contains("value=\"\(value)\"")) }
@@ -116,7 +116,7 @@ import Testing
             #expect(hers.contains("Платёжное поручение составлено") && !hers.contains("Отозвать заявление"))
             let file: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(path)/order.txt"))
             #expect(file.contains("Сумма=300.00") && file.contains("лицевой счёт 0270000001"))
-            let withdrawal: String = "/ledger/children/\(school.masha.text)/cash-outs/\(ask.id.text)/withdrawal"
+            let withdrawal = "/ledger/children/\(school.masha.text)/cash-outs/\(ask.id.text)/withdrawal"
             try await expect(cabinet.mother().post(withdrawal, [:]).body.contains("уже составила платёжное поручение"))
             for _ in 1...2 {
                 try await expectEqual(accountant.post("\(path)/payment", ["paper": "12"]).status, .seeOther)
@@ -141,13 +141,13 @@ import Testing
             let school: SchoolOfTests = cabinet.school
             try await school.topUp(school.masha, 500)
             let mother: Browser = try await cabinet.mother()
-            let path: String = "/ledger/children/\(school.masha.text)/cash-outs"
+            let path = "/ledger/children/\(school.masha.text)/cash-outs"
             let form: [String: String] = Self.order.merging(["amount": "300", "way": "bank"]) { $1 }
             let refused = try await mother.post(path, form.merging(["account": "40817810000000000000"]) { $1 })
             #expect(refused.body.contains(#"id="account-wrong""#))
             try await expectEqual(mother.post(path, form).status, .seeOther)
             let id: UUID = try #require(try await school.database.rows("select id from cash_out", as: UUID.self).first)
-            let page: String = "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
+            let page = "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
             let shown: String = try await cabinet.bookkeeper().get(page).body
             for value in ["Домова Ирина Петровна", SupplierPaymentTests.account, "ПАО Сбербанк"] {
                 #expect(shown.contains("value=\"\(value)\""))
@@ -173,7 +173,7 @@ import Testing
                 return id
             }
             let accountant: Browser = try await cabinet.bookkeeper()
-            let path: String = "/ledger/schools/\(school.school.text)/providers/\(provider.text)"
+            let path = "/ledger/schools/\(school.school.text)/providers/\(provider.text)"
             func form(_ amount: String, _ number: String) -> [String: String] {
                 Self.order.merging([
                     "id": UUID.v7().text, "amount": amount, "number": number, "inn": "7707083893", "kpp": "770701001",
@@ -185,14 +185,14 @@ import Testing
             try await expectEqual(accountant.post("\(path)/orders", form("200", "13")).status, .unprocessableContent)
             try await expect(accountant.get("\(path).json").body.contains(#""left":10000"#))
             let ids: [UUID] = try await school.database.rows("select id from provider_order", as: UUID.self)
-            let order: String = "\(path)/orders/\(try #require(ids.first).text)"
+            let order = "\(path)/orders/\(try #require(ids.first).text)"
             try await expectEqual(accountant.post("\(order)/payment", [:]).status, .seeOther)
             try await expect(accountant.get(path).body.contains("оплачено"))
             try await expectEqual(accountant.post("\(order)/cancellation", [:]).status, .seeOther)
             try await expectEqual(accountant.post("\(order)/payment", [:]).status, .conflict)
             try await expect(accountant.get("\(path).json").body.contains(#""left":30000"#))
             // All is paid; then the order exceeds the debt, as after a late refund.
-            let list: String = "/ledger/schools/\(school.school.text)/providers"
+            let list = "/ledger/schools/\(school.school.text)/providers"
             try await expect(accountant.get("/ledger/desk").body.contains(list))
             try await expect(accountant.get("/ledger/schools/\(school.school.text)/payouts").body.contains(list))
             try await expectEqual(accountant.post("\(path)/orders", form("300", "14")).status, .seeOther)

@@ -47,9 +47,9 @@ extension SchoolOfTests {
 }
 
 @Suite("The sources of an act", .database(LedgerService.migrations)) struct BudgetSourceTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
-    private static let federalCode: String = "905070202101L3040244"
+    private static let federalCode = "905070202101L3040244"
 
     private static func payment(_ amount: String, from source: String, number: Int) -> [String: String] {
         [
@@ -63,7 +63,7 @@ extension SchoolOfTests {
         try await Cabinet.story(school) { cabinet in
             let school: SchoolOfTests = cabinet.school
             let accountant: Browser = try await cabinet.bookkeeper()
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             try await school.feedThreeBudgets()
             let mistyped: [String: String] = SupplierPaymentTests.payer.merging(["kbk-federal": "905 0702"]) { $1 }
             try await expect(accountant.post("\(root)/supplier/details", mistyped).body.contains("В КБК 20 знаков"))
@@ -88,7 +88,7 @@ extension SchoolOfTests {
             #expect(tooMuch.status == .unprocessableContent && tooMuch.body.contains("из этого источника"))
             let paid = try await accountant.post(
                 "\(root)/supplier/payments", Self.payment("1066,35", from: "federal", number: 1))
-            let address: String = String(try #require(paid.location).prefix { $0 != "?" })
+            let address = String(try #require(paid.location).prefix { $0 != "?" })
             let order: String = try await SchoolOfTests.text(ofOrder: accountant.bytes("\(address)/order.txt"))
             #expect(
                 order.contains("НазначениеПлатежа=(КБК \(Self.federalCode)) Оплата") && !order.contains("ПоказательКБК")
@@ -129,7 +129,7 @@ extension SchoolOfTests {
     }
 
     @Test("One source never pays for another, and debts less advances are the whole debt") func apart() {
-        var random: SeededGenerator = SeededGenerator(seed: 57)
+        var random = SeededGenerator(seed: 57)
         let months: [Month] = (0..<3).map { Month(of: Day(daysSince1970: 20_700 + $0 * 31)) }
         for round in 1...200 {
             func sum() -> Money { .roubles(.random(in: -10...60, using: &random)) }
@@ -145,7 +145,7 @@ extension SchoolOfTests {
                     number: number, month: .random(using: &random) ? months.randomElement(using: &random) : nil,
                     reverses: nil, reason: "", fund: funds.randomElement(using: &random) ?? nil)
             }
-            let account: SupplierAccount = SupplierAccount(acts: acts, payments: payments)
+            let account = SupplierAccount(acts: acts, payments: payments)
             let (open, ahead) = account.dues
             #expect(open.map(\.left).total - Array(ahead.values).total == account.debt())
             for fund in Fund.allCases where round % 2 == 1 {
@@ -157,12 +157,12 @@ extension SchoolOfTests {
     }
 
     @Test("SM-3: of a basket of two meals each row gets the source of its own meal") func twoMeals() {
-        let month: Month = Month(of: Day(daysSince1970: 20_750))
+        let month = Month(of: Day(daysSince1970: 20_750))
         let portions: [SoldPortions] = [
             SoldPortions(meal: "breakfast", ration: "", price: .roubles(75), quantity: 1),
             SoldPortions(meal: "lunch", ration: "", price: .roubles(110), quantity: 1),
         ]
-        let line: MealLine = MealLine(
+        let line = MealLine(
             day: month.first, classMeal: nil, portions: portions, isPartial: false,
             shares: Shares(amount: .roubles(185), budget: .roubles(181)),
             budgetOfMeals: ["breakfast": .roubles(71), "lunch": .roubles(110)],
@@ -177,15 +177,15 @@ extension SchoolOfTests {
 
     @Test("EX-8: a payee at the Treasury gets its fields, and a long purpose is cut to what banks take")
     func treasury() async throws {
-        let payee: BankParty = BankParty(
+        let payee = BankParty(
             name: "УФК по г. Москве (Комбинат питания)", inn: "7707083893", kpp: "770701001",
             account: "03224643450000007300", bank: "ГУ Банка России по ЦФО", city: "Москва", bic: "004525988",
             correspondent: "40102810545370000003", kbk: "00000000000000000130", oktmo: "45382000")
-        let order: PaymentOrder = PaymentOrder(
+        let order = PaymentOrder(
             number: 1, day: school.today, amount: .roubles(1), payer: payee, payee: payee,
             subject: String(repeating: "я", count: 300), expenseCode: Self.federalCode)
         #expect(order.purpose.count == 210 && order.purpose.hasSuffix("я. Без НДС."))
-        let program: String = """
+        let program = """
             import sys
             from client_bank_exchange_1c import Document
             (order,) = Document.from_text(open(sys.argv[1], encoding="cp1251").read())
@@ -214,7 +214,7 @@ extension SchoolOfTests {
         let accounts: [MealMonthAccount] = try await school.database.read { [school] tx in
             try MonthBooks.of(school.school, in: tx)?.accounts(in: school.october, tx) ?? []
         }
-        let expected: MealMonthAccount = MealMonthAccount(
+        let expected = MealMonthAccount(
             personID: school.masha, paidIn: .roubles(500), balance: .roubles(590), opening: .roubles(300),
             transferred: .roubles(-100))
         #expect(accounts.contains(expected), "\(accounts)")

@@ -9,7 +9,7 @@ import Testing
 @testable import Ledger
 
 @Suite("Automatic top-up", .database(LedgerService.migrations)) struct AutoTopUpTests {
-    let family: PayingFamily = PayingFamily()
+    let family = PayingFamily()
     private var school: SchoolOfTests { family.school }
 
     private func begin(cap: Int64 = 5000) async throws {
@@ -214,12 +214,12 @@ import Testing
         try await Cabinet.story(school, settings: emulator.settings) { cabinet in
             let school: SchoolOfTests = cabinet.school
             let mother: Browser = try await cabinet.mother()
-            let path: String = "/ledger/children/\(school.masha.text)/auto-top-up"
+            let path = "/ledger/children/\(school.masha.text)/auto-top-up"
             try await expect(mother.get("/ledger/money").body.contains(path))
             try await expect(
                 mother.get(path + "?below=300&amount=500&cap=400").body.contains("Лимит не может быть меньше")
             )
-            let terms: String = "не больше 900\u{a0}₽ за календарный месяц"
+            let terms = "не больше 900\u{a0}₽ за календарный месяц"
             try await expect(mother.get(path + "?below=300&amount=500&cap=900").body.contains(terms))
             var form: [String: String] = [
                 "id": UUID.v7().text, "below": "300", "amount": "500", "cap": "900", "source": "card",

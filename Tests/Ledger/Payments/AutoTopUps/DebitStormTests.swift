@@ -53,7 +53,7 @@ private struct DebitStorm {
         var held: Money { paid - (refundedAmount.flatMap { Money($0.value) } ?? .zero) }
     }
 
-    static let days: Int = 6
+    static let days = 6
     private static let below: Money = .roubles(300)
     private static let cap: Money = .roubles(1200)
 
@@ -140,7 +140,7 @@ private struct DebitStorm {
             return try await !hasAny("auto_debit where state in ('sent', 'made')")
         }
         // The night's comparison finds the refunds that nobody told of.
-        let asked: Date = Date()
+        let asked = Date()
         try await site.ledger.execute("update card_comparison set asked_at = \(asked)")
         try await wait(whileAny: "card_comparison where compared_at is null or compared_at < \(asked - 0.001)")
         try await wait(whileAny: "card_recheck")

@@ -11,9 +11,9 @@ import Testing
 
 /// Masha's two parents at a school whose acquirer is in memory. Times are hours after a Friday's 12:47.
 struct PayingFamily: Sendable {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
     let father: UUID = .v7()
-    let acquirer: BadAcquirer = BadAcquirer(seed: 1, losses: 0)
+    let acquirer = BadAcquirer(seed: 1, losses: 0)
 
     var settle: SettleCardPayment {
         SettleCardPayment(

@@ -12,10 +12,10 @@ import Testing
 
 /// An incoming payment as a bank's statement has it.
 private struct Paid: Sendable {
-    var number: Int = 1
-    var day: String = "20.11.2026"
+    var number = 1
+    var day = "20.11.2026"
     let roubles: Int64
-    var payer: String = "Агеева Мария Петровна"
+    var payer = "Агеева Мария Петровна"
     let purpose: String
 
     /// - Parameter isOtherProgram: whether it is written as another bank's program writes the same payment.
@@ -107,7 +107,7 @@ extension SchoolOfTests {
             try await school.introduce()
             try await school.place(school.timur, number: 3, at: .v7())
             let accountant: Browser = try await cabinet.accountant()
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             let file: Data = statement([
                 Paid(number: 11, roubles: 300, payer: "Белова Анна", purpose: "л/с 0270000001"),
                 Paid(number: 12, roubles: 50, payer: "Белова Анна", purpose: "л/с 0270000003"),

@@ -10,7 +10,7 @@ import Testing
 @testable import Ledger
 
 @Suite("Refunds that we did not ask for", .database(LedgerService.migrations)) struct CabinetRefundTests {
-    let shop: ShopOfTests = ShopOfTests()
+    let shop = ShopOfTests()
     var school: SchoolOfTests { shop.school }
 
     @Test("AC-02: a refund in the cabinet leaves the account once, into debt, and family and accountant are told")
@@ -120,7 +120,7 @@ import Testing
                 try WhenPupilAppears(pupil: moved, version: 2).react(in: tx, school.outbox, at: school.now)
             }
             let accountant = try await cabinet.accountant()
-            let page: String = "/ledger/schools/\(school.school.text)/card-payments/\(payment.text)"
+            let page = "/ledger/schools/\(school.school.text)/card-payments/\(payment.text)"
             try await expect(accountant.get(page).body.contains("Списать оспоренную сумму"))
             var form: [String: String] = ["id": UUID.v7().text, "taken": "103", "notice": "№ 7 от 20.11.2026"]
             try await expect(accountant.post(page + "/chargebacks", form).body.contains("От платежа осталось"))
@@ -143,7 +143,7 @@ import Testing
             try await shop.settle.refunds.run(refund, at: school.now)
             await shop.acquirer.finishRefunds(well: false)
             try await shop.settle.refunds.run(refund, at: school.now)
-            let address: String = "/ledger/schools/\(school.school.text)/card-payments/\(payment.text)"
+            let address = "/ledger/schools/\(school.school.text)/card-payments/\(payment.text)"
             let page: String = try await cabinet.accountant().get(address).body
             #expect(page.contains("Сегодня магазин получил меньше") && !page.contains("insufficient_funds"))
         }

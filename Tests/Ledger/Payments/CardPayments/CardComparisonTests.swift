@@ -9,7 +9,7 @@ import Testing
 @testable import Ledger
 
 @Suite("The comparison with the acquirer", .database(LedgerService.migrations)) struct CardComparisonTests {
-    let shop: ShopOfTests = ShopOfTests()
+    let shop = ShopOfTests()
     var school: SchoolOfTests { shop.school }
 
     /// A payment that the acquirer has and we do not, as after a restore.
@@ -115,7 +115,7 @@ import Testing
         try await Cabinet.story(school, settings: emulator.settings) { cabinet in
             try await cabinet.introduceSchool()
             let accountant = try await cabinet.accountant()
-            let page: String = "/ledger/schools/\(school.school.text)/card-differences"
+            let page = "/ledger/schools/\(school.school.text)/card-differences"
             try await expect(accountant.get("/ledger/desk/cards").body.contains(page))
             try await shop.compare(afterDays: 0)
             try await lostPayment("")

@@ -9,8 +9,8 @@ import Testing
 
 /// The acquirer's emulator in a process of its own, ended with the value.
 final class Emulator: Sendable {
-    static let shop: String = "100500"
-    static let secret: String = "test_secret"
+    static let shop = "100500"
+    static let secret = "test_secret"
     private let program: ServingProgram
 
     init(notify: String = "") async throws {

@@ -8,13 +8,13 @@ import Testing
 @testable import Ledger
 
 @Suite("Receipts that offset advances", .database(LedgerService.migrations)) struct OffsetTests {
-    let shop: ShopOfTests = ShopOfTests()
+    let shop = ShopOfTests()
     var school: SchoolOfTests { shop.school }
-    private let terms: CardTerms = CardTerms(receipts: true, taxSystem: 1, vat: 12)
+    private let terms = CardTerms(receipts: true, taxSystem: 1, vat: 12)
 
     /// Noon of the second day of a month, counted from November 2026.
     private func second(ofMonth count: Int) -> Date {
-        var month: Month = Month(of: school.today)
+        var month = Month(of: school.today)
         for _ in 0..<count { month = month.next }
         return SchoolZone.moscow.start(of: month.first + 1) + 12 * 3600
     }

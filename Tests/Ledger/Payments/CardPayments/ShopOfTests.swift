@@ -9,8 +9,8 @@ import Testing
 
 /// A school with one shop in memory, and what its people do with card payments.
 struct ShopOfTests {
-    let school: SchoolOfTests = SchoolOfTests()
-    let acquirer: BadAcquirer = BadAcquirer(seed: 1, losses: 0)
+    let school = SchoolOfTests()
+    let acquirer = BadAcquirer(seed: 1, losses: 0)
     let logger: Logger = Logger(label: "test") { _ in SwiftLogNoOpLogHandler() }
 
     var settle: SettleCardPayment { settle(CardShops(only: acquirer)) }

@@ -210,17 +210,17 @@ import Testing
         try await story { scene in
             let school: SchoolOfTests = scene.school
             let head: UUID = .v7()
-            let told: SchoolChanged = SchoolChanged(
+            let told = SchoolChanged(
                 schoolID: school.school, version: 9, name: "Школа", timeZone: "Europe/Moscow", modules: ["wallet"],
                 contacts: [])
-            let role: RoleHeld = RoleHeld(schoolID: school.school, role: .director)
-            let rights: RightsChanged = RightsChanged(personID: head, version: 1, roles: [role], children: [])
+            let role = RoleHeld(schoolID: school.school, role: .director)
+            let rights = RightsChanged(personID: head, version: 1, roles: [role], children: [])
             try await school.database.transaction { tx in
                 try Directory.apply([Told(told)], in: tx)
                 try Directory.apply([Told(rights)], in: tx)
             }
             let director: Browser = try await scene.cabinet.reader(head)
-            let address: String = "/ledger/schools/\(school.school.text)/needs"
+            let address = "/ledger/schools/\(school.school.text)/needs"
             let number: String = try #require(try await scene.connectShop()["shop"])
             try await expect(director.get(address).body.contains("data-done"))
             _ = try await scene.emulator.control("shop", #"{"shop": "\#(number)", "secret": "live_new"}"#)

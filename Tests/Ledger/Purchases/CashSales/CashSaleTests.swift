@@ -16,7 +16,7 @@ extension SchoolOfTests {
     fileprivate func inCash(
         _ roubles: Int64, on day: Day, id: UUID = .v7(), isUndone: Bool = false
     ) -> CashSaleChanged {
-        let lunch: SoldPortions = SoldPortions(meal: "lunch", ration: "5-11 классы", price: .roubles(110), quantity: 1)
+        let lunch = SoldPortions(meal: "lunch", ration: "5-11 классы", price: .roubles(110), quantity: 1)
         return CashSaleChanged(
             saleID: id, schoolID: school, day: day, amount: .roubles(roubles), what: "Обед",
             portions: roubles >= 110 ? [lunch] : nil, soldAt: now, isUndone: isUndone)
@@ -45,13 +45,13 @@ extension SchoolOfTests {
 }
 
 @Suite("Sales for cash", .database(LedgerService.migrations)) struct CashSaleTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     @Test(
         "SM-11, SM-12: told twice and in any order, each sale stands once, and a closed act never changes",
         arguments: Seeds.of(UInt64(1)...6))
     func history(_ seed: UInt64) async throws {
-        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        var dice = SeededGenerator(seed: seed)
         try await school.open()
         var messages: [CashSaleChanged] = []
         var standing: Money = .zero
@@ -96,7 +96,7 @@ extension SchoolOfTests {
 
     @Test("A day with nothing but cash is published too") func day() async throws {
         try await school.open()
-        let days: PublishBookedDays = PublishBookedDays(context: JobContext(school.database, school.outbox))
+        let days = PublishBookedDays(context: JobContext(school.database, school.outbox))
         for (minutes, roubles) in [(1.0, 40), (2.0, 25)] as [(Double, Int64)] {
             try await school.book(school.inCash(roubles, on: school.today))
             try await expectEqual(days.round(at: school.now + minutes * 60), 1)
@@ -126,7 +126,7 @@ extension SchoolOfTests {
             #expect(act.parents == .roubles(110) && act.due == .roubles(220))
 
             let accountant: Browser = try await cabinet.bookkeeper()
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             let printed: String = try await SchoolOfTests.words(ofPDF: accountant.bytes("\(root)/act.pdf?month=2026-11"))
             #expect(printed.contains("3 110,00 330,00 110,00 110,00 110,00"))
             #expect(printed.contains("Получено поставщиком наличными") && printed.contains("220,00"))
@@ -134,7 +134,7 @@ extension SchoolOfTests {
             for figure in [#""dueToSupplier":22000"#, #""owedToSupplier":22000"#, #""staff":11000"#, #""cash":15500"#] {
                 #expect(settlement.contains(figure), "\(figure)")
             }
-            let moves: String = "act/movements?month=2026-11&payer=cash&day=\(school.today.iso)"
+            let moves = "act/movements?month=2026-11&payer=cash&day=\(school.today.iso)"
             for page in ["month?month=2026-11", "supplier", "supplier/statement", moves] {
                 let body: String = try await accountant.get("\(root)/\(page)").body
                 #expect(body.lowercased().contains("наличными") && !body.contains("[["), "\(page)")
@@ -145,7 +145,7 @@ extension SchoolOfTests {
             #expect(Set(sheets.map(\.personID)) == Set(school.children))
 
             let zip = try #require(Archive(try await accountant.bytes("\(root)/export.zip")))
-            let cash: String = String(decoding: try zip.content(of: "cash.csv") ?? Data(), as: UTF8.self)
+            let cash = String(decoding: try zip.content(of: "cash.csv") ?? Data(), as: UTF8.self)
             #expect(cash.contains(";2026-10-01;2026-11;продажа;Обед;\"30,00\""))
             expect(String(decoding: try zip.content(of: "accounts.csv") ?? Data(), as: UTF8.self).contains(";сотрудник;"))
         }

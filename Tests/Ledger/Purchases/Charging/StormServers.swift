@@ -11,7 +11,7 @@ import Testing
 struct StormServers: Sendable {
     @TaskLocal static var running: StormServers?
 
-    let folder: String = "/tmp/ledger-storm-\(UUID().uuidString.lowercased().prefix(8))"
+    let folder = "/tmp/ledger-storm-\(UUID().uuidString.lowercased().prefix(8))"
     /// The first of their hundred ports.
     let base: Int
     /// A superuser's connection string without a database.
@@ -21,7 +21,7 @@ struct StormServers: Sendable {
     private let management: String
     private let watcher: ChildProcess
 
-    private static let command: String = "\(Repository.root.path)/deploy/servers"
+    private static let command = "\(Repository.root.path)/deploy/servers"
 
     fileprivate init() async throws {
         base = try Self.freePorts()

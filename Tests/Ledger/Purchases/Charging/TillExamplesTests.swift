@@ -9,10 +9,10 @@ import Testing
 
 /// The examples of `deploy/tills.md`; `Tests/Browser/test_free_meals.py` holds the till's page to them too.
 @Suite("The examples for tills", .database(LedgerService.migrations)) struct TillExamplesTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     @Test("SM-1, SM-3: a charge and a recount pay what the manual of tills says") func examples() async throws {
-        let manual: String = try String(contentsOf: Repository.root.appending(path: "deploy/tills.md"), encoding: .utf8)
+        let manual = try String(contentsOf: Repository.root.appending(path: "deploy/tills.md"), encoding: .utf8)
         let table: String = try #require(manual.components(separatedBy: "| The budget pays |\n|---|---|---|\n").last)
         let rows: [[[[String]]]] = table.split(separator: "\n").prefix { $0.hasPrefix("|") }.map { row in
             row.split(separator: "|").map { $0.split(separator: ";").map { $0.split(separator: " ").map(String.init) } }
@@ -29,7 +29,7 @@ import Testing
             let portions: [SoldPortions] = try row[1].map {
                 SoldPortions(meal: $0[0], ration: "", price: Money(kopecks: try #require(Int64($0[1]))), quantity: 1)
             }
-            let expected: Money = Money(kopecks: try #require(Int64(row[2][0][0])))
+            let expected = Money(kopecks: try #require(Int64(row[2][0][0])))
             let charge: Charge = school.meals(
                 school.masha,
                 portions.map { portion in
@@ -38,7 +38,7 @@ import Testing
                     return (portion.meal, portion.price.kopecks, covers)
                 }, on: school.today - place)
             try await expectEqual(school.decide([charge]).first??.booking.budget?.amount, expected, "\(row)")
-            let sale: BudgetDay.Sale = BudgetDay.Sale(
+            let sale = BudgetDay.Sale(
                 id: .v7(), soldAt: school.now, portions: portions, left: charge.amount, refunded: [])
             #expect(BudgetDay(sales: [sale], categories: categories).totals.values.total == expected, "\(row)")
         }

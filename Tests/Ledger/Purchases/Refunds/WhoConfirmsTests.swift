@@ -44,14 +44,14 @@ import Testing
             }
             let accountant: Browser = try await cabinet.accountant()
             let director: Browser = try await cabinet.reader(head)
-            let root: String = "/ledger/schools/\(school.school.text)"
+            let root = "/ledger/schools/\(school.school.text)"
             let desk: String = try await accountant.get("/ledger/desk").body
             #expect(desk.contains(#"Заявления на возврат</span> <span class="tag tag--wait">1<"#))
             try await expect(director.get(root + "/today/line").body.contains(#"<span class="big">2</span>"#))
             try await expect(director.get("/ledger/refunds/waiting").body.contains("Заявления на возврат: 2"))
 
-            let ofMasha: String = "/ledger/children/\(school.masha.text)/refunds/\(own.text)/confirmation"
-            let ofEgor: String = "\(root)/refunds/\(mothers.text)/confirmation"
+            let ofMasha = "/ledger/children/\(school.masha.text)/refunds/\(own.text)/confirmation"
+            let ofEgor = "\(root)/refunds/\(mothers.text)/confirmation"
             try await expectEqual(accountant.post(ofMasha).status, .unprocessableContent)
             try await expectEqual(cabinet.reader(cabinet.otherAccountant).post(ofEgor).status, .notFound)
             try await expect(accountant.get("/ledger/refunds").body.contains(ofEgor))

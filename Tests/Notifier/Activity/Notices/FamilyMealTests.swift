@@ -12,10 +12,10 @@ import Testing
 @testable import Web
 
 @Suite("What a family is told of meals", .database(NotifierService.migrations)) struct FamilyMealTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     private func hear(isWanted: Bool, atMinute minute: Int) async throws {
-        let change: PupilChangedMeal = PupilChangedMeal(
+        let change = PupilChangedMeal(
             personID: school.masha, schoolID: school.school, meal: "lunch", day: school.day + 3, isStanding: true,
             isWanted: isWanted, at: school.at(10, minute))
         try await school.database.transaction { try WhenPupilChangesMeal.react(to: Received(change), in: $0) }

@@ -41,7 +41,7 @@ import Testing
     }
 
     private func family(_ school: TalkingSchool, _ id: UUID, of children: [UUID], isLegal: Bool = true) async throws {
-        let rights: RightsChanged = RightsChanged(
+        let rights = RightsChanged(
             personID: id, version: 2, roles: [],
             children: children.map {
                 Guardianship(childID: $0, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: isLegal)
@@ -51,7 +51,7 @@ import Testing
 
     @Test("PO-5, PO-6: a mother of two gets one round over two classes' evenings, shares it, moves it and loses a slot")
     func motherOfTwo() async throws {
-        let school: TalkingSchool = TalkingSchool(seed: 6401)
+        let school = TalkingSchool(seed: 6401)
         try await school.story { browsers in
             let children: [UUID] = [school.pupil(0).id, school.pupil(1).id]
             try await family(school, school.mother(0).id, of: children)
@@ -66,7 +66,7 @@ import Testing
             let second: String = try await announce(
                 by: browsers.of(school.person(.director)), school, [("class", school.classes[1].id.text)])
 
-            let log: StatementLog = StatementLog()
+            let log = StatementLog()
             _ = try await mother.get("/notifier/unread")
             let opened: String = try await log.noting { try await mother.get(page).body }
             #expect(log.statements.count <= 15)
@@ -115,11 +115,11 @@ import Testing
 
     @Test("PO-5: a teacher of two classes has one room, one set of breaks and one list; a class is invited once")
     func sameHours() async throws {
-        let school: TalkingSchool = TalkingSchool(seed: 6403)
+        let school = TalkingSchool(seed: 6403)
         try await school.story { browsers in
             var leader: TalkingSchool.Person = school.person(.classTeacher)
             leader.roles.append(RoleHeld(schoolID: school.schools[0], role: .classTeacher, classID: school.classes[1].id))
-            let rights: RightsChanged = RightsChanged(personID: leader.id, version: 2, roles: leader.roles, children: [])
+            let rights = RightsChanged(personID: leader.id, version: 2, roles: leader.roles, children: [])
             try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
             let teacher: Browser = try await browsers.of(leader)
             let head: Browser = try await browsers.of(school.person(.director))
@@ -151,10 +151,10 @@ import Testing
 
     @Test("PO-5: the form's day skips the holidays, and a family hears that a change of class has ended its meeting")
     func holidaysAndMove() async throws {
-        let school: TalkingSchool = TalkingSchool(seed: 6404)
+        let school = TalkingSchool(seed: 6404)
         try await school.story { browsers in
             let monday: Day = school.today + (22 - school.today.weekday)
-            let days: SchoolDaysChanged = SchoolDaysChanged(
+            let days = SchoolDaysChanged(
                 schoolID: school.schools[0], version: 1,
                 terms: [TermDays(first: monday - 60, last: school.today), TermDays(first: monday, last: monday + 60)])
             try await school.database.transaction { _ = try Directory.apply([Told(days)], in: $0) }
@@ -166,7 +166,7 @@ import Testing
             let mother: Browser = try await browsers.of(school.mother(0))
             try await mother.post("\(page)/proposal", [with(leader, about: school.pupil(0).id)])
             try await mother.post("\(page)/confirmation", shownRound(mother, page))
-            let moved: PupilChanged = PupilChanged(
+            let moved = PupilChanged(
                 personID: school.pupil(0).id, version: 2, schoolID: school.schools[0], classID: school.classes[1].id,
                 accountNumber: "4079000000", pupilCode: "I99")
             try await school.database.transaction { _ = try Directory.apply([Told(moved)], in: $0) }
@@ -186,7 +186,7 @@ import Testing
 
     @Test("PO-5, PO-6: two families take the last slot at once; the other waits, and gets it when the pupil leaves")
     func lastSlot() async throws {
-        let school: TalkingSchool = TalkingSchool(seed: 6402)
+        let school = TalkingSchool(seed: 6402)
         try await school.story { browsers in
             let leader: TalkingSchool.Person = school.person(.classTeacher)
             let organiser: Browser = try await browsers.of(leader)
@@ -221,11 +221,11 @@ import Testing
             }
             #expect(!isTaken)
 
-            let left: PupilChanged = PupilChanged(
+            let left = PupilChanged(
                 personID: children[winner], version: 2, schoolID: school.schools[1], classID: school.classes[2].id,
                 accountNumber: "4079000000", pupilCode: "I99")
             try await school.database.transaction { _ = try Directory.apply([Told(left)], in: $0) }
-            let round: SettleEvenings = SettleEvenings(try await school.parts())
+            let round = SettleEvenings(try await school.parts())
             try await expectEqual(round.round(at: Date()), 2)
             try await expectEqual(round.round(at: Date()), 0)
             try await expectEqual(values("time", "booked", both[loser], page), ["18:00"])

@@ -6,7 +6,7 @@ import Testing
 @testable import Notifier
 
 @Suite("Rounds of meetings") struct MeetingPlannerTests {
-    private let start: Date = Date(timeIntervalSince1970: 18 * 3600)
+    private let start = Date(timeIntervalSince1970: 18 * 3600)
 
     @Test("PO-5: 18:00–20:00 by ten minutes gives 12 slots; three teachers with ten minutes' walk 18:00, 18:20, 18:40")
     func example() {
@@ -22,8 +22,8 @@ import Testing
     @Test("PO-6: a proposal has only free slots, leaves time to walk, and no round has more meetings or ends sooner")
     func proposals() {
         for seed in 1...150 {
-            var dice: SeededGenerator = SeededGenerator(seed: 9000 + seed)
-            let walk: TimeInterval = TimeInterval(Int.random(in: 0...3, using: &dice) * 300)
+            var dice = SeededGenerator(seed: 9000 + seed)
+            let walk = TimeInterval(Int.random(in: 0...3, using: &dice) * 300)
             let teachers: [UUID] = (1...3).map { _ in dice.uuid() }
             var wishes: [MeetingPlanner.Wish] = []
             for _ in 1...Int.random(in: 1...4, using: &dice) {

@@ -19,7 +19,7 @@ import Testing
 @Suite("Polls, and how a question waits", .database(NotifierService.migrations)) struct PollTests {
     private typealias Person = TalkingSchool.Person
 
-    private let school: TalkingSchool = TalkingSchool(seed: 64)
+    private let school = TalkingSchool(seed: 64)
 
     /// The mothers of the first school's six pupils.
     private var mothers: [Person] {
@@ -114,7 +114,7 @@ import Testing
                 ])
             try await school.database.execute("delete from letter where subject like '%Новость'")
             for rhythm in ["daily", "weekly"] {
-                let letter: String = "/notifier/letters/next?rhythm=\(rhythm)"
+                let letter = "/notifier/letters/next?rhythm=\(rhythm)"
                 try await expect(mother.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
                 try await expect(!aunt.get(letter).body.contains("ответьте не позже"), "\(rhythm)")
             }
@@ -133,7 +133,7 @@ import Testing
 
             try await other.post(ballot(poll, people.children[1]), [("option", "1")])
             for _ in 1...2 { try await teacher.post(path(poll) + "/reminder") }
-            let reminder: String = "Школа 1: Ждём вашего ответа: Куда поедем"
+            let reminder = "Школа 1: Ждём вашего ответа: Куда поедем"
             try await expectEqual(subjects(to: people.mother), [reminder])
             try await expectEqual(number("reminders from question"), [1])
             try await expect(!(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
@@ -218,7 +218,7 @@ import Testing
     // MARK: - No link
 
     private final class Log: Sendable {
-        let lines: Mutex<[String]> = Mutex([])
+        let lines = Mutex<[String]>([])
     }
 
     /// Every row of the schema but the poll's own, in the order in which it is stored.
@@ -235,21 +235,21 @@ import Testing
     func noLink() async throws {
         try await school.open()
         let parts: Parts = try await school.parts()
-        let log: Log = Log()
+        let log = Log()
         let logger: Logger = Logger(label: "web") { label in
             LineLogHandler(label: label, service: "notifier", level: .trace, format: .readable) { line in
                 log.lines.withLock { $0.append(line) }
             }
         }
         let router = Router()
-        let now: Date = Date()
+        let now = Date()
         WebHost(
             pages: parts.pages, database: school.database, publicAddress: parts.publicAddress, logger: logger,
             clock: { now }
         ).register(NotifierService.routes(parts), on: router)
         let keys = await JWTKeyCollection().add(ecdsa: school.key, kid: JWKIdentifier(string: school.keyID.text))
         try await Application(router: router).test(.router) { client in
-            let browsers: Browsers = Browsers(school: school, client: client, keys: keys)
+            let browsers = Browsers(school: school, client: client, keys: keys)
             let head: Browser = try await browsers.of(school.person(.director))
             let poll: UUID = try await make(by: head, [("anonymous", "yes"), ("several", "yes")])
             let form: String = try await browsers.of(mothers[0]).get(path(poll)).body

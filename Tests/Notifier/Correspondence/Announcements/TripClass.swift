@@ -38,7 +38,7 @@ struct TripClass: Sendable {
     /// Puts a pupil into a class of the first school; a higher version moves him.
     func place(_ pupil: UUID, inClass index: Int, version: Int64 = 1) async throws {
         let home = school.classes[index]
-        let number: String = String(pupil.text.filter(\.isNumber).suffix(10))
+        let number = String(pupil.text.filter(\.isNumber).suffix(10))
         let placed = PupilChanged(
             personID: pupil, version: version, schoolID: home.school, classID: home.id, accountNumber: number,
             pupilCode: "T\(number)")

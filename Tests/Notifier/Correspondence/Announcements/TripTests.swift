@@ -14,7 +14,7 @@ import Testing
 @testable import Web
 
 @Suite("Trips", .database(NotifierService.migrations)) struct TripTests {
-    private static let price: Money = Money(roubles: 450)
+    private static let price = Money(roubles: 450)
 
     @Test("PO-1, PO-2: of 28, 22 agree, 2 refuse and 4 are silent: 22 × 450 = 9,900 roubles") func example()
         async throws
@@ -44,7 +44,7 @@ import Testing
                 #expect(page.contains(words), "\(words)")
             }
             for file in ["consents.pdf", "list.pdf"] {
-                let cookie: String = "\(SessionToken.cookie)=\(trip.teacher.token)"
+                let cookie = "\(SessionToken.cookie)=\(trip.teacher.token)"
                 let answer = try await browsers.client.execute(
                     uri: "\(trip.address)/\(file)", method: .get, headers: [.cookie: cookie])
                 #expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
@@ -163,7 +163,7 @@ import Testing
     @Test("PO-1: the form's defaults hold no digit of a price, demand no telephone, and keep the deadline with the day")
     func defaults() async throws {
         try await TalkingSchool(seed: 6403).story { browsers in
-            let trip: TripClass = try await TripClass(browsers)
+            let trip = try await TripClass(browsers)
             func value(_ field: String, at address: String) async throws -> String? {
                 (try await trip.teacher.json(address)[field] as? [String: Any])?["value"] as? String
             }
@@ -185,7 +185,7 @@ import Testing
     @Test("PO-3: a parent who agreed is told of the other's no, of a move, and of what has changed")
     func letters() async throws {
         try await TalkingSchool(seed: 6404).story { browsers in
-            let trip: TripClass = try await TripClass(browsers)
+            let trip = try await TripClass(browsers)
             let child: UUID = trip.school.pupil(0).id
             let mother: TripClass.Adult = try await trip.adult(of: child)
             let father: TripClass.Adult = try await trip.adult(of: child)
@@ -218,8 +218,8 @@ import Testing
     private struct Model {
         /// By parent; 2 is the paper.
         var said: [Int: Bool] = [:]
-        var isInClass: Bool = true
-        var isWithdrawnLate: Bool = false
+        var isInClass = true
+        var isWithdrawnLate = false
 
         var isAgreed: Bool { !said.isEmpty && !said.values.contains(false) }
 
@@ -242,9 +242,9 @@ import Testing
                 parents.append([try await trip.adult(of: pupil), try await trip.adult(of: pupil)])
             }
             var models: [Model] = [Model(), Model()]
-            var terms: Int = 1
+            var terms = 1
             var roubles: Int64 = 450
-            var isLate: Bool = false
+            var isLate = false
             for step in 1...70 {
                 let child: Int = dice.below(2)
                 let isYes: Bool = dice.chance(70)

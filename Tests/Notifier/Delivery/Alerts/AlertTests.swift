@@ -97,7 +97,7 @@ import Testing
         try await expectEqual(sender.send(at: morning.addingTimeInterval(-60)).letters, 0)
         try await expectEqual(sender.send(at: morning.addingTimeInterval(1)).letters, 1)
         let text: String = try await school.database.rows("select body_text from letter", as: String.self).joined()
-        let payment: String = "https://school.test/ledger/children/\(school.masha.text)/top-up?amount=500"
+        let payment = "https://school.test/ledger/children/\(school.masha.text)/top-up?amount=500"
         #expect(text.contains("Пополнить на 500\u{a0}₽: \(payment)"))
     }
 

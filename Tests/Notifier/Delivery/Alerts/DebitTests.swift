@@ -11,7 +11,7 @@ import Testing
 @testable import Notifier
 
 @Suite("Automatic debits", .database(NotifierService.migrations)) struct DebitTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
 
     private func news(_ step: AutoTopUpStep, to payer: UUID, cause: AutoTopUpCause? = nil) -> AutoTopUpStepped {
         AutoTopUpStepped(

@@ -13,7 +13,7 @@ import Testing
 @testable import Web
 
 @Suite("Parents who share an address", .database(NotifierService.migrations)) struct SharedAddressTests {
-    let school: SchoolOfTests = SchoolOfTests()
+    let school = SchoolOfTests()
     let father: UUID = .v7()
 
     private func open(fathers topics: [Topic] = Topic.allCases, at address: String = "Olga@example.org") async throws {
@@ -21,8 +21,8 @@ import Testing
         let children: [Guardianship] = [school.masha, school.egor].map {
             Guardianship(childID: $0, topics: topics, isPrimary: true, until: nil)
         }
-        let rights: RightsChanged = RightsChanged(personID: father, version: 1, roles: [], children: children)
-        let contact: ContactChanged = ContactChanged(
+        let rights = RightsChanged(personID: father, version: 1, roles: [], children: children)
+        let contact = ContactChanged(
             personID: father, version: 1, email: address, emailConfirmed: true, phone: nil, language: "ru", ended: false
         )
         try await school.database.transaction { tx in
@@ -33,7 +33,7 @@ import Testing
 
     /// Builds the evening's letters one reader at a time, as two copies of the service would.
     private func letters() async throws -> [QueuedLetter] {
-        let digests: Digests = Digests(
+        let digests = Digests(
             pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
         let evening: Date = school.evening
         var letters: [QueuedLetter] = []
@@ -69,7 +69,7 @@ import Testing
                 id: .v7(), childID: school.masha, schoolID: school.school, day: school.day - daysAgo, at: now,
                 audience: .guardians, topic: topic, facts: facts, version: 1)
         }
-        let bill: Notice.Bill = Notice.Bill(tillName: "", items: [], amount: Money(roubles: 100))
+        let bill = Notice.Bill(tillName: "", items: [], amount: Money(roubles: 100))
         let lunch: Notice = notice(.purchase(bill, kind: .collective, meal: "lunch"), daysAgo: 1, .meals)
         let low: Notice = notice(
             .lowBalance(available: Money(roubles: 412), threshold: Money(roubles: 500)), daysAgo: 0, .money)
@@ -77,7 +77,7 @@ import Testing
             try Notice.tell([lunch, low], in: tx)
             try PlanAlerts.plan([low], at: now, in: tx)
         }
-        let sender: SendAlerts = SendAlerts(
+        let sender = SendAlerts(
             context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages, publicAddress: "https://school.test")
         let sent: (people: Int, letters: Int) = try await sender.send(at: now + 90)
         #expect(sent.people == 2 && sent.letters == 1)
@@ -87,8 +87,8 @@ import Testing
 
     @Test("NT-04: an announcement is copied once") func announcement() async throws {
         try await open()
-        let copies: SendCopies = SendCopies(pages: try await school.parts.pages, publicAddress: "https://school.test")
-        let said: SendCopies.Said = SendCopies.Said(
+        let copies = SendCopies(pages: try await school.parts.pages, publicAddress: "https://school.test")
+        let said = SendCopies.Said(
             id: .v7(), kind: .announcement, title: "Собрание", text: "В среду", from: "Школа", school: school.school)
         let parents: [UUID] = [school.mother, father]
         try await school.database.transaction { try copies.send(said, to: parents, at: Date(), in: $0) }

@@ -44,7 +44,7 @@ import Web
         if let name, let folder = ProcessInfo.processInfo.environment["ZVONOK_TEST_PAGES"] {
             for (kind, letter) in [("daily", daily), ("weekly", weekly)] {
                 try letter.html.write(toFile: "\(folder)/\(name)-\(kind).html", atomically: true, encoding: .utf8)
-                let text: String = "\(letter.subject)\n\n\(letter.text)"
+                let text = "\(letter.subject)\n\n\(letter.text)"
                 try text.write(toFile: "\(folder)/\(name)-\(kind).txt", atomically: true, encoding: .utf8)
             }
         }
@@ -110,7 +110,7 @@ import Web
         try await add(subjects.map { notice(.mark(.init(subject: $0, value: "2", work: "2 четверть"))) })
         let both = try await letters(named: "bad")
         for letter in [both.daily, both.weekly] {
-            let lead: String = "Маша: «2» за 2-ю четверть по 12 предметам"
+            let lead = "Маша: «2» за 2-ю четверть по 12 предметам"
             #expect(letter.subject.unbound.hasPrefix("\(lead). Егор: на питание не хватает 90 ₽"))
             #expect(letter.text.unbound.split(separator: "\n")[1].hasPrefix(lead))
             for form in letter.forms {
@@ -171,7 +171,7 @@ import Web
         try await add([corrected, notice(.mark(.init(subject: "Алгебра", lessonNumber: 1, value: "3")))])
         try await school.database.execute("update notice set changed_at = \(week.at(4, 15))")
         let text: String = try await letters().daily.text.unbound
-        let lines: String =
+        let lines =
             "- Алгебра: 5 (Текстовые задачи; исправлено с 4 на 5; за урок 18 ноября)\n- Алгебра: 3 (Линейные"
         #expect(text.contains(lines))
         try await expectEqual(words.lineWithValue(corrected, isWoman: true), "Алгебра; исправлено с 4 на 5")
@@ -205,7 +205,7 @@ import Web
     }
 
     @Test("all that an enrolment brings is one line") func oneCause() async throws {
-        let name: String = "Роботы"
+        let name = "Роботы"
         let facts: [Notice.Facts] = [
             .shrinkingCertificate(thisMonth: Money(roubles: 900), nextMonth: .zero, lastDayOfMonth: school.day),
             .certificate(.activated), .service(.subscribed, title: name),

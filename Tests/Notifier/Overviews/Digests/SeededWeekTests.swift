@@ -18,7 +18,7 @@ import Web
         /// Its place in the order in which a parent weighs things; nil for what never leads a day with marks.
         let tier: Int?
         /// What a letter that it leads begins with.
-        var lead: String = ""
+        var lead = ""
         let topic: Topic
         /// What stands in no letter without it, and in none to a reader without its topic.
         let token: String
@@ -178,7 +178,7 @@ import Web
     }
 
     private func home(on day: Int) async throws -> Home.Kid {
-        let path: String = "/notifier/home?day=\((school.day - 4 + day).iso)"
+        let path = "/notifier/home?day=\((school.day - 4 + day).iso)"
         let json: String = try await school.withClient { [school] in
             try await school.get($0, path, school.mother, accept: "application/json").1
         }
@@ -282,7 +282,7 @@ import Web
 
         try await expect(week.letter(.daily, to: school.masha) == nil)
         for day in 0..<5 {
-            let path: String = "/notifier/home?day=\((school.day - 4 + day).iso)"
+            let path = "/notifier/home?day=\((school.day - 4 + day).iso)"
             let page: String = try await school.withClient { [school] in try await school.get($0, path, school.masha).1
             }
             #expect(page.contains("Вошла в школу") && !page.contains("Тайное") && !page.contains("амечание"))

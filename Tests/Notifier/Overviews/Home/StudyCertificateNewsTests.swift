@@ -10,7 +10,7 @@ import Testing
 @testable import Notifier
 
 @Suite("A certificate of study that is ready", .database(NotifierService.migrations)) struct StudyCertificateNewsTests {
-    private let school: SchoolOfTests = SchoolOfTests()
+    private let school = SchoolOfTests()
 
     @Test("It waits on the parents' home page for a week, and never on the pupil's", arguments: [0, 6, 7])
     func waits(daysAgo: Int) async throws {

@@ -14,7 +14,7 @@ import Web
 
 /// It is Friday, 20 November 2026. Маша and Егор are in one class; the aunt reads no diary.
 @Suite("What comes", .database(NotifierService.migrations)) struct WhatComesTests {
-    private let school: SchoolOfTests = SchoolOfTests()
+    private let school = SchoolOfTests()
     private var friday: Day { school.day }
 
     private func at(_ day: Day, _ hour: Int, _ minute: Int = 0) -> Date {
@@ -155,17 +155,17 @@ import Web
                 values (\(evening), \(evening), \(UUID.v7()), \(school.masha), \(meets), \(meets + 600))
                 """)
         }
-        let account: AccountState = AccountState(
+        let account = AccountState(
             accountID: .v7(), version: 9, personID: school.masha, schoolID: school.school, accountNumber: "0000000001",
             balance: Money(roubles: 400), dailyLimit: nil, spentToday: .zero, day: friday, isOpen: true)
-        let payment: TripPaymentChanged = TripPaymentChanged(
+        let payment = TripPaymentChanged(
             placeID: school.masha, version: 1, personID: school.masha, paid: .zero, unpaid: Money(roubles: 450),
             at: at(friday, 9))
         try await school.database.transaction { tx in
             try NotifierHearings.remember(accounts: [(account, 9)], in: tx)
             try TripPayment.remember(Received(payment), in: tx)
         }
-        let line: String = "8:00–14:00 — В мире звёзд (Планетарий)"
+        let line = "8:00–14:00 — В мире звёзд (Планетарий)"
         let noon: String = try await home(school.mother, at: at(friday, 12))
         #expect(noon.contains(/Маша\.<\/b> <a href="[^"]+">Понедельник, 23 ноября, 8:00–14:00/))
         #expect(noon.contains("Вторник, 24 ноября, 18:00–18:10 — Вечер встреч"))
@@ -192,7 +192,7 @@ import Web
     func holidays() async throws {
         try await school.open()
         try await calendar(1, holidays: (friday + 1)...(friday + 9))
-        let text: String = "Каникулы 21–29 ноября, в школу 30 ноября"
+        let text = "Каникулы 21–29 ноября, в школу 30 ноября"
         let page: String = try await home(school.mother, at: at(friday, 12))
         #expect(page.ranges(of: text).count == 1 && page.contains(/(?s)Впереди.*Каникулы.*<article/))
         try await expectEqual(told(at: at(friday, 16, 59)), [])
@@ -200,7 +200,7 @@ import Web
         try await expectEqual(mailed(), 0, "the evening's letter is still to come")
         try await publish(friday + 10, from: 14)
         for ahead in 1...8 { try await expectEqual(told(at: at(friday + ahead, 18)), []) }
-        let back: String = "Понедельник, 30 ноября: в школу после каникул, уроки с 14:00"
+        let back = "Понедельник, 30 ноября: в школу после каникул, уроки с 14:00"
         try await expect(home(school.mother, at: at(friday + 5, 12)).contains(back))
         try await expectEqual(told(at: at(friday + 9, 19, 30)), [back])
         try await expectEqual(mailed(), 1, "the evening's letter has gone")
@@ -213,7 +213,7 @@ import Web
         let monday: Day = friday + 3
         try await publish(monday, from: 14, minutes: 30)
         try await calendar(1, short: monday)
-        let text: String = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (уроки по 30 минут)"
+        let text = "Понедельник, 23 ноября: уроки с 14:00 до 16:30 (уроки по 30 минут)"
         for moment in [at(friday, 12), at(monday, 16)] { try await expect(home(school.aunt, at: moment).contains(text)) }
         try await expect(!home(school.mother, at: at(monday, 17)).contains(text))
         try await expectEqual(told(at: at(monday - 1, 17)), [text])

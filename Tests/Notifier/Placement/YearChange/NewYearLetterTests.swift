@@ -12,7 +12,7 @@ import Testing
 @testable import Notifier
 
 @Suite("The letter about the new year", .database(NotifierService.migrations)) struct NewYearLetterTests {
-    private let town: TalkingSchool = TalkingSchool(seed: 6200)
+    private let town = TalkingSchool(seed: 6200)
     private let change: UUID = .v7()
     private let aunt: UUID = .v7()
     private let day: Day = Day(year: 2027, month: 9, day: 1) ?? Day(daysSince1970: 0)
@@ -26,8 +26,8 @@ import Testing
     /// The child's mother reads everything, his aunt his meals alone; the leaver's mother has an address too.
     private func open() async throws {
         try await town.open()
-        let grant: Guardianship = Guardianship(childID: child, topics: [.meals], isPrimary: false, until: nil)
-        let rights: RightsChanged = RightsChanged(personID: aunt, version: 1, roles: [], children: [grant])
+        let grant = Guardianship(childID: child, topics: [.meals], isPrimary: false, until: nil)
+        let rights = RightsChanged(personID: aunt, version: 1, roles: [], children: [grant])
         let contacts: [Received<ContactChanged>] = [mother, aunt, town.mother(1).id].map {
             Received(
                 ContactChanged(
@@ -53,13 +53,13 @@ import Testing
             YearChangeChanged(
                 changeID: change, version: version, schoolID: school, year: 2026,
                 state: places == nil ? .prepared : .scheduled, day: day, coming: places), time: now)
-        let results: YearResultsChanged = YearResultsChanged(
+        let results = YearResultsChanged(
             changeID: change, version: 1, schoolID: school, nextFirstDay: day,
             standings: [YearStanding(personID: child, debts: ["Алгебра"])])
-        let meals: NewYearMealsChanged = NewYearMealsChanged(
+        let meals = NewYearMealsChanged(
             changeID: change, version: version, schoolID: school, changeVersion: heard.version,
             children: [ChildMealsChange(personID: child, noLongerFree: ["breakfast"])])
-        let services: NewYearServicesChanged = NewYearServicesChanged(
+        let services = NewYearServicesChanged(
             changeID: change, version: version, schoolID: school, changeVersion: heard.version,
             children: [ChildServicesChange(personID: child, ending: ["Продлёнка"])])
         try await town.database.transaction { tx in
@@ -71,7 +71,7 @@ import Testing
     }
 
     private func tell(at now: Date) async throws -> Int {
-        let letters: NewYearLetters = try await NewYearLetters(
+        let letters = try await NewYearLetters(
             pages: town.parts().pages, publicAddress: "https://school.test")
         return try await TellOfNewYear(context: JobContext(town.database, Outbox(service: "test")), letters: letters)
             .round(at: now)

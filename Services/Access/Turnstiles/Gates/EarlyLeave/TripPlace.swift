@@ -7,7 +7,7 @@ import Postgres
 /// A pupil's place on a trip that he goes on: it lets him out with his class.
 struct TripPlace: Sendable, Equatable {
     /// How long before a trip begins its pupils may go out, to gather at the bus.
-    static let minutesToGather: Int = 15
+    static let minutesToGather = 15
 
     let tripID: UUID
     let personID: UUID

@@ -33,7 +33,7 @@ struct DoubtfulParents {
     }
 
     /// The refusal text. When the report contains it, the page asks the user to confirm the parents.
-    static let refusal: String =
+    static let refusal =
         "The number %@ means %@, %@. If %@ is another child's parent, add a column «Ребёнок» with that child's surname and name."
 
     /// The children, keyed by list number.

@@ -13,7 +13,7 @@ struct NumberClaim: Sendable {
     var childNumber: String?
     /// For a member of staff, the role's raw value.
     var role: String?
-    var subject: String = ""
+    var subject = ""
 
     init(_ line: PupilLine) { (kind, person, birthDate) = ("pupil", line.person, line.birthDate) }
     init(_ line: GuardianLine) {

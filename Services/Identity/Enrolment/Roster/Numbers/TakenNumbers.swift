@@ -9,7 +9,7 @@ struct TakenNumbers {
     /// The school's code.
     let school: String
 
-    private static let refusal: String =
+    private static let refusal =
         "The number %@ belongs to %@. Give a different person a free number. If it is the same one, correct the data on the person's page first."
 
     private struct Listed: Hashable {

@@ -107,7 +107,7 @@ struct OneRosterPeople {
         if let className, let birthDate, (3..<100).contains(today.year - birthDate.year) {
             pupils.append(line(PupilLine(school: "", className: className, person: named.person, birthDate: birthDate), user))
         } else if className == nil, !user.row["grades"].isEmpty {
-            let grades: String = String(user.row["grades"].prefix(40))
+            let grades = String(user.row["grades"].prefix(40))
             refuse(user, "The grade «%@» names no class: a pupil needs one grade from 1 to 12.", grades)
         } else if className == nil {
             refuse(user, "The ZIP does not say the pupil's class: he needs a homeroom with a title like 7Б, or a grade from 1 to 12.")

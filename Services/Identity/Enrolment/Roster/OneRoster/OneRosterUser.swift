@@ -21,7 +21,7 @@ struct OneRosterUser {
     /// Whether the user has a role whose end date has passed.
     private(set) var hasEndedRole = false
     /// Whether `enabledUser=false` has cost the user a post or a child.
-    private(set) var isLockedOut: Bool = false
+    private(set) var isLockedOut = false
     /// The classes of the type `homeroom` in which he learns.
     private(set) var homerooms: [OneRoster.Row] = []
     /// The other classes in which he learns.

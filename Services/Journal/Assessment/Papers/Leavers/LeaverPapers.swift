@@ -80,7 +80,7 @@ struct LeaverPapers: Sendable {
         let own: Set<UUID> = Set(stays.filter { begin <= ($0.until ?? begin) }.map(\.groupID))
         let parts: [SchoolTimetable.Part] = timetable.parts(of: home, inYearWith: day)
         let records: [UUID: GroupRecord] = try Directory.groups(parts.map(\.id), in: tx)
-        let hours: SubgroupHours = SubgroupHours(timetable, from: day)
+        let hours = SubgroupHours(timetable, from: day)
         let attended: [SchoolTimetable.Part] = parts.filter { part in
             guard !part.isWhole, !own.contains(part.id) else { return true }
             guard let subject = records[part.id]?.subject else { return false }

@@ -25,13 +25,13 @@ extension ControlWork {
             lines[plan, default: []].append((number, isNamed ? topic : "\(work): \(topic)"))
         }
         guard !lines.isEmpty else { return [] }
-        let year: PlanYear = try PlanYear(of: journals, timetable, with: day, today: today, in: tx)
+        let year = try PlanYear(of: journals, timetable, with: day, today: today, in: tx)
         var works: [UUID: ControlWork] = [:]
         for book in year.planned {
             guard let course = year.course(of: book) else { continue }
             for line in lines[course.use.plan] ?? [] {
                 guard let lesson = course.lesson(of: line.number), year.isOwn(lesson, of: book) else { continue }
-                let key: LessonKey = LessonKey(
+                let key = LessonKey(
                     classID: book.classID, day: lesson.day, number: lesson.number, groupID: book.groupID)
                 works[id(key)] = ControlWork(
                     key: key, subject: book.subject, title: line.title, reason: nil, by: nil, isOfLessonPlan: true)

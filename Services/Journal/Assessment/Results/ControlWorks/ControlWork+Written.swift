@@ -6,7 +6,7 @@ extension ControlWork {
     /// The least weight at which a lesson's work counts as a control work.
     static let weight = 3
     /// Within how many days a typed or written work stands for one of the lesson plan, which it then replaces.
-    static let leeway: Int = 7
+    static let leeway = 7
 
     /// Returns the control works of a class and its groups between two days of a school year, in order of time.
     ///
@@ -61,7 +61,7 @@ extension ControlWork {
                 order by class_id, group_id, day, number, marked.tenths desc)
             """
         ) { row in
-            var work: ControlWork = try ControlWork(row: row, reason: row["reason"], by: row["planned_by_name"])
+            var work = try ControlWork(row: row, reason: row["reason"], by: row["planned_by_name"])
             work.isRecorded = try row["is_recorded"]
             return work
         }

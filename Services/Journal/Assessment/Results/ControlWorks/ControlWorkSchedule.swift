@@ -7,8 +7,8 @@ import Web
 
 /// «График оценочных процедур»: the days of each class's control works, with the held ones apart from the planned.
 package struct ControlWorkSchedule: SchoolReport {
-    package static let key: String = "control-works"
-    package static let isKept: Bool = false
+    package static let key = "control-works"
+    package static let isKept = false
 
     package static func title(_ visit: Visit) -> String { visit.tr("Schedule of assessments") }
     package static func purpose(_ visit: Visit) -> String {
@@ -23,7 +23,7 @@ package struct ControlWorkSchedule: SchoolReport {
         let works: [UUID: [ControlWork]] = try ControlWork.of(
             scope.classes.map(\.id), scope.timetable, from: scope.days.firstDay, to: scope.days.lastDay,
             today: scope.today, in: tx)
-        let schedule: ControlWorkSchedule = ControlWorkSchedule(scope: scope, visit: visit, works: works)
+        let schedule = ControlWorkSchedule(scope: scope, visit: visit, works: works)
         let isClass: Bool = scope.level.kind == .schoolClass
         var parts: [ReportPart] = isClass ? [] : [ReportPart(tables: [schedule.byClass], notes: [schedule.note])]
         if isClass || scope.isWhole {

@@ -48,7 +48,7 @@ struct DebtForm {
             }
             guard debt.isOpen, let passed = attempts.values.first(where: { $0.value.map(Debt.isPassed) ?? false }) else { return }
             let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            let entry: ResultEntry = ResultEntry(value: passed.value, reason: "задолженность сдана \(passed.day.short)")
+            let entry = ResultEntry(value: passed.value, reason: "задолженность сдана \(passed.day.short)")
             for part in debt.failedParts {
                 try SetResults(
                     school: school, grade: debt.grade, year: debt.year, part: part,

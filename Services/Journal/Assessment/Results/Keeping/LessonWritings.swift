@@ -166,7 +166,7 @@ struct LessonWritings: Sendable {
                 guard subjects?.contains(slot.subject) ?? true,
                     slot.part?.classIDs.first(where: { gradebooks.spans[$0] != nil }) ?? id == id
                 else { return nil }
-                let book: Book = Book(group: slot.part?.id ?? id, subject: slot.subject)
+                let book = Book(group: slot.part?.id ?? id, subject: slot.subject)
                 let number: Int? = books[book] ?? (SubjectHabits.hasHomework(slot.subject) ? books.count : nil)
                 books.updateValue(number, forKey: book)
                 let named: Set<UUID> = Set(slot.teachers)
@@ -178,7 +178,7 @@ struct LessonWritings: Sendable {
             guard !lines.isEmpty else { continue }
             for day in alike.days {
                 let lessons: [(line: Line, writing: Writing?)] = lines.compactMap { line in
-                    let hour: Hour = Hour(day, line.number)
+                    let hour = Hour(day, line.number)
                     let writing: Writing? = line.writings[hour]
                     guard writing == nil, line.planned.slot.change == nil else { return (line, writing) }
                     let rivals: [UUID] = [line.group] + (line.planned.slot.part == nil ? parts : [id])

@@ -62,7 +62,7 @@ struct MissingResults: Sendable {
         }
         var found: [UUID: MissingResults] = [:]
         let divided: [Set<UUID?>] = taught.values.flatMap(\.values).filter { !$0.contains(nil) }
-        let subgroups: Subgroups = try Subgroups(Set(divided.joined().compactMap(\.self)).sorted(), in: tx)
+        let subgroups = try Subgroups(Set(divided.joined().compactMap(\.self)).sorted(), in: tx)
         for one in asked {
             let day: Day = one.days.countingDay(today: today)
             var missing = MissingResults()
@@ -117,7 +117,7 @@ struct MissingResults: Sendable {
         {
             let own: [UUID] = groups.filter(dividing.contains)
             guard !pupils.isEmpty, CompulsorySubject.isCompulsory(subject, subgroups: own.count) else { return [] }
-            let hours: SubgroupHours = SubgroupHours(plan.timetable, from: day)
+            let hours = SubgroupHours(plan.timetable, from: day)
             return pupils.filter { pupil in own.contains { hours.isFree(for: $0, beside: of(pupil, on: day)) } }
         }
     }

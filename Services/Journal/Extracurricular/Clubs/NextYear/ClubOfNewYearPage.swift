@@ -20,9 +20,9 @@ struct ClubOfNewYearPage: Page {
         let closes: Bool
     }
 
-    static let template: String = "clubs/next-year"
+    static let template = "clubs/next-year"
     let title: String
-    let section: String = "groups"
+    let section = "groups"
     let address: String
     let allClubs: String
     /// Nil while the step is not open, and once the answer has taken effect.
@@ -32,7 +32,7 @@ struct ClubOfNewYearPage: Page {
 extension ClubOfNewYearPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let id: UUID = try visit.uuid("group")
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (group, asked) = try await database.read { tx -> ((school: UUID, title: String), Question?) in
             let group: (school: UUID, title: String) = try Self.group(id, in: tx)
             guard let step = try ClubsOfNewYear.open(at: group.school, today: visit.today, in: tx),

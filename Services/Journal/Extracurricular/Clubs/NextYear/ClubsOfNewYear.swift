@@ -43,7 +43,7 @@ package struct ClubsOfNewYear: Sendable {
     let coming: ComingClasses?
 
     /// For how many days a late change of year still asks.
-    private static let daysOfLateChange: Int = 30
+    private static let daysOfLateChange = 30
 
     package static func address(_ school: UUID) -> String { ClubsOfNewYearRoutes.list(school) }
 

@@ -16,9 +16,9 @@ struct ClubsOfNewYearPage: Page {
         let trouble: String?
     }
 
-    static let template: String = "clubs/new-year"
+    static let template = "clubs/new-year"
     let title: String
-    let section: String = "groups"
+    let section = "groups"
     /// The new school year, as `2027/2028`; nil while the step is not open.
     let year: String?
     let saved: String?

@@ -18,8 +18,8 @@ struct ClubsOfNewYearRoutes: Sendable {
         let pupils = Input.identifier("pupil").many
     }
 
-    static let inputs: Fields = Fields()
-    static let notOpen: Problem = Problem(.conflict, "Clubs are asked about once the change of year is scheduled")
+    static let inputs = Fields()
+    static let notOpen = Problem(.conflict, "Clubs are asked about once the change of year is scheduled")
 
     let database: Database
     let outbox: Outbox
@@ -29,7 +29,7 @@ struct ClubsOfNewYearRoutes: Sendable {
     }
 
     static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
-        let forms: ClubsOfNewYearRoutes = ClubsOfNewYearRoutes(database: database, outbox: outbox)
+        let forms = ClubsOfNewYearRoutes(database: database, outbox: outbox)
         let school: RouteSubject = .school(parameter: "school")
         let group: RouteSubject = .group(parameter: "group")
         book.page("/journal/schools/{school}/new-year/clubs", .changeYear, about: school, inputs: Input.saved) {

@@ -34,7 +34,7 @@ struct ApplyForms {
             guard let child = children.first(where: { $0.id == reader[Self.inputs.child] && !$0.hasLeft }), !groups.isEmpty else {
                 throw Problem.notFound
             }
-            let known: ChildAtSchool = try ChildAtSchool(child, in: tx)
+            let known = try ChildAtSchool(child, in: tx)
             let given: GivenChild.Fields = GivenChild.inputs
             let (typed, name, born) = try reader.read(
                 Self.number, known.fullName.map { given.name.or($0) } ?? given.name,

@@ -16,7 +16,7 @@ struct StudyApplication: Sendable, Equatable {
     static let maximumReasonLength = 300
     /// How many working days after the day of filing the organisation has to answer, the last one included.
     /// Nothing happens automatically when they are over.
-    static let workingDaysToAnswer: Int = 5
+    static let workingDaysToAnswer = 5
 
     let id: UUID
     let groupID: UUID

@@ -34,7 +34,7 @@ struct StudyTerm: Sendable, Equatable {
     }
 
     /// How many working days after Ledger's answer the parent has to consent, the last one included.
-    static let workingDaysToConsent: Int = 7
+    static let workingDaysToConsent = 7
     /// The last day to object to a prolongation: seven days (SE-17), and never fewer than five working days.
     static func lastDayToObject(toldOn day: Day) -> Day { max(day + 7, day.adding(workingDays: 5)) }
     /// How long before its last day, and after it, a contract is prolonged.

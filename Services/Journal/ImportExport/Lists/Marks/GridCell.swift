@@ -19,7 +19,7 @@ struct GridCell: Sendable, Equatable {
         guard text.utf8.count <= 100 else { return nil }
         // «н5» is two words, and so is «4,5», which a spreadsheet keeps as the number 4.5.
         let spaced: String = zip(" " + text, text).map { $0.isLetter && $1.isNumber ? " \($1)" : "\($1)" }.joined()
-        var isLate: Bool = false
+        var isLate = false
         for word in spaced.split(whereSeparator: { $0.isWhitespace || ",;.".contains($0) }).map(String.init) {
             if isLate, let minutes = Int(word), (6...90).contains(minutes) {
                 signs[signs.count - 1] = WriteLessons.Attendance(state: .late, minutes: minutes, reason: nil)

@@ -106,7 +106,7 @@ struct GridHeader {
         guard row.cells.dropFirst(start).contains(where: { Int($0) != nil }) else { return }
         let upper: Int? = above.first { sheet.rows[$0].cells.contains { GridHeading.month(in: $0) != nil } }
         var month: (month: Int, year: Int?)? = upper == nil ? GridHeading.month(in: sheet.name) : nil
-        var last: Int = 0
+        var last = 0
         var found: [Column] = []
         for column in 0..<max(row.cells.count, upper.map { sheet.rows[$0].cells.count } ?? 0) {
             let title: String = upper.map { sheet.rows[$0][column] } ?? ""

@@ -62,7 +62,7 @@ struct GridLessons {
         let isBeforeTimetable: Bool = all.allSatisfy { day < $0.from ?? day } && (all.isEmpty || !his.isEmpty)
         guard addsAll || isBeforeTimetable else { throw .noLesson }
         let line: TimetableLine? = his.first { $0.weekday == weekday } ?? his.first
-        let taught: Taught = Taught(group: line?.group ?? schoolClass, day: day, subject: subject)
+        let taught = Taught(group: line?.group ?? schoolClass, day: day, subject: subject)
         if let slot = added[taught] { return [slot] }
         return [try add(taught, like: line, weekday: weekday)]
     }
@@ -83,7 +83,7 @@ struct GridLessons {
         let own: [Int] = line.map { $0.weekday == weekday ? [$0.number] : [] } ?? []
         let order: [Int] = own + (1...14).filter { !usual.contains($0) } + Array(1...14)
         guard let number = order.first(where: { !taken.contains($0) }) else { throw .noLesson }
-        let slot: SchoolTimetable.Slot = SchoolTimetable.Slot(
+        let slot = SchoolTimetable.Slot(
             number: number, subject: taught.subject, rooms: [], teachers: line?.teachers ?? [],
             part: timetable.part(taught.group))
         added[taught] = slot
@@ -93,7 +93,7 @@ struct GridLessons {
     }
 
     private mutating func slots(of schoolClass: UUID, on day: Day) -> [SchoolTimetable.Slot] {
-        let key: LessonKey = LessonKey(classID: schoolClass, day: day, number: 0)
+        let key = LessonKey(classID: schoolClass, day: day, number: 0)
         let slots: [SchoolTimetable.Slot] = days[key] ?? held.slots(of: schoolClass, on: day)
         days[key] = slots
         return slots
@@ -101,7 +101,7 @@ struct GridLessons {
 
     /// Returns a class's lines in the school year of a day, the earliest first.
     private mutating func lines(of schoolClass: UUID, inYearWith day: Day) -> [TimetableLine] {
-        let key: ClassYear = ClassYear(classID: schoolClass, year: StudyPeriods.year(of: day))
+        let key = ClassYear(classID: schoolClass, year: StudyPeriods.year(of: day))
         if let known = lines[key] { return known }
         let own: [TimetableLine] = Set(timetable.lines(inYearWith: day))
             .filter { timetable.classes(of: $0.group).contains(schoolClass) }

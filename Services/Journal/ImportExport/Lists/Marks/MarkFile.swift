@@ -4,13 +4,13 @@ import Tables
 /// All tables of marks of a file, with what else stands in it.
 struct MarkFile: Sendable {
     /// How many filled cells and tables one file may have. A class has about 15,000 marks in a year.
-    static let maximumCells: Int = 30_000
-    static let maximumGrids: Int = 200
+    static let maximumCells = 30_000
+    static let maximumGrids = 200
 
     let name: String
     private(set) var grids: [MarkGrid] = []
     private(set) var account: CellAccount
-    private var cells: Int = 0
+    private var cells = 0
 
     private static let noTable = FileRefused(
         Sentence(
@@ -100,7 +100,7 @@ struct MarkFile: Sendable {
     ) -> MarkGrid {
         let sides: (pupil: [Int], subject: Int?) = Self.sides(of: header, spread[body], subjects)
         let ofClass: Int? = header.labels.filter { $0.value == .schoolClass }.keys.min()
-        var grid: MarkGrid = MarkGrid(
+        var grid = MarkGrid(
             sheet: sheet.name, columns: header.columns,
             side: sides.pupil.isEmpty ? .subjects : sides.subject == nil ? .pupils : .both)
         var taken: [Sheet.Row] = []
@@ -109,7 +109,7 @@ struct MarkFile: Sendable {
             func text(_ column: Int?) -> String { String(column.map { spread[index][$0].prefix(200) } ?? "") }
             var names: [String] = []
             for name in sides.pupil.map(text) where !name.isEmpty && !names.contains(name) { names.append(name) }
-            let row: MarkGrid.Row = MarkGrid.Row(
+            let row = MarkGrid.Row(
                 number: own.number, pupil: names.joined(separator: " "), subject: text(sides.subject),
                 schoolClass: text(ofClass),
                 cells: header.columns.enumerated().compactMap { place, column in
@@ -128,7 +128,7 @@ struct MarkFile: Sendable {
         let used: Set<Int> = Set(
             header.columns.map(\.index) + sides.pupil + ordinals + [sides.subject ?? -1, ofClass ?? -1])
         let width: Int = (taken + sheet.rows[header.rows]).map(\.cells.count).max() ?? 0
-        var rest: CellAccount = CellAccount()
+        var rest = CellAccount()
         for column in 0..<width where !used.contains(column) {
             let title: String = header.rows.reversed().map { spread[$0][column] }.first { !$0.isEmpty } ?? ""
             rest.skip(

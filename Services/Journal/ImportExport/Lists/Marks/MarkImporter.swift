@@ -21,7 +21,7 @@ struct MarkImporter: Importer {
     static let take = Input.yesWhenSent("take")
 
     var endpoint: ImportEndpoint {
-        var endpoint: ImportEndpoint = ImportEndpoint(
+        var endpoint = ImportEndpoint(
             "/journal/schools/{school}/mark-lists", parameter: "list", .closePeriods, file: Self.file)
         endpoint.loadInputs = MarkQuestion.answer.and(Self.take)
         return endpoint
@@ -55,7 +55,7 @@ struct MarkImporter: Importer {
         let file: MarkFile = try await read(upload.content, upload.fileName, visit)
         try await database.transaction { [outbox] tx in
             let found: MarkImport = try Self.match(file, upload, visit, in: tx)
-            var errors: FieldErrors = FieldErrors()
+            var errors = FieldErrors()
             var changed: [String: String] = [:]
             for question in found.questions where reader.has(question.input) {
                 guard let answer = reader.read(question.input, noting: &errors), answer != question.value else {

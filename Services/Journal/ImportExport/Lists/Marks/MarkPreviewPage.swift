@@ -22,9 +22,9 @@ struct MarkPreviewPage: Page {
         _ upload: ImportedList, _ outcome: ListOutcome, _ questions: [MarkQuestion], _ visit: Visit, errors: FieldErrors
     ) async throws {
         let school: UUID = try visit.uuid("school")
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         address = Routes.address("/journal/schools/{school}/mark-lists/{list}", school, upload.id)
-        let links: ImportedListPage.Links = ImportedListPage.Links(
+        let links = ImportedListPage.Links(
             section: section,
             back: (visit.tr("Quarters"), Routes.address("/journal/periods", query: ["school": school])),
             another: Routes.address("/journal/schools/{school}/mark-lists", school), action: address)

@@ -22,7 +22,7 @@ struct MarkQuestion: Sendable {
     /// The field of each question.
     static let answer: Input<String> = Input.storedName("answer-{row}").or("")
     private static let typed: Input<String> = Input.line("answer-{row}", maximumLength: 200).or("")
-    private static let root: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
+    private static let root = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
     /// Its answer is stored with the upload under this key.
     let key: String

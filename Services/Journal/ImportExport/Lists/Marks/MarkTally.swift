@@ -22,13 +22,13 @@ struct MarkTally {
         var cells: [Cell] = []
     }
 
-    var marks: Int = 0
-    var absences: Int = 0
-    var results: Int = 0
+    var marks = 0
+    var absences = 0
+    var results = 0
     /// Marks, signs and results that stand in the gradebook already.
-    var known: Int = 0
+    var known = 0
     /// The account of single cells.
-    var account: CellAccount = CellAccount()
+    var account = CellAccount()
     /// The periods that have not ended, so that their results are news.
     var openPeriods: Set<String> = []
     /// One sentence for each class and subject that has days without a lesson.
@@ -38,7 +38,7 @@ struct MarkTally {
 
     /// Adds something new to the preview's line of its pupil, class and subject.
     mutating func show(_ value: String, under title: String, of entry: MarkEntry, in schoolClass: String) {
-        let key: String = "\(entry.pupil.id) \(schoolClass) \(entry.subject)"
+        let key = "\(entry.pupil.id) \(schoolClass) \(entry.subject)"
         let place: Int = places[key] ?? lines.count
         if place == lines.count {
             lines.append(Line(name: entry.name, schoolClass: schoolClass, subject: entry.subject))
@@ -53,7 +53,7 @@ struct MarkTally {
 
     /// Returns the whole account. A page folds all but its first lines, so news and lost marks come first.
     private func account(with file: CellAccount) -> CellAccount {
-        var all: CellAccount = CellAccount()
+        var all = CellAccount()
         for period in openPeriods.sorted() {
             all.guess(Sentence("«%@» has not ended: its results are dated today, and families are told.", period))
         }

@@ -49,12 +49,12 @@ struct MatchedMarks {
     private let titles: GridTitles
     private var usedTitles: Set<String> = []
     private var subjectsByLabel: [String: String] = [:]
-    private var lines: Int = 0
+    private var lines = 0
 
     /// The answer for a table whose pupils come from several classes.
-    private static let anyClass: String = "*"
+    private static let anyClass = "*"
     /// How many unknown names of subjects are asked about.
-    private static let maximumLabels: Int = 60
+    private static let maximumLabels = 60
 
     init(_ file: MarkFile, _ known: Known, answers: [String: String]) {
         self.known = known
@@ -126,7 +126,7 @@ struct MatchedMarks {
     }
 
     private mutating func leave(_ index: Int, why: Sentence) {
-        var one: CellAccount = CellAccount()
+        var one = CellAccount()
         one.skip(Sentence("Table «%@»", titles.name(of: index)), cells: ["…"], why: why)
         account.add(one)
     }
@@ -160,7 +160,7 @@ struct MatchedMarks {
     }
 
     private mutating func subject(of grid: MarkGrid, _ index: Int, _ found: GridTitles.Found<String>?) -> String? {
-        let key: String = "subject \(titles.origins[index])"
+        let key = "subject \(titles.origins[index])"
         let fileTitle: String = titles.fileTitle
         let said: String? = answer(key, else: found) { subject, source in
             guard source.folded == subject.folded else {
@@ -184,7 +184,7 @@ struct MatchedMarks {
     private mutating func subject(labelled written: String) -> String {
         if let subject = subjectsByLabel[written] { return subject }
         let label: String = String(written.prefix(100)).oneLine
-        let key: String = "label \(label)"
+        let key = "label \(label)"
         let found: String? = known.subjects.named(label)
         let subject: String = answers[key] ?? found ?? ""
         subjectsByLabel[written] = subject
@@ -204,7 +204,7 @@ struct MatchedMarks {
     }
 
     private mutating func part(_ index: Int, _ found: GridTitles.Found<GridHeading>?) -> GridHeading? {
-        let key: String = "part \(titles.origins[index])"
+        let key = "part \(titles.origins[index])"
         let said: String? = answer(key, else: found) { Sentence("The period is taken from «%@».", $1) }
         let names: [String] =
             (1...4).map { "\($0) четверть" } + (1...3).map { "\($0) триместр" } + (1...2).map { "\($0) полугодие" }
@@ -236,7 +236,7 @@ struct MatchedMarks {
         of grid: MarkGrid, _ index: Int, _ named: GridTitles.Found<ClassName>?, year: Int
     ) -> String {
         guard grid.rows.contains(where: \.schoolClass.isEmpty) else { return Self.anyClass }
-        let key: String = "class \(titles.origins[index])"
+        let key = "class \(titles.origins[index])"
         let found: GridTitles.Found<ClassName>? = knowsClasses(of: year) ? named : nil
         let said: String? = answer(key, else: found) { Sentence("The class %@ is taken from «%@».", $0.compact, $1) }
         let written: String? = found.map { found in known.classes.first { $0.name == found.value }?.id.text ?? "" }
@@ -317,7 +317,7 @@ struct MatchedMarks {
     private mutating func owner(
         _ index: Int, _ found: GridTitles.Found<[ChildRecord]>?, _ named: GridTitles.Found<ClassName>?, year: Int
     ) -> ChildRecord? {
-        let key: String = "pupil \(titles.origins[index])"
+        let key = "pupil \(titles.origins[index])"
         let all: [ChildRecord] = answers[key].map(known.pupils.named) ?? found?.value ?? []
         var own: [ChildRecord] = all
         if answers[key] == nil, let named, knowsClasses(of: year) {

@@ -23,7 +23,7 @@ struct NewMarks {
 
     private(set) var lessons: [LessonKey: WriteLessons.Lesson] = [:]
     /// Whether adding lessons to the timetable's days would take more cells.
-    private(set) var lacksLessons: Bool = false
+    private(set) var lacksLessons = false
     private var tally: MarkTally
     private let held: HeldLessons
     private let names: TeacherNames
@@ -39,10 +39,10 @@ struct NewMarks {
     ) throws {
         let rules: AssessmentRules = try AssessmentRules.of(school: timetable.school, in: tx)
         var all: [Cells] = Self.cells(of: entries, places, rules, today: today, account: &tally.account)
-        let held: HeldLessons = try HeldLessons(timetable, all.map { ($0.classID, $0.key.day) }, in: tx)
+        let held = try HeldLessons(timetable, all.map { ($0.classID, $0.key.day) }, in: tx)
         let classes: [ClassRecord] = try Directory.classes(ofSchool: timetable.school, in: tx)
         let classNames: [UUID: String] = Dictionary(classes.map { ($0.id, $0.name.compact) }) { first, _ in first }
-        var finder: GridLessons = GridLessons(held, places, addsAll: addsLessons)
+        var finder = GridLessons(held, places, addsAll: addsLessons)
         var ids: Set<UUID> = []
         for (index, one) in all.enumerated() {
             do throws(GridLessons.Missing) {
@@ -67,7 +67,7 @@ struct NewMarks {
             addSigns(of: one)
         }
         for lesson in lessons.values where finder.new.contains(lesson.id) {
-            let gap: Gap = Gap(why: nil, schoolClass: classNames[lesson.key.classID] ?? "", subject: lesson.subject)
+            let gap = Gap(why: nil, schoolClass: classNames[lesson.key.classID] ?? "", subject: lesson.subject)
             gaps[gap, default: []].insert(lesson.key.day)
         }
         explain()

@@ -80,9 +80,9 @@ struct NewResults {
     }
 
     private mutating func batch(of entry: MarkEntry) throws(Refused) -> ListedResults.Batch {
-        let away: Refused = Refused(why: Sentence("The pupil was in no class of this school in that period."))
+        let away = Refused(why: Sentence("The pupil was in no class of this school in that period."))
         guard case .part(let written, let unit) = entry.heading, let grade = grade(of: entry) else { throw away }
-        let stage: Stage = Stage(year: entry.year, grade: grade)
+        let stage = Stage(year: entry.year, grade: grade)
         let known: ResultParts = parts[stage] ?? results.parts(year: entry.year, grade: grade)
         parts[stage] = known
         var part: ResultPart = written

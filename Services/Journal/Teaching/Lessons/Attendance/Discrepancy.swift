@@ -16,7 +16,7 @@ extension PupilDay {
     /// How long one may be on the way between the gate and a lesson, in minutes.
     private static let onTheWay = 10
     /// How long before a trip its pupils may go out, and after it come in, in minutes.
-    private static let aroundTrip: Int = 15
+    private static let aroundTrip = 15
 
     /// Returns the pupil's discrepancy at a time of day, or nil.
     ///

@@ -141,7 +141,7 @@ struct DueLessons {
         var found: [Day: DayLessons] = [:]
         var places: [Day: Int] = [:]
         for (place, alike) in planned.enumerated() {
-            let lessons: DayLessons = DayLessons(alike.slots)
+            let lessons = DayLessons(alike.slots)
             for day in alike.days {
                 found[day] = lessons
                 places[day] = place

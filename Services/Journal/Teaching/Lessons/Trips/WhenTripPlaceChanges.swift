@@ -6,7 +6,7 @@ import Postgres
 
 /// Keeps who goes on which trip, and corrects the reasons of absences that are already recorded.
 package enum WhenTripPlaceChanges {
-    package static let hearing: Hearing = Hearing(
+    package static let hearing = Hearing(
         queue: "journal.trips",
         [.each(TripPlaceChanged.self) { try react(to: $0, in: $1, $2) }.kept(in: "trip_place")])
 

@@ -9,7 +9,7 @@ struct PlanSections {
         /// How many lessons the plan had when it began.
         let began: Int
         /// Whether its hours are lessons of its own if no row stands below it: «Введение — 1», «Резерв — 2».
-        var mayBeTopic: Bool = false
+        var mayBeTopic = false
     }
 
     /// A «Раздел» that is divided further.
@@ -52,8 +52,8 @@ struct PlanTotals: Sendable, Equatable {
     /// The total below the last lesson.
     var whole: Int?
     /// How many sections and terms state their hours, and how many of those differ from their lessons.
-    private(set) var parts: Int = 0
-    private(set) var differing: Int = 0
+    private(set) var parts = 0
+    private(set) var differing = 0
 
     mutating func notePart(agrees: Bool) {
         parts += 1

@@ -5,7 +5,7 @@ import Tables
 /// Turns a row of a plan into lessons: how many they are, and what their cells say.
 extension PlanTable {
     /// The number of hours from which a topic gets a warning that it may be a section.
-    private static let manyHours: Int = 5
+    private static let manyHours = 5
 
     mutating func lesson(_ row: Sheet.Row, number: PlanWords.Numbers?, merges: [Sheet.Merge]) throws(FileRefused) {
         func isFromAbove(_ role: PlanColumns.Role) -> Bool {

@@ -9,15 +9,15 @@ struct PlanTable {
 
     var file: PlanFile
     /// The sheet's name; empty unless the file has several sheets.
-    var name: String = ""
+    var name = ""
     var columns: PlanColumns = PlanColumns.bare
-    var sections: PlanSections = PlanSections()
+    var sections = PlanSections()
     /// The number of plan lines at the last total or term.
     private var partBegan = 0
     /// The numbers with which the next lesson may begin.
     var expected: [Int] = []
     /// How many lessons of the last topic still lack a row of their own: its hours may be merged across several rows.
-    var open: Int = 0
+    var open = 0
     /// Sample values of the columns that are not read, by column index.
     var unread: [Int: [String]] = [:]
     /// The last of the rows whose hours the open section's topic sums up.
@@ -57,7 +57,7 @@ struct PlanTable {
         lastSummed = nil
         columns = given ?? columns
         // The last row that a merged title of the head covers.
-        var headEnd: Int = -1
+        var headEnd = -1
         var index = 0
         var hasHead = given != nil
         while index < rows.count {

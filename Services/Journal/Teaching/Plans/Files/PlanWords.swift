@@ -92,7 +92,7 @@ enum PlanWords {
             let first = text.firstMatch(of: /[ (–—-](\d{1,3}) ?(?:часов|часа|час|ч)(?![а-яё])\.?/),
             var hours = Int(first.output.1)
         else { return nil }
-        let title: String = String(
+        let title = String(
             text[..<first.range.lowerBound].reversed().drop { " (-–—,.:".contains($0) }.reversed())
         let rest: Substring = text[first.range.upperBound...].drop { " ,;:".contains($0) }
         guard !title.isEmpty else { return nil }

@@ -45,7 +45,7 @@ package enum PlanRoutes {
         book.post("/journal/groups/{group}/plan/joins", .enterLessons, about: group, inputs: PlanInputs.joining.and(subject)) {
             try await forms.join($0)
         }
-        let deletion: String = "/journal/groups/{group}/plan/deletion"
+        let deletion = "/journal/groups/{group}/plan/deletion"
         book.post(deletion, .enterLessons, about: group, inputs: PlanInputs.deleting.and(subject)) {
             try await forms.delete($0)
         }

@@ -5,9 +5,9 @@ import Web
 
 /// The bank details of an organisation that certificates pay, or of their payer.
 struct RegisterDetailsPage: Page {
-    static let template: String = "funding/details"
+    static let template = "funding/details"
     let title: String
-    let section: String = "certificate-money"
+    let section = "certificate-money"
     let back: String
     let action: String
     let side: String
@@ -22,7 +22,7 @@ struct RegisterDetailsPage: Page {
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let chosen: RegisterDetails.Side = (form.reader ?? visit.queryReader)[RegisterForms.side] ?? .organisation
         let (parties, details, names) = try await database.read { tx in
             let parties: RegisterParties = try .named(by: visit, in: tx)

@@ -16,11 +16,11 @@ struct RegisterForms: Sendable {
         let isReturn: Input<Bool> = Input.tick("return")
     }
 
-    static let payment: Payment = Payment()
+    static let payment = Payment()
     static let seen: Input<String> = CorrectionPreview.inputs.seen
     static let whyReversed: Input<String> = Input.line("why", .tr("Why"), maximumLength: 200)
     static let side: Input<RegisterDetails.Side> = Input.choice("side", of: RegisterDetails.Side.allCases)
-    static let details: BankPartyInputs = BankPartyInputs()
+    static let details = BankPartyInputs()
     let database: Database
 
     func close(_ visit: Visit) async throws -> Answer {
@@ -47,7 +47,7 @@ struct RegisterForms: Sendable {
         let inputs: Payment = Self.payment
         let (sum, day, number) = try reader.read(inputs.amount, inputs.day, inputs.number)
         let amount: Money = reader[inputs.isReturn] == true ? -sum : sum
-        let kind: String = "payment to \(try visit.uuid("organisation").text)"
+        let kind = "payment to \(try visit.uuid("organisation").text)"
         let id: UUID = reader.form.newID(kind, of: try visit.uuid("school"), token: inputs.token.name, at: visit.now)
         return try await change(visit) { parties, month, tx in
             try PayRegister(

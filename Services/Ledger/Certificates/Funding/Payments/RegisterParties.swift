@@ -32,7 +32,7 @@ struct RegisterParties: Hashable, Sendable {
     ///
     /// No contract is locked: what changes after a closing has read it is a difference to correct.
     func lock(in transaction: borrowing Transaction) throws {
-        let key: String = ".register.\(payer.text).\(organisation.text)"
+        let key = ".register.\(payer.text).\(organisation.text)"
         try transaction.execute("select pg_advisory_xact_lock(hashtextextended(current_schema() || \(key)::text, 0))")
     }
 }

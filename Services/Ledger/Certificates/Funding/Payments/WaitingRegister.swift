@@ -19,7 +19,7 @@ struct WaitingRegister: Equatable, Sendable {
 
     /// Returns all that waits for a payer today, the oldest month first.
     static func all(of payer: UUID, on today: Day, in tx: borrowing Transaction) throws -> [WaitingRegister] {
-        let thisMonth: Month = Month(of: today)
+        let thisMonth = Month(of: today)
         let accounts: [RegisterParties: RegisterAccount] = try RegisterAccount.all(of: payer, in: tx)
         let differences: [ChangeAfterClosing] =
             try accounts.isEmpty ? [] : ChangeAfterClosing.all(of: payer, with: nil, in: tx)

@@ -67,7 +67,7 @@ struct CertificateMoneyPage: Page {
 }
 
 extension CertificateMoneyPage {
-    private static let mostWaiting: Int = 8
+    private static let mostWaiting = 8
 
     private struct Reading: Sendable {
         let school: SchoolRecord

@@ -131,7 +131,7 @@ extension MonthlyRegisterPage {
     }
 
     init(_ reader: Reader, for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let read = try await database.read { try Reading(reader, visit, in: $0) }
         let school = read.school
         let shown = read.month

@@ -21,11 +21,11 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
     struct Step: Encodable, Sendable, Equatable {
         let action: String
         /// The form's token, or the digest of what it confirms.
-        var key: String = ""
+        var key = ""
         var fields: [Field] = []
-        var isOpen: Bool = false
+        var isOpen = false
         /// Whether a payment is the organisation's return of an overpayment.
-        var isReturn: Bool = false
+        var isReturn = false
     }
 
     struct Carried: Encodable, Sendable, Equatable {
@@ -151,7 +151,7 @@ struct RegisterStanding: Encodable, Sendable, Equatable {
                 payment.isAdvance ? visit.tr("Advance") : visit.tr("Payment for the register")
             }
         let isRefused: Bool = visit.path.contains(payment.id.text) && !form.errors.messages.isEmpty
-        let reversal: Step = Step(
+        let reversal = Step(
             action: Routes.address(
                 "/ledger/schools/{school}/certificate-registers/{organisation}/payments/{remittance}/reversal",
                 parties.payer, parties.organisation, payment.id, query: ["month": payment.month.iso]),

@@ -49,7 +49,7 @@ struct CardDifference: Equatable, Sendable {
     /// Lets it wait at these schools, unless it has waited there before. Returns for how many it is news.
     @discardableResult
     func raise(at schools: Set<UUID>, in tx: borrowing Transaction) throws -> Int {
-        var count: Int = 0
+        var count = 0
         for school in schools.sorted(by: { $0.text < $1.text }) {
             count += try tx.execute(
                 """

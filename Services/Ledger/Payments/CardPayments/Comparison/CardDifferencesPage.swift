@@ -26,9 +26,9 @@ struct CardDifferencesPage: Page {
         let closeText: String
     }
 
-    static let template: String = "desk/card-differences"
+    static let template = "desk/card-differences"
     let title: String
-    let section: String = "desk"
+    let section = "desk"
     let address: String
     /// Nil where the school has no shop.
     let compareAddress: String?

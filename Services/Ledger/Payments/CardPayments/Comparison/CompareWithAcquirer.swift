@@ -8,7 +8,7 @@ import Service
 ///
 /// A copy takes a shop by noting the time; one that dies is followed by another after ``retry``.
 struct CompareWithAcquirer: RepeatedWork {
-    static let name: String = "card payments compared"
+    static let name = "card payments compared"
     let settle: SettleCardPayment
     let zone: SchoolZone
     let logger: Logger

@@ -45,7 +45,7 @@ struct DecideDifference {
     let schoolID: UUID
     let decision: Decision
     /// The account to credit, as it was typed.
-    var account: String = ""
+    var account = ""
     let by: UUID
 
     /// - Throws: ``Refused``; the transaction must not commit then.

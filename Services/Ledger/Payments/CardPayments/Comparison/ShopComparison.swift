@@ -245,7 +245,7 @@ struct ShopComparison: Sendable {
                 where shop = \(shop.number) and thing = any(\(things)) and ended_at is null and id <> all(\(found))
                     and kind = any(\(CardDifference.Kind.compared.map(\.rawValue)))
                 """)
-            var count: Int = 0
+            var count = 0
             for finding in findings { count += try finding.difference.raise(at: finding.schools, in: tx) }
             return count
         }

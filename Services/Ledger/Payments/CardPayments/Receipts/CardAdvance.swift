@@ -10,7 +10,7 @@ struct CardAdvance: Sendable {
     /// The longest that the address is kept.
     static let longestLife: TimeInterval = 3 * 365 * 86_400
     /// How many receipts the acquirer makes for one payment.
-    static let mostReceipts: Int = 30
+    static let mostReceipts = 30
 
     /// Writes the receipts that an account's advances are due for the months that have ended, and forgets the advances
     /// that are used up. Returns how many advances were looked at.
@@ -21,7 +21,7 @@ struct CardAdvance: Sendable {
         let advances: [CardAdvance] = try tx.records(
             "select payment_id, receipt from card_advance where account_id = \(accountID) and due_at <= \(now)",
             as: CardAdvance.self)
-        let month: Month = Month(of: account.today)
+        let month = Month(of: account.today)
         let use: AdvanceUse = try use(of: advances, on: account, before: account.zone.start(of: month.first), in: tx)
         for advance in advances {
             if try advance.offset(for: month.previous, use, on: account, in: tx, at: now) {

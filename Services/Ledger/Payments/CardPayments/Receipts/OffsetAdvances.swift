@@ -6,7 +6,7 @@ import Service
 
 /// When a month has ended, writes the receipts that offset advances, and asks the acquirer until each is made (54-ФЗ).
 struct OffsetAdvances: ScheduledJob {
-    static let name: String = "advances offset"
+    static let name = "advances offset"
     let context: JobContext
     let shops: CardShops
     var pause: Duration { .seconds(30) }
@@ -43,7 +43,7 @@ struct OffsetAdvances: ScheduledJob {
             let payment = shared.rows.first(where: { $0.id == offset.paymentID })
         else { return 0 }
         var told: AcquirerReceipt?
-        var isRefused: Bool = false
+        var isRefused = false
         do {
             told = try await ask(offset, of: shared, at: now)
             isRefused = told == nil || told?.status == .canceled

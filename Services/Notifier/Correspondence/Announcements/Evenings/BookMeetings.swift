@@ -30,9 +30,9 @@ struct BookMeetings: Sendable {
                     MeetingPlanner.Wish(
                         teacher: $0.pair.teacher, slots: family.slots(for: $0.pair, at: $0.evening, after: visit.now))
                 })
-            var held: Int = 0
+            var held = 0
             for case (let option, let slot?) in zip(wanted, round) {
-                let meeting: EveningMeeting = EveningMeeting(
+                let meeting = EveningMeeting(
                     id: .v7(at: visit.now), eveningID: option.evening.id, pair: option.pair, slot: slot,
                     heldUntil: visit.now + EveningMeeting.hold)
                 if try meeting.take(in: tx) { held += 1 }

@@ -21,11 +21,11 @@ struct Evening: Sendable {
     let meetingsPerFamily: Int
     /// When booking ends.
     let closesAt: Date
-    var isCancelled: Bool = false
+    var isCancelled = false
     /// The children whose families have booked, wait, or have said that they will not book.
     var answered: Set<UUID> = []
     /// Whether the reader for whom it was read has yet to open it.
-    var isUnread: Bool = false
+    var isUnread = false
 
     /// The last day on which families book.
     var deadline: Day { zone.day(of: closesAt - 1) }
@@ -140,7 +140,7 @@ extension Evening {
 
     /// Stores it with its announcement, and tells families and teachers.
     func publish(by asking: AskFamilies, at now: Date, in tx: borrowing Transaction) throws {
-        let announcement: Announcement = Announcement(
+        let announcement = Announcement(
             id: id, schoolID: schoolID, writtenBy: writtenBy, title: title, text: text, audiences: audiences,
             asksConfirmation: false, publishedAt: now, lastDay: day, isWithdrawn: false, readAt: nil, confirmedAt: nil,
             kind: .evening)

@@ -13,9 +13,9 @@ struct EveningBooking: Encodable, Sendable {
         let name: String
         /// The child, the subjects, the school and the room, as far as the row needs them.
         let note: String
-        var isTicked: Bool = false
+        var isTicked = false
         /// Whether the family is on his waiting list.
-        var isAwaited: Bool = false
+        var isAwaited = false
     }
 
     struct Meeting: Encodable, Sendable {
@@ -58,7 +58,7 @@ extension EveningBooking {
         let now: Date = visit.now
         let waits: [EveningWait] = try EveningWait.all(at: family.evenings.map(\.id), in: tx)
         let schools: [UUID] = family.evenings.map(\.schoolID).withoutRepeats
-        let rows: Rows = Rows(
+        let rows = Rows(
             family: family, form: form, awaited: Set(waits.map(\.pair)),
             schools: try schools.count > 1 ? Directory.schools(schools, in: tx) : [],
             people: try Directory.people(

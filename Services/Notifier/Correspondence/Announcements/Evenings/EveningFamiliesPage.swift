@@ -22,9 +22,9 @@ struct EveningFamiliesPage: Page {
 
     /// For how many children the families have just been reminded.
     static let reminded: Input<Int?> = Input.whole("reminded", in: 0...100_000).optional
-    static let template: String = "evenings/families"
+    static let template = "evenings/families"
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let about: String
     let evening: String
     let when: String
@@ -50,7 +50,7 @@ extension EveningFamiliesPage {
         let meetings: [EveningMeeting] = try EveningMeeting.all(of: evening, in: tx)
         let waits: [EveningWait] = try EveningWait.all(at: [evening.id], in: tx)
         let answered: Set<UUID> = Set((meetings.map(\.pair) + waits.map(\.pair)).map(\.child))
-        let offers: EveningOffers = try EveningOffers(at: [evening.id], in: tx)
+        let offers = try EveningOffers(at: [evening.id], in: tx)
         let teachers: [PersonRecord] = try Directory.people(
             EveningTeachers(of: pupils, on: evening.day, in: tx).all.sorted(), in: tx
         ).values.sortedByName { NameOrder($0.name, id: $0.id) }

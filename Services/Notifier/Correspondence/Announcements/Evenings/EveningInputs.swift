@@ -4,7 +4,7 @@ import Web
 
 /// The fields that announce a parents' evening. All but the day may be left as they are.
 struct EveningInputs: Inputs {
-    static let maximumSlots: Int = 48
+    static let maximumSlots = 48
 
     /// The school; if omitted, the author's first.
     let school: Input<UUID?> = Input.identifier("school", .tr("School")).optional

@@ -15,9 +15,9 @@ struct EveningListPage: Page {
         let isElsewhere: Bool
     }
 
-    static let template: String = "evenings/list"
+    static let template = "evenings/list"
     let title: String
-    var section: String = "announcements"
+    var section = "announcements"
     let about: String
     let evening: String
     let note: String
@@ -35,7 +35,7 @@ struct EveningListPage: Page {
 
 extension EveningListPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         self = try await database.read { try EveningListPage(form, in: $0) }
     }
 
@@ -60,7 +60,7 @@ extension EveningListPage {
         }
         func pupils(in slot: Range<Date>) -> String? {
             let names: [String] = own.filter { $0.slot.overlaps(slot) }.map { meeting in
-                let hours: String = "\(evening.time(meeting.slot.lowerBound))–\(evening.time(meeting.slot.upperBound))"
+                let hours = "\(evening.time(meeting.slot.lowerBound))–\(evening.time(meeting.slot.upperBound))"
                 return name(meeting.pair.child) + (meeting.slot == slot ? "" : " (\(hours))")
             }
             return names.isEmpty ? nil : names.joined(separator: "; ")

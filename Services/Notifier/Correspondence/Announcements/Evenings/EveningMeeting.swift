@@ -31,7 +31,7 @@ struct EveningMeeting: Sendable {
     /// Nil once it is confirmed.
     var heldUntil: Date?
     /// The walking time of its evening, as it was read.
-    var walkMinutes: Int = 0
+    var walkMinutes = 0
 
     /// Returns an evening's confirmed meetings in the order of time.
     static func all(of evening: Evening, in tx: borrowing Transaction) throws -> [EveningMeeting] {

@@ -10,7 +10,7 @@ struct EveningMessages: Sendable {
 
     /// Tells a family, in the teacher's name, that a slot has come to it from the waiting list.
     func tell(given meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
-        let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
+        let details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
             let advice: String = words.tr(
                 "You were on the waiting list, and this time is now yours. If it does not suit you, give it up.")
@@ -23,7 +23,7 @@ struct EveningMessages: Sendable {
     func tell(
         lost meeting: EveningMeeting, at evening: Evening, from writer: UUID, now: Date, in tx: borrowing Transaction
     ) throws {
-        let details: Details = try Details(of: meeting, at: evening, now: now, in: tx)
+        let details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
             // The evening's page is closed to a family that is no longer invited.
             let reason: String =
@@ -69,7 +69,7 @@ struct EveningMessages: Sendable {
         for (language, same) in Dictionary(grouping: readers, by: { languages[$0] ?? .russian }) {
             let id: UUID = .v7(at: now)
             let said = compose(Words(catalogue: copies.pages.catalogue, language: language, zone: evening.zone))
-            let to: AddressBook.Addressees = AddressBook.Addressees(
+            let to = AddressBook.Addressees(
                 people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
             try SendMessage.write(id, said.title, said.text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
             // Messages are not mailed by default, so this goes the way that the invitation went.

@@ -9,7 +9,7 @@ struct EveningOffer: Sendable {
     var room: String?
     /// The beginnings of the slots outside his hours and in his breaks.
     var closedSlots: [Date] = []
-    var isAway: Bool = false
+    var isAway = false
 
     func offers(_ slot: Range<Date>) -> Bool { !isAway && !closedSlots.contains(slot.lowerBound) }
 

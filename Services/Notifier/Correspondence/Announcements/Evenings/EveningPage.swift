@@ -6,9 +6,9 @@ import Web
 
 /// A parents' evening: a family books here, and teachers and organisers find the way to their lists.
 struct EveningPage: Page {
-    static let template: String = "evenings/show"
+    static let template = "evenings/show"
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let text: String
     /// Until when one books, or that it is over.
     let state: String

@@ -9,9 +9,9 @@ struct EveningRoutes: Sendable {
 
     func add(to book: inout RouteBook) {
         let database: Database = database
-        let messages: EveningMessages = EveningMessages(copies: copies)
-        let staff: OrganiseEvening = OrganiseEvening(database: database, messages: messages)
-        let family: BookMeetings = BookMeetings(database: database, messages: messages)
+        let messages = EveningMessages(copies: copies)
+        let staff = OrganiseEvening(database: database, messages: messages)
+        let family = BookMeetings(database: database, messages: messages)
         book.page("/notifier/evenings/new", .writeAnnouncements, about: .anySchool) {
             try await WriteEveningPage(for: $0, database)
         }

@@ -8,7 +8,7 @@ import Web
 /// Whom the families of some pupils can meet: class teachers, and teachers of the pupils' own lessons, not of clubs.
 struct EveningTeachers: Sendable {
     struct Teaching: Sendable {
-        var isClassTeacher: Bool = false
+        var isClassTeacher = false
         var subjects: Set<String> = []
 
         /// «классный руководитель, Алгебра».

@@ -31,8 +31,8 @@ struct FamilyEvening: Sendable {
         let evenings: [Evening] = all.filter { !$0.isCancelled && family.contains(where: $0.invites) }
         let children: [ChildRecord] = family.filter { child in evenings.contains { $0.invites(child) } }
         let ids: [UUID] = children.map(\.id)
-        let teachers: EveningTeachers = try EveningTeachers(of: children, on: all[0].day, in: tx)
-        let offers: EveningOffers = try EveningOffers(at: evenings.map(\.id), in: tx)
+        let teachers = try EveningTeachers(of: children, on: all[0].day, in: tx)
+        let offers = try EveningOffers(at: evenings.map(\.id), in: tx)
         let siblings: [UUID] = try ids + Self.siblings(of: ids, in: tx)
         taken = try EveningMeeting.standing(
             with: teachers.all.sorted(), orAbout: siblings, onDayOf: all[0], at: now, in: tx)

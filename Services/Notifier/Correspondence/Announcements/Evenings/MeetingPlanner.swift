@@ -10,13 +10,13 @@ struct MeetingPlanner: Sendable {
     }
 
     /// The most wishes of one proposal: the search doubles with each.
-    static let maximumWishes: Int = 12
+    static let maximumWishes = 12
 
     let walk: TimeInterval
 
     /// Divides some hours into slots; a shorter rest at the end is left out.
     static func slots(from start: Date, until end: Date, minutes: Int) -> [Range<Date>] {
-        let length: TimeInterval = TimeInterval(minutes * 60)
+        let length = TimeInterval(minutes * 60)
         return (0..<max(0, Int(end.timeIntervalSince(start) / length))).map { index in
             let begins: Date = start + length * TimeInterval(index)
             return begins..<begins + length
@@ -67,7 +67,7 @@ struct MeetingPlanner: Sendable {
             table[(1 << index) * count + index] = wish.slots.first.map { Step(slot: $0, before: nil) }
         }
         var best: Int?
-        var most: Int = 0
+        var most = 0
         var soonest: Date = .distantFuture
         for place in table.indices {
             guard let end = table[place]?.slot.upperBound else { continue }

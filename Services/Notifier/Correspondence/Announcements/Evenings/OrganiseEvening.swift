@@ -9,8 +9,8 @@ struct OrganiseEvening: Sendable {
     let database: Database
     let messages: EveningMessages
 
-    static let inputs: EveningInputs = EveningInputs()
-    static let offerInputs: EveningOfferInputs = EveningOfferInputs()
+    static let inputs = EveningInputs()
+    static let offerInputs = EveningOfferInputs()
 
     private var asking: AskFamilies { AskFamilies(copies: messages.copies) }
 
@@ -42,7 +42,7 @@ struct OrganiseEvening: Sendable {
         var offers: [UUID: EveningOffer] = [:]
         for other in others {
             for offer in said where offer.eveningID == other.id {
-                let blank: EveningOffer = EveningOffer(eveningID: evening.id, teacher: offer.teacher)
+                let blank = EveningOffer(eveningID: evening.id, teacher: offer.teacher)
                 let own: EveningOffer = offers[offer.teacher] ?? blank
                 offers[offer.teacher] = own.following(blank, to: offer, of: other, at: evening)
             }
@@ -55,14 +55,14 @@ struct OrganiseEvening: Sendable {
         let (day, begins, ends, slot, walk, limit, deadline, title, text, classes) = try reader.read(
             inputs.day, inputs.begins, inputs.ends, inputs.slotMinutes, inputs.walkMinutes, inputs.meetingsPerFamily,
             inputs.deadline, inputs.headline, inputs.text, inputs.classes)
-        let own: AnnouncementPlaces = try AnnouncementPlaces(of: visit.viewer, in: tx)
+        let own = try AnnouncementPlaces(of: visit.viewer, in: tx)
         let (school, places) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: own)
         let zone: SchoolZone = try Directory.zone(of: school, in: tx)
         let today: Day = zone.day(of: visit.now)
         let start: Date = zone.date(day, begins)
         let end: Date = zone.date(day, ends)
         let count: Int = MeetingPlanner.slots(from: start, until: end, minutes: slot).count
-        var errors: FieldErrors = FieldErrors()
+        var errors = FieldErrors()
         if start <= visit.now { errors[inputs.begins] = visit.tr("This time has already passed.") }
         if count == 0 { errors[inputs.ends] = visit.tr("Leave time for at least one meeting.") }
         if count > EveningInputs.maximumSlots {
@@ -79,7 +79,7 @@ struct OrganiseEvening: Sendable {
         let audiences: [Audience] =
             people.flatMap { kind in places.map { Audience(kind, $0) } } + taught.map { Audience(.subjectTeachers, $0) }
         // The text says when and for whom, because lists and letters show it without the evening's own fields.
-        let when: String = "\(visit.format.longDate(day)), \(begins.text)–\(ends.text)."
+        let when = "\(visit.format.longDate(day)), \(begins.text)–\(ends.text)."
         let names: [String] = own.classes.filter { places.contains($0.id) }.map(\.name.text)
         let whom: String = names.isEmpty ? "" : " " + visit.tr("For the parents of %@.", names.joined(separator: ", "))
         let body: String = text ?? visit.tr("Parents book short meetings with teachers in the cabinet.")
@@ -95,7 +95,7 @@ struct OrganiseEvening: Sendable {
     func open(_ visit: Visit, errors: FieldErrors = FieldErrors()) async throws -> EveningPage {
         let id: UUID = try visit.uuid("evening")
         let reader: UUID = visit.viewer.personID
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let (page, isUnread) = try await database.read { tx in
             let children: [ChildRecord] = try Directory.children(
                 of: visit.viewer, .answerQuestions, at: visit.now, in: tx)
@@ -128,10 +128,10 @@ struct OrganiseEvening: Sendable {
             guard isAway || closed.count < evening.slots.count else {
                 throw FieldErrors(inputs.slots, visit.tr("Leave at least one time, or say that you will not be there."))
             }
-            let offer: EveningOffer = EveningOffer(
+            let offer = EveningOffer(
                 eveningID: id, teacher: teacher, room: room, closedSlots: closed, isAway: isAway)
             let others: [Evening] = try evening.simultaneous(at: visit.now, in: tx)
-            let before: EveningOffers = try EveningOffers(at: [id] + others.map(\.id), in: tx)
+            let before = try EveningOffers(at: [id] + others.map(\.id), in: tx)
             try Self.apply(offer, at: evening, messages, now: visit.now, in: tx)
             for other in others {
                 let same: EveningOffer = before.of(teacher, at: other.id)

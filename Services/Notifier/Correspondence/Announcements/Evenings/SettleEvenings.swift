@@ -9,7 +9,7 @@ import Service
 ///
 /// Forms that take or free a slot do the same first, so nobody passes those who wait.
 struct SettleEvenings: ScheduledJob {
-    static let name: String = "parents' evenings"
+    static let name = "parents' evenings"
     /// A family that waits gets no slot that begins sooner than this.
     private static let notice: TimeInterval = 3600
 
@@ -81,8 +81,8 @@ struct SettleEvenings: ScheduledJob {
         let waits: [EveningWait] = try EveningWait.all(at: evenings.map(\.id), in: tx)
         guard !waits.isEmpty else { return 0 }
         let children: [ChildRecord] = try Directory.children(Set(waits.map(\.pair.child)).sorted(), in: tx)
-        let offers: EveningOffers = try EveningOffers(at: evenings.map(\.id), in: tx)
-        var count: Int = 0
+        let offers = try EveningOffers(at: evenings.map(\.id), in: tx)
+        var count = 0
         for evening in evenings {
             let own: [EveningWait] = waits.filter { $0.eveningID == evening.id }
             guard !own.isEmpty else { continue }
@@ -110,11 +110,11 @@ struct SettleEvenings: ScheduledJob {
     private static func serve(
         _ wait: EveningWait, of child: ChildRecord, at evening: Evening, now: Date, in tx: borrowing Transaction
     ) throws -> EveningMeeting? {
-        let family: FamilyEvening = try FamilyEvening(of: [child], at: [evening], now: now, in: tx)
+        let family = try FamilyEvening(of: [child], at: [evening], now: now, in: tx)
         guard family.option(wait.pair) != nil, family.meeting(wait.pair) == nil, !family.isAtLimit(of: evening),
             let slot = family.slots(for: wait.pair, at: evening, after: now + notice).first
         else { return nil }
-        let meeting: EveningMeeting = EveningMeeting(
+        let meeting = EveningMeeting(
             id: .v7(at: now), eveningID: evening.id, pair: wait.pair, slot: slot)
         guard try meeting.take(in: tx) else { return nil }
         try wait.end(in: tx)
@@ -124,7 +124,7 @@ struct SettleEvenings: ScheduledJob {
 
 extension SettleEvenings {
     init(_ parts: Parts) {
-        let copies: SendCopies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
+        let copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
         self.init(context: JobContext(parts), messages: EveningMessages(copies: copies))
     }
 }

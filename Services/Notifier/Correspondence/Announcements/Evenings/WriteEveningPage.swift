@@ -6,9 +6,9 @@ import Web
 
 /// The form that announces a parents' evening; it can be sent as it stands.
 struct WriteEveningPage: Page {
-    static let template: String = "evenings/write"
+    static let template = "evenings/write"
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let kinds: LinkRow
     /// The author's only class.
     let place: String?
@@ -25,10 +25,10 @@ struct WriteEveningPage: Page {
 
 extension WriteEveningPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let inputs: EveningInputs = OrganiseEvening.inputs
         let (places, days): (AnnouncementPlaces, SchoolDays) = try await database.read { tx in
-            let places: AnnouncementPlaces = try AnnouncementPlaces(of: visit.viewer, in: tx)
+            let places = try AnnouncementPlaces(of: visit.viewer, in: tx)
             guard let school = places.classes.first?.schoolID else { return (places, SchoolDays()) }
             return (places, try Directory.schoolDays(of: school, in: tx))
         }

@@ -11,7 +11,7 @@ import Web
 struct AnswerPoll: Sendable {
     let database: Database
 
-    static let inputs: PollAnswerInputs = PollAnswerInputs()
+    static let inputs = PollAnswerInputs()
 
     func answer(_ visit: Visit) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()

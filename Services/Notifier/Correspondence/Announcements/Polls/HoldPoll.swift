@@ -9,7 +9,7 @@ struct HoldPoll: Sendable {
     let database: Database
     let asking: AskFamilies
 
-    static let inputs: PollInputs = PollInputs()
+    static let inputs = PollInputs()
 
     func make(_ visit: Visit) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
@@ -17,20 +17,20 @@ struct HoldPoll: Sendable {
         let (title, options, details, classes, lastDay, allowsSeveral, isAnonymous) = try reader.read(
             inputs.headline, inputs.options, inputs.details, inputs.classes, inputs.lastDay, inputs.allowsSeveral,
             inputs.isAnonymous)
-        let poll: Poll = Poll(
+        let poll = Poll(
             id: .v7(at: visit.now), details: details, options: options, allowsSeveral: allowsSeveral,
             isAnonymous: isAnonymous, anonymous: Poll.Totals(answers: 0, byOption: options.map { _ in 0 }))
         // Letters show the announcement alone.
         let text: String = ([details].filter { !$0.isEmpty } + options.map { "— \($0)" }).joined(separator: "\n")
         let asking: AskFamilies = asking
         try await database.transaction { tx in
-            let places: AnnouncementPlaces = try AnnouncementPlaces(of: visit.viewer, in: tx)
+            let places = try AnnouncementPlaces(of: visit.viewer, in: tx)
             let (school, chosen) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: places)
             let closesAt: Date = try Directory.zone(of: school, in: tx).start(of: lastDay + 1)
             guard closesAt > visit.now else {
                 throw FieldErrors(inputs.lastDay, visit.tr("Choose a day from today on, within a year."))
             }
-            let announcement: Announcement = Announcement(
+            let announcement = Announcement(
                 id: poll.id, schoolID: school, writtenBy: visit.viewer.personID, title: title, text: text,
                 audiences: Set(chosen.map { Audience(.guardians, $0) }), asksConfirmation: false,
                 publishedAt: visit.now, lastDay: lastDay, isWithdrawn: false, readAt: nil, confirmedAt: nil,
@@ -76,7 +76,7 @@ struct HoldPoll: Sendable {
     /// Locks the question of a poll that the user wrote or answers for; throws `Problem.notFound` for any other.
     @discardableResult
     private static func lockOwn(_ id: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> Question {
-        let found: AnnouncementPage.Found = try AnnouncementPage.Found(id, for: visit, in: tx)
+        let found = try AnnouncementPage.Found(id, for: visit, in: tx)
         guard found.isOwn, found.announcement.kind == .poll, let question = try Question.locked(id, in: tx) else {
             throw Problem.notFound
         }

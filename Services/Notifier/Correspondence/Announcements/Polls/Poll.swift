@@ -18,10 +18,10 @@ struct Poll: Sendable {
     /// The anonymous answers; a named poll counts its `PollAnswer`s.
     let anonymous: Totals
     /// Whether it is over, and who answered is forgotten.
-    var isSealed: Bool = false
+    var isSealed = false
 
     /// With fewer answers than these an anonymous poll shows no totals.
-    static let fewestAnswers: Int = 5
+    static let fewestAnswers = 5
     static let numbersOfOptions: ClosedRange<Int> = 2...10
 }
 

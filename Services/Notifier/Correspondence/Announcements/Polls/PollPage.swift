@@ -35,10 +35,10 @@ struct PollPage: Page {
         case made, reminded, answered, answeredBefore
     }
 
-    static let template: String = "polls/show"
+    static let template = "polls/show"
     static let outcome: Input<Outcome> = Input.choice("done", of: Outcome.allCases)
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let done: String?
     let wrong: String?
     /// Its kind, and until when it is open or that it is closed.

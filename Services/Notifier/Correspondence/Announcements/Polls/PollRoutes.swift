@@ -11,8 +11,8 @@ struct PollRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let database: Database = database
         let catalogue: Catalogue = catalogue
-        let holding: HoldPoll = HoldPoll(database: database, asking: AskFamilies(copies: copies))
-        let answering: AnswerPoll = AnswerPoll(database: database)
+        let holding = HoldPoll(database: database, asking: AskFamilies(copies: copies))
+        let answering = AnswerPoll(database: database)
         book.page("/notifier/polls/new", .writeAnnouncements, about: .anySchool) {
             try await WritePollPage(for: $0, database)
         }

@@ -4,7 +4,7 @@ import Service
 
 /// The scheduled job that forgets who answered an anonymous poll, once its deadline has passed (PO-4).
 struct SweepPolls: ScheduledJob {
-    static let name: String = "anonymous polls sealed"
+    static let name = "anonymous polls sealed"
 
     let context: JobContext
     var pause: Duration { .seconds(600) }

@@ -5,9 +5,9 @@ import Web
 
 /// Where a poll is made. Only its question has no default.
 struct WritePollPage: Page {
-    static let template: String = "polls/write"
+    static let template = "polls/write"
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let kinds: LinkRow
     /// The author's only class.
     let place: String?
@@ -26,10 +26,10 @@ struct WritePollPage: Page {
 
 extension WritePollPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
-        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        let form = try await FormRenderer(for: visit, errors: errors)
         let inputs: PollInputs = HoldPoll.inputs
         // A poll is addressed as an announcement is, by fields of the same names.
-        let whom: WriteAnnouncementPage = try await WriteAnnouncementPage(for: visit, database, errors: errors)
+        let whom = try await WriteAnnouncementPage(for: visit, database, errors: errors)
         self.init(
             title: visit.tr("New poll"), kinds: visit.kindTabs(.poll), place: whom.place, school: whom.school,
             classes: whom.classes, wrongClasses: whom.wrongClasses, isNarrowed: whom.isNarrowed,

@@ -9,8 +9,8 @@ struct AnswerTrip: Sendable {
     let database: Database
     let places: TripPlaces
 
-    static let inputs: TripAnswerInputs = TripAnswerInputs()
-    static let paperInputs: TripPaperInputs = TripPaperInputs()
+    static let inputs = TripAnswerInputs()
+    static let paperInputs = TripPaperInputs()
 
     func answer(_ visit: Visit) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()

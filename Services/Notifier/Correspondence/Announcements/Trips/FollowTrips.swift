@@ -8,7 +8,7 @@ import Service
 ///
 /// A pupil leaves, a parent's rights end, or an older Notifier withdraws the announcement.
 struct FollowTrips: RepeatedWork {
-    static let name: String = "trips"
+    static let name = "trips"
 
     let trips: WriteTrip
     let logger: Logger

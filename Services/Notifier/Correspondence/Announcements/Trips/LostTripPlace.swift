@@ -28,7 +28,7 @@ struct LostTripPlace: Sendable {
         try tx.execute(
             "delete from announcement_reading where announcement_id = \(trip.id) and person_id = any(\(readers))")
         let isAsked: Bool = trip.asks(about: child)
-        var said: SendCopies.Said = SendCopies.Said(
+        var said = SendCopies.Said(
             id: news(version), kind: .announcement, title: told.title, text: told.text, from: school.name,
             school: school.id, place: isAsked ? told.address : "/")
         said.heading = { $0.tr("%@ does not take part: %@", name, $1) }

@@ -96,7 +96,7 @@ struct Trip: Sendable {
     let zone: SchoolZone
 
     /// For so many days after its end a trip that did not take place can still be cancelled.
-    static let daysToCancel: Int = 7
+    static let daysToCancel = 7
 
     var id: UUID { announcement.id }
     var isCancelled: Bool { question.isCancelled }

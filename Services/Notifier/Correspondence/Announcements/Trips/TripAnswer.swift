@@ -75,7 +75,7 @@ struct TripConsent: Sendable, Equatable {
     private(set) var voices: [TripAnswer] = []
     private(set) var standing: Standing = .silent
     /// Whether a yes was withdrawn after the deadline, so that the price stays owed.
-    private(set) var isWithdrawnLate: Bool = false
+    private(set) var isWithdrawnLate = false
 
     /// Of a family that has said nothing.
     init() {}

@@ -85,7 +85,7 @@ extension TripAnswersView {
             (.agreed, "agreed", visit.tr("They agreed")), (.refused, "refused", visit.tr("They refused")),
             (.silent, "silent", visit.tr("They have not answered")),
         ]
-        var start: Int = 0
+        var start = 0
         return all.map { standing, key, title in
             let rows: [Row] = roll.pupils(standing).map { row(of: $0, roll, visit) }
             defer { start += rows.count }

@@ -11,7 +11,7 @@ struct TripDraft: Sendable {
     let closesAt: Date
 
     /// So many days before a trip the answers close, unless the teacher names a day.
-    private static let usualLead: Int = 2
+    private static let usualLead = 2
 
     static func usualDeadline(before from: Day, today: Day) -> Day { min(from, max(today, from - usualLead)) }
 

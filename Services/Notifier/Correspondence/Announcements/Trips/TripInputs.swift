@@ -28,7 +28,7 @@ struct TripInputs: Inputs {
     let consent: Input<String?> = Input.text("consent", .tr("Text of the consent"), maximumLength: 1_000).optional
 
     /// The most days between the first day and the last.
-    static let longest: Int = 30
+    static let longest = 30
 }
 
 /// The fields of a parent's answer.

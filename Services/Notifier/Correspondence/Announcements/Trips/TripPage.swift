@@ -13,10 +13,10 @@ struct TripPage: Page {
         case published, saved, askedAgain, answered, reminded
     }
 
-    static let template: String = "trips/show"
+    static let template = "trips/show"
     static let done: Input<Outcome> = Input.choice("done", of: Outcome.allCases)
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     let note: String
     let done: String?
     let cancelled: String?
@@ -112,7 +112,7 @@ extension Visit {
     func signature(of answer: TripAnswer, on trip: Trip, _ people: [UUID: PersonRecord]) -> String {
         let who: String = people[answer.answeredBy]?.name.full ?? KeptBook.nobody
         let day: String = format.date(trip.zone.day(of: answer.answeredAt), thisYear: today.year)
-        let moment: String = "\(day), \(trip.zone.timeOfDay(of: answer.answeredAt).text)"
+        let moment = "\(day), \(trip.zone.timeOfDay(of: answer.answeredAt).text)"
         return answer.isOnPaper
             ? tr("on paper; entered %@, %@", moment, who) : tr("%@, %@, in the cabinet", who, moment)
     }

@@ -40,7 +40,7 @@ struct TripPapers: Sendable {
     private func sheet(for pupil: TripRoll.Pupil) -> Paper.Part {
         let plan: TripPlan = trip.plan
         let given: TripAnswer? = pupil.consent.deciding
-        let line: String = String(repeating: "_", count: 32)
+        let line = String(repeating: "_", count: 32)
         let price: String = plan.price > .zero ? visit.format.money(plan.price) : visit.tr("free of charge")
         var blocks: [Paper.Block] = facts(of: [pupil]) + [.fact(visit.tr("Price for one pupil"), .text(price))]
         if given == nil { blocks.append(.fact(visit.tr("Answer by"), .text(trip.closing(visit.format)))) }
@@ -101,7 +101,7 @@ struct TripPapers: Sendable {
     }
 
     private func answer(_ title: String, _ parts: [Paper.Part]) async throws -> Answer {
-        let period: String = "\(visit.format.date(trip.plan.from)) \(trip.plan.from.year)"
+        let period = "\(visit.format.date(trip.plan.from)) \(trip.plan.from.year)"
         let paper = Paper(title: title, school: school, period: period, asOf: visit.today, parts: parts)
         return try await paper.answer(.pdf, visit).about(school: trip.announcement.schoolID)
     }

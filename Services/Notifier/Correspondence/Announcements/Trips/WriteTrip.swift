@@ -12,7 +12,7 @@ struct WriteTrip: Sendable {
     let asking: AskFamilies
     let places: TripPlaces
 
-    static let inputs: TripInputs = TripInputs()
+    static let inputs = TripInputs()
 
     func make(_ visit: Visit) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
@@ -140,7 +140,7 @@ struct WriteTrip: Sendable {
 
 extension WriteTrip {
     init(_ parts: Parts) {
-        let copies: SendCopies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
+        let copies = SendCopies(pages: parts.pages, publicAddress: parts.publicAddress)
         self.init(
             database: parts.database, asking: AskFamilies(copies: copies),
             places: TripPlaces(outbox: parts.outbox, losses: LostTripPlace(copies: copies)))

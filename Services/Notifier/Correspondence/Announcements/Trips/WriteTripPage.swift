@@ -7,9 +7,9 @@ import Web
 
 /// Where a trip is made or changed. Only its name, place and date have no default.
 struct WriteTripPage: Page {
-    static let template: String = "trips/write"
+    static let template = "trips/write"
     let title: String
-    let section: String = "announcements"
+    let section = "announcements"
     /// The other kinds; nil when a trip is changed.
     let kinds: LinkRow?
     /// The address of the trip that is changed.

@@ -9,7 +9,7 @@ import Service
 ///
 /// What the school decides later than that is told at once, and so is the end of anything that was told.
 struct TellOfUnusualDays: ScheduledJob {
-    static let name: String = "unusual days"
+    static let name = "unusual days"
 
     /// A school, with what it was when it was last looked at.
     private struct School: Sendable {

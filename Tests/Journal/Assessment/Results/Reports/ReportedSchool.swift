@@ -24,14 +24,14 @@ struct ReportedSchool: Sendable {
 
     struct Result: Sendable {
         let pupil: UUID
-        var grade: Int = 7
-        var year: Int = 2026
-        var part: String = "1"
-        var subject: String = "Биология"
+        var grade = 7
+        var year = 2026
+        var part = "1"
+        var subject = "Биология"
         let value: String
     }
 
-    var school: School = School()
+    var school = School()
 
     var ofClass: String { "/journal/classes/\(school.schoolClass.text)/reports" }
     var ofSchool: String { "/journal/schools/\(school.school.text)/reports" }

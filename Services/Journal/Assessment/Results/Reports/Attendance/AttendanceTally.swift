@@ -3,8 +3,8 @@ import Web
 
 /// The absences of some pupils together, beside the total number of lessons that they should have attended.
 struct AttendanceTally: Sendable, Equatable {
-    var missed: AbsenceCount = AbsenceCount()
-    var due: Int = 0
+    var missed = AbsenceCount()
+    var due = 0
 
     /// The share of missed lessons in hundredths of a per cent; nil where there were no lessons.
     var missedShare: Int? { due == 0 ? nil : (min(missed.lessons, due) * 20000 + due) / (2 * due) }

@@ -97,7 +97,7 @@ struct ClassAbsences: Sendable {
             where person_id is not null and number <> \(ClubLessons.number) group by person_id, day
             """
         ) { row in
-            var count: AbsenceCount = AbsenceCount()
+            var count = AbsenceCount()
             count.lessons = try row["lessons"]
             count.illLessons = try row["ill"]
             count.withoutReason = try row["without_reason"]

@@ -42,7 +42,7 @@ struct ClassReportPage: Page {
     private(set) var standings: [Names] = []
     private(set) var subjects: [String] = []
     private(set) var rows: [Row] = []
-    private(set) var isEmpty: Bool = true
+    private(set) var isEmpty = true
     let sheet: String
 }
 

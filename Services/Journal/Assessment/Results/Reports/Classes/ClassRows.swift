@@ -32,7 +32,7 @@ struct ClassRows {
             }
             if parallels.count > 1, classes.count > 1 {
                 let title = ReportScope.title(ofGrade: grade, visit)
-                let filter: ReportFilter = ReportFilter(grade: grade)
+                let filter = ReportFilter(grade: grade)
                 rows.append(Row(title: title, classes: classes, filter: filter, level: .parallel(grade)))
             }
             guard let stage = SchoolStage.ending(with: grade, among: parallels.map(\.grade)) else { continue }

@@ -15,7 +15,7 @@ struct MovementPage: Page {
     let report: ReportView
 
     static func add(to book: inout RouteBook, _ database: Database) {
-        let path: String = "/journal/schools/{school}/movement"
+        let path = "/journal/schools/{school}/movement"
         let school: RouteSubject = .school(parameter: "school")
         book.get("/journal/movement", .keepOrders, about: .anySchool) { visit in
             let own = try await database.read { try Directory.schools(of: visit.viewer, .keepOrders, in: $0) }
@@ -34,9 +34,9 @@ struct MovementPage: Page {
     }
 
     private init(for visit: Visit, in tx: borrowing Transaction) throws {
-        let scope: ReportScope = try ReportScope(.school, visit, in: tx)
+        let scope = try ReportScope(.school, visit, in: tx)
         let body: ReportBody = try MovementReport.read(scope, visit, in: tx)
-        var view: ReportView = try ReportView(MovementReport.self, scope, body, visit, in: tx)
+        var view = try ReportView(MovementReport.self, scope, body, visit, in: tx)
         var here: ReportAddress = scope.address
         here.filter = scope.filter
         let id: UUID = scope.school.id

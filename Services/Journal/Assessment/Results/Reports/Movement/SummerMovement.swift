@@ -52,7 +52,7 @@ struct SummerMovement {
         let finished = moves.filter { !$0.isArrival && tables.words.line(of: $0)?.finishesSchool == true }
         let graduates: Int = finished.count { lastClasses.contains($0.classID) }
         let beginners = moves.count { $0.isArrival && firstClasses.contains($0.classID) }
-        let orders: PupilOrders = try PupilOrders(concluding: year, school: scope.school.id, in: tx)
+        let orders = try PupilOrders(concluding: year, school: scope.school.id, in: tx)
         let decided = stayers.compactMap { orders.concluding(year, of: $0) }.filter { $0.effectiveOn <= days.end }
         let promoted = decided.filter { $0.kind == .promotion }
         var figures: [(String, Int)] = [

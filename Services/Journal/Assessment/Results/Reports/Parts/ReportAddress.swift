@@ -72,7 +72,7 @@ package struct ReportAddress: Sendable, Equatable {
     /// The school year; nil for the current one.
     var year: Int?
     var part: ResultPart?
-    var filter: ReportFilter = ReportFilter()
+    var filter = ReportFilter()
 
     /// The address of the page that lists all reports.
     var hub: String {

@@ -105,7 +105,7 @@ struct ReportNames: Sendable {
 extension ReportTable {
     /// For each row its number. Further rows of one pupil have none, and neither has a total.
     fileprivate var numbers: [Int?] {
-        var count: Int = 0
+        var count = 0
         var last: UUID? = nil
         return rows.map { row in
             let pupil = row.cells.first?.pupilID

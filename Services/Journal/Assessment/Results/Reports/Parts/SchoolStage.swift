@@ -11,7 +11,7 @@ enum SchoolStage: Int, Sendable {
     ///
     /// A table of one stage has its total instead, and a stage of one grade that grade's row.
     static func ending(with grade: Int, among grades: [Int]) -> SchoolStage? {
-        let stage: SchoolStage = SchoolStage(grade: grade)
+        let stage = SchoolStage(grade: grade)
         let own: [Int] = grades.filter(stage.includes)
         return own.count > 1 && own.count < grades.count && own.max() == grade ? stage : nil
     }
