@@ -32,6 +32,8 @@ extension SchoolTimetable {
     /// The key by which lessons of several classes are merged into one meeting.
     private struct Place: Hashable {
         let number: Int
+        /// In two shifts the same number is not the same time. A group of several classes follows the bells of its first.
+        let bell: Bell?
         let subject: String
         let rooms: [String]
         let teachers: [UUID]
@@ -55,8 +57,8 @@ extension SchoolTimetable {
                 let group =
                     slot.teachers.isEmpty ? (slot.part?.id ?? schoolClass).text : slot.part.map { $0.isWhole ? $0.id.text : $0.title }
                 let place = Place(
-                    number: slot.number, subject: slot.subject, rooms: slot.rooms, teachers: slot.teachers, group: group,
-                    isHeld: slot.isHeld)
+                    number: slot.number, bell: bell(slot.number, of: slot.part?.classIDs.first ?? schoolClass, on: day),
+                    subject: slot.subject, rooms: slot.rooms, teachers: slot.teachers, group: group, isHeld: slot.isHeld)
                 let meeting = Meeting(slot, of: schoolClass, on: day)
                 if let index = places[place] {
                     found[index].join(meeting)

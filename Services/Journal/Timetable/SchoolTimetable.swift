@@ -39,7 +39,7 @@ package struct SchoolTimetable: Sendable, Equatable {
         }
     }
 
-    package struct Bell: Sendable, Equatable {
+    package struct Bell: Sendable, Hashable {
         package let starts: TimeOfDay
         package let ends: TimeOfDay
     }

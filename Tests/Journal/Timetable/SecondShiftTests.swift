@@ -46,6 +46,30 @@ import Testing
         }
     }
 
+    @Test("LS-5, LS-13: lessons of one teacher, room and number are one meeting and one paid hour only at one time", arguments: [1, 2])
+    func meetings(shifts: Int) async throws {
+        try await open()
+        if shifts == 1 { try await school.database.execute("delete from class_shift") }
+        let stored = try await school.database.read { [school] in try SchoolTimetable.of(school: school.school, in: $0) }
+        let classes = [early, school.schoolClass]
+        func timetable(of groups: [UUID], parts: [UUID: SchoolTimetable.Part] = [:]) -> SchoolTimetable {
+            let lines = groups.map {
+                TimetableLine(id: .v7(), group: $0, weekday: 5, number: 3, subject: "Биология", rooms: ["12"], teachers: [school.biologist])
+            }
+            return SchoolTimetable(school: school.school, stored.calendar, stored.ringing, lines: lines, changes: [], parts: parts)
+        }
+        let apart = timetable(of: classes)
+        let meetings = apart.meetings(on: friday, order: classes)
+        #expect(meetings.map(\.classes) == (shifts == 1 ? [classes] : [[early], [school.schoolClass]]))
+        let changes = meetings.flatMap { meeting in meeting.changes(on: friday) { $0.replace(school.biologist, by: school.stranger) } }
+        #expect(changes.map(\.lesson) == classes.map { LessonKey(classID: $0, day: friday, number: 3).lessonID })
+        let hours = SubstitutionHours(changes, in: apart) { _ in true }
+        #expect(hours.given == [school.stranger: .init(substituted: shifts)])
+
+        let group = SchoolTimetable.Part(id: .v7(), title: "Поток", classIDs: classes, isWhole: true)
+        #expect(timetable(of: [group.id], parts: [group.id: group]).meetings(on: friday, order: classes).map(\.classes) == [classes])
+    }
+
     @Test("LS-8: a short day is published for the classes whose bells it moves, until it is over") func shortDay() async throws {
         try await open()
         let short = SchoolBells.Bell(starts: TimeOfDay.midnight.adding(minutes: 840), ends: TimeOfDay.midnight.adding(minutes: 870))

@@ -66,10 +66,12 @@ struct SubstitutionHours: Sendable, Equatable {
 
     /// - Parameters:
     ///   - changes: the changes to count. A lesson that classes share has one per class and counts once.
+    ///   - timetable: tells apart the lessons of one number in two shifts; nil where all classes have the same bells.
     ///   - hasHappened: whether a change is a fact, and no longer a plan.
-    init(_ changes: [LessonChange], hasHappened: (LessonChange) -> Bool) {
+    init(_ changes: [LessonChange], in timetable: SchoolTimetable? = nil, hasHappened: (LessonChange) -> Bool) {
         struct Hour: Hashable {
             let place: LessonChange.Place
+            let bell: SchoolTimetable.Bell?
             let teachers: [UUID]
             let rooms: [String]
             let was: [UUID]
@@ -79,8 +81,9 @@ struct SubstitutionHours: Sendable, Equatable {
         var shared: [[LessonChange]] = []
         for change in changes {
             // One teacher had both classes: that is one lesson.
+            let home = change.home ?? change.held
             let hour = Hour(
-                place: change.home ?? change.held, teachers: change.now.teachers, rooms: change.was?.rooms ?? [],
+                place: home, bell: timetable?.bell(at: home, of: change.group), teachers: change.now.teachers, rooms: change.was?.rooms ?? [],
                 was: change.was?.teachers ?? [], group: change.was?.teachers.isEmpty == false ? nil : change.group)
             if let place = places[hour] {
                 shared[place].append(change)

@@ -39,7 +39,7 @@ struct SubstitutionMonth: Sendable {
         let asked: [UUID] = all.map(\.heldID) + all.compactMap(\.joined)
         let recorded: Set<UUID> = Set(
             try transaction.rows("select id from lesson where id = any(\(asked))", as: UUID.self))
-        hours = SubstitutionHours(Self.withoutAbsentSubstitutes(all, absences, recorded: recorded)) { change in
+        hours = SubstitutionHours(Self.withoutAbsentSubstitutes(all, absences, recorded: recorded), in: planner.timetable) { change in
             let isRecorded: Bool = recorded.contains(change.heldID) || change.joined.map(recorded.contains) == true
             return Self.hasBegun(change, planner.timetable, visit) && (change.isCancelled || isRecorded)
         }
@@ -58,9 +58,7 @@ struct SubstitutionMonth: Sendable {
     private static func hasBegun(_ change: LessonChange, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
         let place: LessonChange.Place = change.held
         guard place.day == visit.today else { return place.day < visit.today }
-        let bell = timetable.classes(of: change.group).first.flatMap {
-            timetable.bell(place.number, of: $0, on: place.day)
-        }
+        let bell = timetable.bell(at: place, of: change.group)
         return visit.zone.date(place.day, bell?.starts ?? .midnight) <= visit.now
     }
 

@@ -136,6 +136,13 @@ extension LessonChange: Record {
     }
 }
 
+extension SchoolTimetable {
+    /// Returns when a class or a group has the lesson of a day and number.
+    func bell(at place: LessonChange.Place, of group: UUID) -> Bell? {
+        classes(of: group).first.flatMap { bell(place.number, of: $0, on: place.day) }
+    }
+}
+
 extension SchoolTimetable.Meeting {
     var content: LessonChange.Content { .init(subject: slot.subject, teachers: slot.teachers, rooms: slot.rooms) }
 
