@@ -74,7 +74,7 @@ package struct ImportTerms {
 
     package func run(school: UUID, in transaction: borrowing Transaction) throws -> ImportReport {
         var report = ImportReport(table, columns: ["name", "starts", "ends"])
-        var taken: [(id: UUID, name: String, days: ClosedRange<Day>, grades: [Int])] = []
+        var taken: [SchoolCalendar.Term] = []
         for row in table.rows {
             guard !row["name"].isEmpty, let starts = Day(row["starts"]), let ends = Day(row["ends"]), starts <= ends else {
                 report.refuse(row.line, Sentence("A term has a name and two days like 14.05.2026, the first not after the last."))
@@ -93,27 +93,20 @@ package struct ImportTerms {
                 continue
             }
             // Half-years of some grades lie over the quarters of all.
-            if let other = taken.first(where: { $0.days.overlaps(starts...ends) && GradeRange.meet($0.grades, grades) }) {
+            if let other = taken.first(where: { $0.starts <= ends && starts <= $0.ends && GradeRange.meet($0.grades, grades) }) {
                 report.refuse(row.line, Sentence("It overlaps «%@».", other.name))
                 continue
             }
-            taken.append((UUID.derived(from: school, "term \(row["name"]) \(starts)"), row["name"], starts...ends, grades))
+            taken.append(.init(name: row["name"], starts: starts, ends: ends, grades: grades))
         }
         if report.bad.isEmpty {
             try transaction.execute(
                 """
-                delete from term where school_id = \(school) and not id = any(\(taken.map(\.id)))
+                delete from term where school_id = \(school) and not id = any(\(taken.map { $0.id(at: school) }))
                     and (\(since)::date is null or ends_on >= \(since)::date)
                 """)
         }
-        for term in taken {
-            try transaction.execute(
-                """
-                insert into term (id, school_id, name, starts_on, ends_on, grades)
-                values (\(term.id), \(school), \(term.name), \(term.days.lowerBound), \(term.days.upperBound), \(term.grades))
-                on conflict (id) do update set ends_on = excluded.ends_on, grades = excluded.grades
-                """)
-        }
+        for term in taken { try term.store(at: school, in: transaction) }
         report.taken = taken.count
         return report
     }

@@ -50,7 +50,7 @@ struct SchoolYearForms {
                 try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
             }
             try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
-            try Self.insert(terms, school: school, in: tx)
+            for term in terms { try term.store(at: school, in: tx) }
         }
     }
 
@@ -67,7 +67,7 @@ struct SchoolYearForms {
                 try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
             }
             try tx.execute("delete from term where school_id = \(school) and starts_on between \(days.lowerBound) and \(days.upperBound)")
-            try Self.insert(terms, school: school, in: tx)
+            for term in terms { try term.store(at: school, in: tx) }
         }
         return .seeOther(Routes.address("/journal/schools/{school}/school-year/next", school, query: ["saved": 1]))
     }
@@ -105,18 +105,6 @@ struct SchoolYearForms {
         if terms.isEmpty, errors.messages.isEmpty { errors["terms"] = visit.tr("A year has at least one term.") }
         try errors.throwIfAny()
         return terms
-    }
-
-    private static func insert(_ terms: [SchoolCalendar.Term], school: UUID, in tx: borrowing Transaction) throws {
-        for term in terms {
-            try tx.execute(
-                """
-                insert into term (id, school_id, name, starts_on, ends_on, grades)
-                values (\(UUID.derived(from: school, "term \(term.name) \(term.starts)")), \(school), \(term.name), \(term.starts), \(term.ends),
-                    \(term.grades))
-                on conflict (id) do update set ends_on = excluded.ends_on, grades = excluded.grades
-                """)
-        }
     }
 
     func addDay(_ visit: Visit) async throws -> Answer {
