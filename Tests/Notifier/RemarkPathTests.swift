@@ -103,7 +103,8 @@ import Web
             }
             let parts = try await school.parts()
             let sender = SendAlerts(
-                context: JobContext(school.database, Outbox(service: "test"), logger: parts.logger), pages: parts.pages, publicAddress: "https://school.test")
+                context: JobContext(school.database, Outbox(service: "test"), logger: parts.logger), pages: parts.pages,
+                publicAddress: "https://school.test")
             _ = try await sender.send(at: noon.addingTimeInterval(300))
             let catalogue = parts.pages.catalogue
             let later = noon.addingTimeInterval(300)

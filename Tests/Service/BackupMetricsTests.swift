@@ -12,8 +12,11 @@ import Testing
 
     private func measured() async throws -> [Double?] {
         let metrics = NotedMetrics()
-        _ = try await withMetricsFactory(metrics) { try await BackupMetrics(
-            context: JobContext(database, Outbox(service: "test"))).round() }
+        _ = try await withMetricsFactory(metrics) {
+            try await BackupMetrics(
+                context: JobContext(database, Outbox(service: "test"))
+            ).round()
+        }
         let names = [
             "backup_success_timestamp_seconds", "backup_failed", "backup_size_bytes", "drill_success_timestamp_seconds", "drill_failed",
             "drill_duration_seconds",

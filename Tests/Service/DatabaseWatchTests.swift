@@ -49,7 +49,8 @@ private struct Copy {
     func republish() async throws -> Int {
         let states = Republication.of(PupilChanged.self) { page, _ in page.after == nil ? [.example] : [] }
         return try await RepublishStates(
-            context: JobContext(database, outbox, logger: log.logger), republications: [states], copyID: watch.copyID).round()
+            context: JobContext(database, outbox, logger: log.logger), republications: [states], copyID: watch.copyID
+        ).round()
     }
 }
 

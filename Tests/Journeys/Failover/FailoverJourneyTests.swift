@@ -103,7 +103,9 @@ import Testing
 
             try await rewind("ledger", to: before, watch, six)
             _ = try await RepublishStates(
-                context: JobContext(ledger.database, ledger.outbox, logger: logger), republications: LedgerService.republications, copyID: watch.copyID).round()
+                context: JobContext(ledger.database, ledger.outbox, logger: logger), republications: LedgerService.republications,
+                copyID: watch.copyID
+            ).round()
             try await expectBalance(7_500, six)
             try await eventually { try await canteen.rows("select count(*) from known_allowance", as: Int.self) == [0] }
 

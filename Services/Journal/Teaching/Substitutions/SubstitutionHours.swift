@@ -83,7 +83,8 @@ struct SubstitutionHours: Sendable, Equatable {
             // One teacher had both classes: that is one lesson.
             let home = change.home ?? change.held
             let hour = Hour(
-                place: home, bell: timetable?.bell(at: home, of: change.group), teachers: change.now.teachers, rooms: change.was?.rooms ?? [],
+                place: home, bell: timetable?.bell(at: home, of: change.group), teachers: change.now.teachers,
+                rooms: change.was?.rooms ?? [],
                 was: change.was?.teachers ?? [], group: change.was?.teachers.isEmpty == false ? nil : change.group)
             if let place = places[hour] {
                 shared[place].append(change)

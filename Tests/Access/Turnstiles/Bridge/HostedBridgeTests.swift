@@ -75,8 +75,10 @@ import Testing
         let outbox = site.outbox
         _ = try await site.database.transaction { try RetireDevice(device: made.deviceID).run(in: $0, outbox: outbox) }
         try await eventually("a retired device is not let in") { try await clients[0].say().status == 401 }
-        try await expectEqual(TendBridge(
-            context: JobContext(site.database, Outbox(service: "test"), logger: NotedLog().logger), link: nil).round(), 1)
+        try await expectEqual(
+            TendBridge(
+                context: JobContext(site.database, Outbox(service: "test"), logger: NotedLog().logger), link: nil
+            ).round(), 1)
     }
 
     @Test("a printed number is a short code, the Wiegand mode makes all of them short, and an older version's list is made anew")

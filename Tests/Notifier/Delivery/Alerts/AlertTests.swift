@@ -19,7 +19,8 @@ import Testing
 
     private func sender() async throws -> SendAlerts {
         SendAlerts(
-            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages, publicAddress: "https://school.test")
+            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages,
+            publicAddress: "https://school.test")
     }
 
     private func absence(_ version: Int64 = 1, id: UUID, at moment: Date, ended: Bool = false) -> Notice {

@@ -58,7 +58,9 @@ import Testing
         }
     }
 
-    private func tellErrands() async throws -> Int { try await SendErrands(try await school.parts).round(at: Date().addingTimeInterval(61)) }
+    private func tellErrands() async throws -> Int {
+        try await SendErrands(try await school.parts).round(at: Date().addingTimeInterval(61))
+    }
 
     private func letters() async throws -> [UUID] {
         try await school.database.rows("select person_id from letter where kind = 'announcement' order by queued_at", as: UUID.self)

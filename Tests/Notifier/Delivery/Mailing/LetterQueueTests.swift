@@ -203,7 +203,8 @@ private final class TestClock: Sendable {
             }
         }
         let before = LettersOfBefore(
-            context: JobContext(database, Outbox(service: "test")), access: AccessLetters(pages: try await school.parts.pages, zone: .moscow))
+            context: JobContext(database, Outbox(service: "test")),
+            access: AccessLetters(pages: try await school.parts.pages, zone: .moscow))
         try await expectEqual(before.round(at: now), 3)
         try await expectEqual(before.round(at: now), 0)
         let server = try await MailServer("plain")

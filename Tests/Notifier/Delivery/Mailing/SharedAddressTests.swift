@@ -78,7 +78,8 @@ import Testing
             try PlanAlerts.plan([low], at: now, in: tx)
         }
         let sender = SendAlerts(
-            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages, publicAddress: "https://school.test")
+            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages,
+            publicAddress: "https://school.test")
         let sent: (people: Int, letters: Int) = try await sender.send(at: now + 90)
         #expect(sent.people == 2 && sent.letters == 1)
         let texts: [String] = try await school.database.rows("select body_text from letter", as: String.self)
