@@ -1,166 +1,204 @@
-// What a telephone keeps for a roll call, and how it gets to the server (BY-09). roll-call.js draws it; on all other pages app.js loads this
-// file alone, so that the list stays fresh and marks that wait are sent.
+// What a telephone keeps for a roll call, and how it gets to the server (BY-09). Access's roll-call/page.js draws it. On all other pages
+// app.js loads this file alone, so that the list stays fresh and marks that wait are sent; therefore it is one classic script.
 //
 // The page and the list have names in them: they lie in the cache «roll-call», which worker.js serves and erases at sign-out. The marks
 // (starts, ends, ticks) lie in localStorage, each under a key of its own, and go only when the server has them.
 "use strict";
 
-const rollCall = (() => {
-  const [store, pageAddress, listAddress, marksAddress] = ["roll-call", "/access/roll-call", "/access/roll-call/list", "/access/roll-call/marks"];
-  const [prefix, patience, most] = ["roll-call:", 10000, 2000];
-  const ignore = () => undefined;
-  const opened = async () => (window.caches ? caches.open(store) : undefined);
-  const found = async (address) => window.caches?.match(address, { cacheName: store, ignoreVary: true });
+/**
+ * @typedef {object} List Access's `RollCallList`, which explains its fields.
+ * @property {string} school
+ * @property {string} reader
+ * @property {number} now
+ * @property {number} longest
+ * @property {number} lead
+ * @property {boolean} mayEnd
+ * @property {string} [own]
+ * @property {{ id: string, name: string, people: Listed[] }[]} groups
+ * @property {Call & { starts: string[], expectsEverybody?: boolean }} [call]
+ * @property {{ endedAt: number, address: string }} [ended]
+ * @property {number} [offset] How far this device's clock is behind the server's.
+ */
+/** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean }} Listed */
+/** @typedef {{ id: string, person: string, name?: string }} Tick */
+/** @typedef {{ start: string, beganAt: number, ticks: Tick[] }} Call */
+/** @typedef {{ start: string, person: string, name?: string, by?: string, isWithdrawn?: boolean }} TickFields */
+/** @typedef {{ id: string, school: string, heardAt: number, at: number, clock: number }} Stamp */
+/** @typedef {Stamp & ({ kind: "start" | "end" } | { kind: "tick" } & TickFields)} Mark */
+/** @typedef {{ key: string, text: string, mark: Mark }} Entry */
+/**
+ * @typedef {object} RollCall The global `rollCall`.
+ * @property {List | undefined} list
+ * @property {"" | "away" | "signed-out" | "refused"} trouble Why the server does not answer. It is empty while the server does.
+ * @property {() => number} now Returns the time by the server's clock.
+ * @property {(kind?: Mark["kind"]) => Mark[]} marks Returns the marks that wait to be sent.
+ * @property {() => Call | undefined} current Returns the roll call that runs as far as this telephone knows, with the ticks that stand.
+ * @property {() => void} begin
+ * @property {() => void} end
+ * @property {(person?: string, name?: string) => void} tick Ticks a person or, by `name` alone, somebody who is on no list.
+ * @property {(isMeant: (tick: Tick) => boolean) => void} untick Withdraws ticks that are seen here; one on another telephone stands.
+ * @property {() => Promise<unknown>} open Makes the cache, without which no list is kept.
+ * @property {(school: string) => Promise<void>} load Takes the kept list, unless a newer one is known.
+ * @property {(school: string) => Promise<void>} sync Sends what waits and takes the list as it is now.
+ * @property {(school: string, words: { title: string, running: string }) => Promise<boolean>} keep
+ *   Makes this device one that keeps the roll call, and returns whether the page will open without a network.
+ */
 
-  // The server's list with `offset`, what our clock lacks to the server's.
+{
+  const store = "roll-call";
+  const pageAddress = "/access/roll-call";
+  const listAddress = "/access/roll-call/list";
+  const marksAddress = "/access/roll-call/marks";
+  const prefix = "roll-call:";
+  const patience = 10000;
+  const mostTicksAtOnce = 2000;
+  const ignore = () => undefined;
+  const opened = async () => await window.caches?.open(store);
+  /** @param {string} address */
+  const found = async (address) => await window.caches?.match(address, { cacheName: store, ignoreVary: true });
+
+  /** @type {RollCall["list"]} */
   let list;
-  // "" while the server answers, or why it does not: "away", "signed-out", "refused".
+  /** @type {RollCall["trouble"]} */
   let trouble = "";
   const now = () => Date.now() + (list?.offset ?? 0);
 
   // MARK: Marks
 
-  // Where localStorage is full or forbidden, marks live as long as the page.
+  /**
+   * Where localStorage is full or forbidden, marks live as long as the page.
+   * @type {Map<string, string>}
+   */
   const unstored = new Map();
+
+  /** @returns {Entry[]} */
   function entries() {
+    /** @type {Map<string, string>} */
     const all = new Map();
     try {
-      for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) all.set(key, localStorage.getItem(key));
-    } catch { /* none are stored */ }
+      for (const key of Object.keys(localStorage)) if (key.startsWith(prefix)) all.set(key, localStorage.getItem(key) ?? "");
+    } catch {
+      // No marks are stored.
+    }
     for (const [key, text] of unstored) all.set(key, text);
     return [...all].flatMap(([key, text]) => {
-      try { return [{ key, text, mark: JSON.parse(text) }]; } catch { return []; }
+      try {
+        return [{ key, text, mark: JSON.parse(text) }];
+      } catch {
+        return [];
+      }
     });
   }
+
+  /** @param {string} key */
   function drop(key) {
     unstored.delete(key);
-    try { localStorage.removeItem(key); } catch { /* it was not stored */ }
+    try {
+      localStorage.removeItem(key);
+    } catch {
+      // The mark was not stored.
+    }
   }
+
+  /**
+   * @param {Mark["kind"]} kind
+   * @param {string} id
+   * @param {TickFields} [fields]
+   */
   function note(kind, id, fields) {
-    const key = `${prefix}${kind}:${id}`, text = JSON.stringify({ kind, id, school: list.school, heardAt: list.now, at: now(), clock: Date.now(), ...fields });
+    if (!list) return;
+    const key = `${prefix}${kind}:${id}`;
+    const text = JSON.stringify({ kind, id, school: list.school, heardAt: list.now, at: now(), clock: Date.now(), ...fields });
     try {
       localStorage.setItem(key, text);
       unstored.delete(key);
-    } catch { unstored.set(key, text); }
+    } catch {
+      unstored.set(key, text);
+    }
   }
+
+  /** @type {RollCall["marks"]} */
   const marks = (kind) => entries().map(({ mark }) => mark).filter((mark) => mark.school === list?.school && (!kind || mark.kind === kind));
 
-  // The roll call that is running as far as this telephone knows, with the ticks that stand; nothing when there is none.
+  /** @type {RollCall["current"]} */
   function current() {
     if (!list) return undefined;
+    const { call: heard, longest } = list;
     const ended = new Set(marks("end").map((mark) => mark.id));
-    const heard = list.call ? [{ id: list.call.start, at: list.call.beganAt, ...list.call }] : [];
-    const own = marks("start").filter((mark) => !list.call?.starts.includes(mark.id)).map((mark) => ({ ...mark, starts: [mark.id], ticks: [] }));
-    const last = [...heard, ...own].sort((one, other) => one.at - other.at).pop();
-    if (!last || last.starts.some((id) => ended.has(id)) || Math.abs(now() - last.at) >= list.longest) return undefined;
+    const own = marks("start")
+      .filter(({ id }) => !heard?.starts.includes(id))
+      .map(({ id, at }) => ({ start: id, beganAt: at, starts: [id], ticks: [] }));
+    const last = [...(heard ? [heard] : []), ...own].sort((one, other) => one.beganAt - other.beganAt).pop();
+    if (!last || last.starts.some((id) => ended.has(id)) || Math.abs(now() - last.beganAt) >= longest) return undefined;
     const ticks = new Map(last.ticks.map((tick) => [tick.id, tick]));
-    for (const mark of marks("tick")) {
-      if (!last.starts.includes(mark.start)) continue;
+    for (const mark of marks()) {
+      if (mark.kind !== "tick" || !last.starts.includes(mark.start)) continue;
       if (mark.isWithdrawn) ticks.delete(mark.id);
       else ticks.set(mark.id, mark);
     }
-    return { start: last.id, beganAt: last.at, ticks: [...ticks.values()] };
+    return { start: last.start, beganAt: last.beganAt, ticks: [...ticks.values()] };
   }
 
   const begin = () => note("start", crypto.randomUUID());
+
   function end() {
     const call = current();
     if (call) note("end", call.start);
   }
-  // Without `person` it is somebody who is on no list, by `name`.
+
+  /** @type {RollCall["tick"]} */
   function tick(person, name) {
     const call = current();
-    if (call) note("tick", crypto.randomUUID(), { start: call.start, person: person ?? crypto.randomUUID(), name, by: list.reader });
+    if (call) note("tick", crypto.randomUUID(), { start: call.start, person: person ?? crypto.randomUUID(), name, by: list?.reader });
   }
-  // Only the ticks that are seen here: one that waits on another telephone stands.
+
+  /** @type {RollCall["untick"]} */
   function untick(isMeant) {
     const call = current();
-    for (const { id, person, name } of call?.ticks.filter(isMeant) ?? []) note("tick", id, { start: call.start, person, name, isWithdrawn: true });
+    if (!call) return;
+    for (const { id, person, name } of call.ticks.filter(isMeant)) note("tick", id, { start: call.start, person, name, isWithdrawn: true });
   }
 
-  // MARK: The list
+  // MARK: The kept list and page
 
+  /** @type {RollCall["load"]} */
   async function load(school) {
+    /** @type {List | undefined} */
     const kept = await found(listAddress).then((answer) => answer?.json()).catch(ignore);
-    if (kept && kept.school === (school ?? kept.school) && kept.now >= (list?.now ?? 0)) list = kept;
+    if (kept?.school === school && kept.now >= (list?.now ?? 0)) list = kept;
   }
 
   async function erase() {
     list = undefined;
     await window.caches?.delete(store).catch(ignore);
   }
+
   // A sign-in that has run out takes the list with it, but not in the middle of a roll call.
   const eraseUnlessRunning = () => (current() ? undefined : erase());
-  addEventListener("submit", ({ target }) => { if (target.matches("[action='/identity/sign-out']")) erase(); });
 
-  // The page with its files. The page comes last, so that one that is kept has all it needs; files of an earlier version go after it.
+  /**
+   * Keeps the page with its files. The page comes last, so that one that is kept has all it needs; files of an earlier version go after it.
+   * @param {string} school
+   */
   async function keepPage(school) {
-    const cache = await opened(), answer = await fetch(`${pageAddress}?school=${school}`, { headers: { accept: "text/html" }, redirect: "manual" });
+    const cache = await opened();
+    const answer = await fetch(`${pageAddress}?school=${school}`, { headers: { accept: "text/html" }, redirect: "manual" });
     if (!cache || !answer.ok) return;
     const text = await answer.text();
-    const files = [...new Set([...text.matchAll(/(?:src|href)="(\/access\/assets\/[^"]+\.[0-9a-f]{12}\.\w+)"/g)].map(([, address]) => address))];
+    const named = text.matchAll(/(?:src|href)="(\/access\/assets\/[^"]+\.[0-9a-f]{12}\.\w+)"/g);
+    const files = new Set([...named].map(([, address]) => address));
     for (const address of files) if (!(await cache.match(address, { ignoreVary: true }))) await cache.add(address);
     const headers = new Headers(answer.headers);
     for (const name of ["content-encoding", "content-length"]) headers.delete(name);
     headers.set("zvonok-school", school);
-    headers.set("zvonok-kept", Date.now());
+    headers.set("zvonok-kept", String(Date.now()));
     await cache.put(pageAddress, new Response(text, { headers }));
-    for (const { url } of await cache.keys()) if (![...files, pageAddress, listAddress].includes(new URL(url).pathname)) await cache.delete(url, { ignoreVary: true });
-  }
-
-  // MARK: The server
-
-  async function ask(address, body) {
-    const stop = new AbortController(), timer = setTimeout(() => stop.abort(), patience);
-    try {
-      const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
-      const answer = await fetch(address, { method: body ? "POST" : "GET", headers, body: body && JSON.stringify(body()), signal: stop.signal });
-      return { status: answer.status, value: answer.ok ? await answer.json() : undefined };
-    } catch {
-      return { status: 0 };
-    } finally {
-      clearTimeout(timer);
+    for (const { url } of await cache.keys()) {
+      if (![...files, pageAddress, listAddress].includes(new URL(url).pathname)) await cache.delete(url, { ignoreVary: true });
     }
   }
 
-  // Sends what waits and takes the list as it is now. A mark that changed meanwhile stays for the next time.
-  async function exchange(school) {
-    const waiting = entries().filter(({ mark }) => mark.school === school);
-    const sent = [...waiting.filter(({ mark }) => mark.kind !== "tick"), ...waiting.filter(({ mark }) => mark.kind === "tick").slice(0, most)];
-    const of = (kind) => sent.map(({ mark }) => mark).filter((mark) => mark.kind === kind);
-    const press = ({ id, heardAt, at, clock }) => ({ start: id, moment: { heardAt, at, age: Date.now() - clock } });
-    const body = () => ({
-      starts: of("start").map(press), ends: of("end").map(press),
-      ticks: of("tick").map(({ id, start, person, name, isWithdrawn = false, by }) => ({ id, start, person, name, isWithdrawn, by })),
-    });
-    const once = () => (sent.length ? ask(`${marksAddress}?school=${school}`, body) : ask(`${listAddress}?school=${school}`));
-    let answer = await once();
-    if (answer.status === 401) {
-      const isRenewed = await Promise.race([renew(), new Promise((done) => setTimeout(done, patience))]);
-      if (isRenewed) answer = await once();
-    }
-    if (!answer.value) {
-      trouble = answer.status === 404 ? "refused" : answer.status === 401 && isSignedOut ? "signed-out" : "away";
-      if (trouble === "signed-out") await eraseUnlessRunning();
-      if (trouble !== "refused") return;
-      // Whoever does not work at this school keeps no list of it.
-      remembered(store, "");
-      return erase();
-    }
-    trouble = "";
-    list = { ...answer.value, offset: answer.value.now - Date.now() };
-    // Nothing is put back after a sign-out in another tab.
-    const isKeeping = await window.caches?.has(store).catch(ignore), copy = new Response(JSON.stringify(list));
-    if (isKeeping) await opened().then((cache) => cache.put(listAddress, copy)).catch(ignore);
-    const still = new Map(entries().map(({ key, text }) => [key, text]));
-    for (const { key, text } of sent) if (still.get(key) === text) drop(key);
-  }
-
-  // One exchange at a time, also among tabs: an older answer never replaces a newer one.
-  let turn = Promise.resolve();
-  const sync = (school) => (turn = turn.then(() => (navigator.locks ? navigator.locks.request(store, () => exchange(school)) : exchange(school))).catch(ignore));
-
-  // Makes this device one that keeps the roll call; gives whether the page will open without a network.
+  /** @type {RollCall["keep"]} */
   async function keep(school, words) {
     remembered(store, JSON.stringify({ school, ...words }));
     if (!navigator.serviceWorker) return false;
@@ -171,33 +209,139 @@ const rollCall = (() => {
     return Boolean(hasAll && (await navigator.serviceWorker.getRegistration("/"))?.active);
   }
 
-  // On the other pages of the cabinet. After a sign-in the list comes back by itself, for whoever may have it.
+  // MARK: The server
+
+  /**
+   * @param {string} address
+   * @param {object} [body]
+   * @returns {Promise<{ status: number, value?: List }>}
+   */
+  async function ask(address, body) {
+    const stop = new AbortController();
+    const timer = setTimeout(() => stop.abort(), patience);
+    try {
+      const headers = { accept: "application/json", ...(body && { "content-type": "application/json" }) };
+      const answer = await fetch(address, { method: body ? "POST" : "GET", headers, body: JSON.stringify(body), signal: stop.signal });
+      return { status: answer.status, value: answer.ok ? await answer.json() : undefined };
+    } catch {
+      return { status: 0 };
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /** @param {Entry[]} sent */
+  function bodyOf(sent) {
+    const all = sent.map(({ mark }) => mark);
+    /** @param {Stamp} stamp */
+    const press = ({ id, heardAt, at, clock }) => ({ start: id, moment: { heardAt, at, age: Date.now() - clock } });
+    return {
+      starts: all.filter((mark) => mark.kind === "start").map(press),
+      ends: all.filter((mark) => mark.kind === "end").map(press),
+      ticks: all.filter((mark) => mark.kind === "tick")
+        .map(({ id, start, person, name, isWithdrawn = false, by }) => ({ id, start, person, name, isWithdrawn, by })),
+    };
+  }
+
+  /** @param {number} status */
+  async function noteFailure(status) {
+    trouble = status === 404 ? "refused" : status === 401 && isSignedOut ? "signed-out" : "away";
+    if (trouble === "signed-out") await eraseUnlessRunning();
+    if (trouble !== "refused") return;
+    // Whoever does not work at this school keeps no list of it.
+    remembered(store, "");
+    await erase();
+  }
+
+  /** @type {RollCall["sync"]} */
+  async function exchange(school) {
+    const waiting = entries().filter(({ mark }) => mark.school === school);
+    const ticks = waiting.filter(({ mark }) => mark.kind === "tick").slice(0, mostTicksAtOnce);
+    const sent = [...waiting.filter(({ mark }) => mark.kind !== "tick"), ...ticks];
+    const once = () => (sent.length ? ask(`${marksAddress}?school=${school}`, bodyOf(sent)) : ask(`${listAddress}?school=${school}`));
+    let answer = await once();
+    if (answer.status === 401) {
+      const isRenewed = await Promise.race([renew(), new Promise((done) => setTimeout(done, patience))]);
+      if (isRenewed) answer = await once();
+    }
+    if (!answer.value) return noteFailure(answer.status);
+    trouble = "";
+    list = { ...answer.value, offset: answer.value.now - Date.now() };
+    // Nothing is put back after a sign-out in another tab.
+    const isKeeping = await window.caches?.has(store).catch(ignore);
+    const copy = new Response(JSON.stringify(list));
+    if (isKeeping) await opened().then((cache) => cache.put(listAddress, copy)).catch(ignore);
+    // A mark that has changed meanwhile stays for the next time.
+    const still = new Map(entries().map(({ key, text }) => [key, text]));
+    for (const { key, text } of sent) if (still.get(key) === text) drop(key);
+  }
+
+  // There is one exchange at a time, also among tabs: an older answer never replaces a newer one.
+  let turn = Promise.resolve();
+
+  /** @type {RollCall["sync"]} */
+  function sync(school) {
+    turn = turn.then(() => (navigator.locks ? navigator.locks.request(store, () => exchange(school)) : exchange(school))).catch(ignore);
+    return turn;
+  }
+
+  // MARK: The other pages of the cabinet
+
+  /** @param {string} school */
+  async function refresh(school) {
+    await opened().catch(ignore);
+    await sync(school);
+    const keptAt = Number((await found(pageAddress))?.headers.get("zvonok-kept") ?? 0);
+    if (!trouble && Math.abs(Date.now() - keptAt) > 3600000) await keepPage(school).catch(ignore);
+  }
+
+  // After a sign-in the list comes back by itself, for whoever may have it.
   async function follow() {
+    /** @type {{ school?: string, title: string, running: string }} */
     const { school, title, running } = JSON.parse(remembered(store) || "{}");
     if (!school) return;
     await load(school);
     if (!renewalAddress) return location.pathname === "/identity/sign-in" && eraseUnlessRunning();
-    if (Math.abs(now() - (list?.now ?? 0)) > 120000 || current() || marks().length) {
-      await opened().catch(ignore);
-      await sync(school);
-      const keptAt = (await found(pageAddress))?.headers.get("zvonok-kept") ?? 0;
-      if (!trouble && Math.abs(Date.now() - keptAt) > 3600000) await keepPage(school).catch(ignore);
-    }
-    const call = current(), zone = document.body.dataset.zone || undefined;
-    const time = call && new Date(call.beganAt).toLocaleTimeString(document.documentElement.lang, { hour: "numeric", minute: "2-digit", timeZone: zone });
+    if (Math.abs(now() - (list?.now ?? 0)) > 120000 || current() || marks().length) await refresh(school);
+    const call = current();
+    /** @type {Intl.DateTimeFormatOptions} */
+    const format = { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined };
+    const since = call ? running.replace("%@", new Date(call.beganAt).toLocaleTimeString(document.documentElement.lang, format)) : "";
     // The guard's page says by itself that one is running, while it has a connection.
-    if (trouble === "away" && list) leadToRollCall(call ? running.replace("%@", time) : title);
-    else leadToRollCall(call && !document.getElementById("to-roll-call") ? running.replace("%@", time) : "");
-  }
-  if (!document.getElementById("roll-call")) {
-    const look = () => { if (!document.hidden) follow().catch(ignore); };
-    look();
-    setInterval(look, 60000);
-    for (const event of ["online", "visibilitychange"]) addEventListener(event, look);
+    if (trouble === "away" && list) leadToRollCall(since || title);
+    else leadToRollCall(document.getElementById("to-roll-call") ? "" : since);
   }
 
-  return {
-    get list() { return list; }, get trouble() { return trouble; },
-    now, marks, current, begin, end, tick, untick, load, sync, keep, open: () => opened().catch(ignore),
+  function followIfSeen() {
+    if (!document.hidden) follow().catch(ignore);
+  }
+
+  addEventListener("submit", ({ target }) => {
+    if (target instanceof Element && target.matches("[action='/identity/sign-out']")) erase();
+  });
+  if (!document.getElementById("roll-call")) {
+    followIfSeen();
+    setInterval(followIfSeen, 60000);
+    for (const event of ["online", "visibilitychange"]) addEventListener(event, followIfSeen);
+  }
+
+  window.rollCall = {
+    get list() {
+      return list;
+    },
+    get trouble() {
+      return trouble;
+    },
+    now,
+    marks,
+    current,
+    begin,
+    end,
+    tick,
+    untick,
+    load,
+    sync,
+    keep,
+    open: () => opened().catch(ignore),
   };
-})();
+}

@@ -1,4 +1,4 @@
-// What app.js, which stands outside the checks, declares for the other scripts of a page.
+// The globals that a page's scripts share. All but the last are declared by app.js, which stands outside the checks.
 
 /** The address at which the token is renewed. A page on which nobody is signed in has none. */
 declare const renewalAddress: string | undefined;
@@ -25,3 +25,11 @@ declare function lost(what: unknown, isLost: boolean): void;
 declare function leadToRollCall(text: string): void;
 /** Makes the content of `place` equal to that of `wanted`, and touches nothing that is equal. */
 declare function patch(place: Element, wanted: Node): void;
+/** Asks for the content of a `data-fragment` again. */
+declare function fill(place: Element): void;
+/** Returns whether leaving the page would lose something typed. */
+declare function wouldLose(): boolean;
+
+/** What roll-call-keeping.js gives to the page of the roll call. */
+// deno-lint-ignore no-var -- Only `var` declares a property of `window`.
+declare var rollCall: import("../../../Shared/Web/Assets/roll-call-keeping.js").RollCall;

@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The roll call page that a phone caches. It has only texts: `roll-call.js` fills it from the cached `RollCallList`.
+/// The roll call page that a phone caches. It has only texts: `roll-call/page.js` fills it from the cached `RollCallList`.
 struct RollCallPage: Page {
     static let template = "roll-call/phone"
     let title: String

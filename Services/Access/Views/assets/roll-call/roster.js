@@ -1,0 +1,61 @@
+// The rule of a roll call: who is ticked, and for whom it waits.
+
+/** @import { Call, List, Listed } from "../../../../../Shared/Web/Assets/roll-call-keeping.js" */
+
+/**
+ * @typedef {object} Person
+ * @property {string} id Somebody whose name was typed has the ID of his tick.
+ * @property {string} name
+ * @property {string} group
+ * @property {string} note
+ * @property {boolean} isOut Whether he is ticked.
+ * @property {boolean} [isExpected] Whether the roll call waits for him.
+ * @property {boolean} [isWithheld] Whether the list does not say where he is.
+ * @property {boolean} [isTyped]
+ */
+/** @typedef {{ id: string, name: string, people: Person[] }} Group */
+/** @typedef {{ typed: string, notIn: string, left: (at: number) => string }} Labels */
+
+// A list that is older than this at the alarm does not know who has come.
+const freshness = 30 * 60000;
+
+/**
+ * Returns the groups, and whether the gates know who is inside.
+ * A list from before the alarm withholds where most people are: the roll call waits for all of those.
+ * @param {List} list
+ * @param {Call} call
+ * @param {Labels} labels
+ */
+export function rosterOf(list, call, labels) {
+  const out = new Set(call.ticks.map((tick) => tick.person));
+  /** @param {Listed} one */
+  const wasInside = (one) => one.isInside || (one.leftAt ?? -Infinity) >= call.beganAt - list.lead;
+  // One who comes in after a start with nobody inside says nothing of the others.
+  const isSure = !list.call?.expectsEverybody && call.beganAt - list.now < freshness &&
+    list.groups.some((group) => group.id !== "visitors" && group.people.some(wasInside));
+
+  /** @param {Listed} one */
+  function noteOn(one) {
+    if (one.isInside || one.isWithheld) return "";
+    if (one.leftAt && wasInside(one)) return labels.left(one.leftAt);
+    return isSure ? labels.notIn : "";
+  }
+
+  /** @type {Group[]} */
+  const groups = list.groups.map((group) => ({
+    ...group,
+    people: group.people.map((one) => ({
+      ...one,
+      group: group.name,
+      isOut: out.has(one.id),
+      isExpected: wasInside(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
+      note: noteOn(one),
+    })),
+  }));
+  const typed = call.ticks.flatMap(({ id, name }) => name ? [{ id, name, group: labels.typed, isOut: true, isTyped: true, note: "" }] : []);
+  if (typed.length) groups.push({ id: "typed", name: labels.typed, people: typed });
+  return { groups, isSure };
+}
+
+/** @param {Person[]} people */
+export const missingOf = (people) => people.filter((one) => one.isExpected && !one.isOut);
