@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// The routes of a lesson's keypad.
-/// A browser is led back to the page; `keypad.js` and other programs get the lesson as it is now.
+/// A browser is led back to the page; `keypad/queue.js` and other programs get the lesson as it is now.
 package struct KeypadForm {
     let database: Database
     let outbox: Outbox

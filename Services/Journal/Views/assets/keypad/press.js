@@ -1,0 +1,59 @@
+// Makes the press that is kept and sent out of a key and the lesson's form.
+
+/**
+ * @typedef {object} Press
+ * @property {string} token By this the school knows a press that comes twice.
+ * @property {string} body The form that is posted.
+ * @property {string} same It is equal for two presses that mean the same.
+ * @property {string[]} pupils The pupils beside whom the sign stands while the press waits.
+ * @property {string} sign
+ * @property {boolean} isFinal Whether the press cannot be undone.
+ * @property {boolean} [mayHaveArrived]
+ */
+
+/** @type {Record<string, string | undefined>} */
+const signs = { absent: "н", erase: "×", undo: "↶", comment: "…" };
+
+/** @param {string} key */
+export const needsPupil = (key) => !["absent", "present", "undo"].includes(key);
+
+/**
+ * Returns whether a field of the form is sent with a key.
+ * @param {string} name
+ * @param {string} key
+ * @param {string} pupil
+ */
+function isSent(name, key, pupil) {
+  if (name.startsWith("was-")) return needsPupil(key) && name.endsWith(pupil);
+  return { comment: key === "comment", away: key === "absent", pupil: needsPupil(key), press: false }[name] ?? true;
+}
+
+/**
+ * Returns the presses that wait once a key has been pressed.
+ * @param {Press[]} waiting
+ * @param {string} key
+ * @param {FormData} form
+ * @param {string} token
+ * @returns {Press[]}
+ */
+export function afterKey(waiting, key, form, token) {
+  const newest = waiting.slice(-1).pop();
+  // What has never left the telephone leaves no trace in the gradebook.
+  if (key === "undo" && newest && !newest.mayHaveArrived) return waiting.slice(0, -1);
+  const body = new URLSearchParams({ key, press: token });
+  const pupil = String(form.get("pupil"));
+  for (const [name, value] of form) {
+    if (isSent(name, key, pupil)) body.append(name, name === "undone" && newest ? newest.token : String(value));
+  }
+  const same = [key, body.get("pupil"), body.get("work"), body.get("comment")].join();
+  // The same press again comes from a finger that bounced.
+  if (newest?.same === same) return waiting;
+  const pupils = key === "undo" ? newest?.pupils ?? [] : body.getAll(key === "absent" ? "away" : "pupil");
+  return [...waiting, { token, body: String(body), same, pupils, sign: signs[key] ?? key, isFinal: ["undo", "present"].includes(key) }];
+}
+
+/**
+ * Returns a press that says it is meant for a lesson that has not begun.
+ * @param {Press} press
+ */
+export const confirmedAhead = (press) => ({ ...press, body: press.body.replace(/(^|&)ahead=(?=&|$)/, "$1ahead=1") });

@@ -1,0 +1,165 @@
+// Each press of a lesson is kept on this device, then sent in its turn until the school has answered.
+
+/** @import { Press } from "./press.js" */
+
+/** @typedef {{ name: string, value: string }} Field */
+/** @typedef {{ text: string, meaning?: string, isBad: boolean, isWord: boolean, hasComment: boolean }} Sign */
+/** @typedef {{ id: string, standing: string, comment?: string, isAway: boolean, signs: Sign[], seen: Field[] }} Pupil */
+/** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[] }} Question */
+/**
+ * @typedef {object} Lesson The lesson as the school has it now, with what other teachers have written.
+ * @property {string} title
+ * @property {Pupil[]} pupils
+ * @property {{ text: string, names?: string, key?: string, button?: string }} strip
+ * @property {{ text: string, token?: string }} [last]
+ * @property {boolean} offersRoll
+ * @property {Question} [question]
+ */
+/** @typedef {{ title?: string, pupils?: undefined, question?: undefined }} Problem */
+/** @typedef {{ status: number, page?: Lesson | Problem }} Answer The status is 0 if no answer came. */
+/**
+ * @typedef {object} Stop Why the first press is still here.
+ * @property {Press} [press] The press, if the school has refused it. It then waits for the teacher.
+ * @property {Question} [question]
+ * @property {string} [problem]
+ * @property {boolean} [isSignedOut]
+ */
+
+const patience = 10000;
+const pause = 3000;
+
+/**
+ * Returns how the keys of a teacher's lessons begin in localStorage. The lesson's address follows.
+ * @param {string} teacher
+ */
+export const storagePrefix = (teacher) => `presses ${teacher} `;
+
+/**
+ * @param {string} address
+ * @param {Press} press
+ * @returns {Promise<Answer>}
+ */
+async function post(address, press) {
+  const stop = new AbortController();
+  const timer = setTimeout(() => stop.abort(), patience);
+  try {
+    const body = new URLSearchParams(press.body);
+    const answer = await fetch(address, { method: "POST", body, headers: { accept: "application/json" }, signal: stop.signal });
+    return { status: answer.status, page: await answer.json() };
+  } catch {
+    return { status: 0 };
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/**
+ * Returns why an answer stops the queue, or null if the press is recorded.
+ * @param {Press} press
+ * @param {Answer} answer
+ * @returns {Stop | null}
+ */
+function stopFor(press, { status, page }) {
+  if (status === 200 && page?.pupils) return null;
+  if (status >= 400 && status < 500 && ![401, 408, 429].includes(status)) return { press, question: page?.question, problem: page?.title };
+  return { isSignedOut: status === 401 && isSignedOut };
+}
+
+/** The presses of one lesson, the oldest first. */
+export class PressQueue {
+  /**
+   * @param {{ teacher: string, address: string, title: string }} lesson
+   * @param {() => void} onChange
+   * @param {(lesson: Lesson) => void} [onAnswer]
+   */
+  constructor({ teacher, address, title }, onChange, onAnswer) {
+    this.key = storagePrefix(teacher) + address;
+    this.address = address;
+    this.title = title;
+    this.onChange = onChange;
+    this.onAnswer = onAnswer;
+    /** @type {Press[]} */
+    this.presses = [];
+    /** @type {Stop | null} */
+    this.stopped = null;
+    /** Whether localStorage works. Without it the presses live as long as the page. */
+    this.isKept = true;
+    this.isSending = false;
+  }
+
+  /** Sends now, and whenever the network or the reader comes back. */
+  start() {
+    addEventListener("online", () => this.send());
+    document.addEventListener("visibilitychange", () => document.hidden || this.send());
+    this.send();
+  }
+
+  read() {
+    try {
+      if (this.isKept) this.presses = JSON.parse(localStorage.getItem(this.key) ?? "null")?.presses || [];
+    } catch {
+      this.isKept = false;
+    }
+    return this.presses;
+  }
+
+  /** @param {(presses: Press[]) => Press[]} change */
+  edit(change) {
+    this.presses = change(this.read());
+    try {
+      if (this.presses.length) localStorage.setItem(this.key, JSON.stringify({ title: this.title, presses: this.presses }));
+      else localStorage.removeItem(this.key);
+    } catch {
+      this.isKept = false;
+    }
+  }
+
+  /** @param {Press} press */
+  drop(press) {
+    this.edit((all) => all.filter((one) => one.token !== press.token));
+  }
+
+  /**
+   * @param {Press} press
+   * @param {Partial<Press>} changes
+   */
+  amend(press, changes) {
+    this.edit((all) => all.map((one) => (one.token === press.token ? { ...one, ...changes } : one)));
+  }
+
+  /** Goes on after the teacher has amended or dropped a refused press. */
+  resume() {
+    this.stopped = null;
+    return this.send();
+  }
+
+  async send() {
+    if (this.isSending || this.stopped?.press) return;
+    this.isSending = true;
+    clearTimeout(this.retry);
+    for (let [press] = this.read(); press; [press] = this.read()) {
+      const answer = navigator.onLine ? await this.deliver(press) : { status: 0 };
+      this.stopped = stopFor(press, answer);
+      if (!this.stopped) this.drop(press);
+      else if (!this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
+      if (answer.page?.pupils) this.onAnswer?.(answer.page);
+      if (this.stopped) break;
+      this.onChange();
+    }
+    if (!this.read().length) this.stopped = null;
+    this.isSending = false;
+    this.onChange();
+  }
+
+  /**
+   * Posts a press, and once more if the token had run out and could be renewed.
+   * @private
+   * @param {Press} press
+   */
+  async deliver(press) {
+    this.amend(press, { mayHaveArrived: true });
+    const answer = await post(this.address, press);
+    const isRenewed = answer.status === 401 && await Promise.race([renew(0), new Promise((done) => setTimeout(done, patience))]);
+    return isRenewed ? post(this.address, press) : answer;
+  }
+}

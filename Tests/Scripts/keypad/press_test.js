@@ -1,0 +1,44 @@
+import assert from "node:assert/strict";
+import { afterKey, confirmedAhead } from "../../../Services/Journal/Views/assets/keypad/press.js";
+
+const form = new FormData();
+const fields = "press=page&undone=recorded&ahead=&pupil=anna&was-anna=4&was-boris=3&away=boris&away=vera&work=oral&comment=good";
+for (const [name, value] of new URLSearchParams(fields)) form.append(name, value);
+const [five] = afterKey([], "5", form, "first");
+
+Deno.test("a mark carries its own token, and what the teacher saw of that pupil alone", () => {
+  assert.deepEqual(five, {
+    token: "first",
+    body: "key=5&press=first&undone=recorded&ahead=&pupil=anna&was-anna=4&work=oral",
+    same: "5,anna,oral,",
+    pupils: ["anna"],
+    sign: "5",
+    isFinal: false,
+  });
+});
+
+Deno.test("a comment is sent with its own key", () => {
+  assert.match(afterKey([], "comment", form, "first")[0].body, /&comment=good$/);
+});
+
+Deno.test("a key for the class ignores the chosen pupil", () => {
+  const [absent, present] = afterKey(afterKey([], "absent", form, "first"), "present", form, "second");
+  assert.deepEqual([absent.pupils, absent.sign, present.pupils, present.isFinal], [["boris", "vera"], "н", [], true]);
+  assert.doesNotMatch(absent.body + present.body, /anna/);
+});
+
+Deno.test("a finger that bounces makes one press", () => {
+  assert.deepEqual(afterKey([five], "5", form, "second"), [five]);
+  assert.equal(afterKey([five], "4", form, "second").length, 2);
+});
+
+Deno.test("undoing drops a press that never left, and names one that may have arrived", () => {
+  assert.deepEqual(afterKey([five], "undo", form, "second"), []);
+  const [, undo] = afterKey([{ ...five, mayHaveArrived: true }], "undo", form, "second");
+  assert.deepEqual([new URLSearchParams(undo.body).get("undone"), undo.pupils, undo.isFinal], ["first", ["anna"], true]);
+  assert.match(afterKey([], "undo", form, "second")[0].body, /&undone=recorded&/);
+});
+
+Deno.test("confirming a lesson that has not begun twice is the same as once", () => {
+  assert.equal(confirmedAhead(confirmedAhead(five)).body, five.body.replace("ahead=", "ahead=1"));
+});

@@ -1,0 +1,78 @@
+import assert from "node:assert/strict";
+import { PressQueue } from "../../../Services/Journal/Views/assets/keypad/queue.js";
+
+const key = "presses teacher /lesson";
+
+/**
+ * Returns a queue for which an earlier page has stored the presses a and b.
+ * @param {number[]} statuses What the school answers, in turn.
+ */
+function lesson(statuses, { onLine = true, isFull = false } = {}) {
+  const presses = ["a", "b"].map((token) => ({ token, body: token, same: token, pupils: [], sign: "5", isFinal: false }));
+  const stored = new Map([[key, JSON.stringify({ title: "7Б", presses })]]);
+  /** @type {string[]} */
+  const posted = [];
+  const globals = {
+    navigator: { onLine },
+    isSignedOut: false,
+    renew: () => Promise.resolve(true),
+    setTimeout: () => 0,
+    localStorage: {
+      getItem: stored.get.bind(stored),
+      setItem: isFull ? () => assert.fail("The storage is full.") : stored.set.bind(stored),
+      removeItem: stored.delete.bind(stored),
+    },
+    /** @type {(address: string, options: { body: URLSearchParams }) => Response} */
+    fetch(_, { body }) {
+      posted.push(...body.keys());
+      const status = statuses.shift();
+      return Response.json(status === 200 ? { pupils: [] } : { title: "No" }, { status });
+    },
+  };
+  for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+  return { queue: new PressQueue({ teacher: "teacher", address: "/lesson", title: "7Б" }, () => {}), posted, stored };
+}
+
+Deno.test("stored presses are sent once, in their order", async () => {
+  const { queue, posted, stored } = lesson([200, 200]);
+  await Promise.all([queue.send(), queue.send()]);
+  assert.deepEqual([posted, stored.size, queue.stopped], [["a", "b"], 0, null]);
+});
+
+Deno.test("without a network no press may have arrived", async () => {
+  const { queue, posted } = lesson([], { onLine: false });
+  await queue.send();
+  assert.deepEqual([posted, queue.read().map((press) => press.mayHaveArrived)], [[], [undefined, undefined]]);
+});
+
+Deno.test("a passing failure keeps the press for the next try", async () => {
+  for (const status of [408, 429, 503]) {
+    const { queue, posted } = lesson([status, 200, 200]);
+    await queue.send();
+    assert.deepEqual(queue.read().map((press) => press.mayHaveArrived), [true, undefined]);
+    await queue.send();
+    assert.deepEqual(posted, ["a", "a", "b"]);
+  }
+});
+
+Deno.test("a refused press holds up the others until the teacher decides", async () => {
+  const { queue, posted } = lesson([422, 200]);
+  await queue.send();
+  await queue.send();
+  assert.deepEqual([posted, queue.stopped?.problem], [["a"], "No"]);
+  queue.drop(queue.read()[0]);
+  await queue.resume();
+  assert.deepEqual([posted, queue.read()], [["a", "b"], []]);
+});
+
+Deno.test("a token that has run out is renewed", async () => {
+  const { queue, posted } = lesson([401, 200, 200]);
+  await queue.send();
+  assert.deepEqual(posted, ["a", "a", "b"]);
+});
+
+Deno.test("a full telephone sends from memory", async () => {
+  const { queue, posted } = lesson([200, 200], { isFull: true });
+  await queue.send();
+  assert.deepEqual([posted, queue.isKept], [["a", "b"], false]);
+});
