@@ -28,7 +28,7 @@ import Testing
             let text = String(buffer: worker.body)
             let named = text.matches(of: /"(\/notifier\/assets\/[^"]+)"/).map { String($0.output.1) }
             #expect(named.count >= 4 && !text.contains("[[asset"))
-            #expect(named.contains { $0.hasPrefix("/notifier/assets/push.") })
+            #expect(named.contains { $0.hasPrefix("/notifier/assets/worker-push.") })
             for address in named {
                 try await expectEqual(client.execute(uri: address, method: .get).status, .ok, "\(address)")
             }
