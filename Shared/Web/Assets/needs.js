@@ -1,34 +1,40 @@
 // <details data-needs>: puts the lines of all services into one list, and shows it only while one of them is open.
 "use strict";
-for (const list of document.querySelectorAll("[data-needs='']")) {
+for (const list of /** @type {NodeListOf<HTMLDetailsElement>} */ (document.querySelectorAll("[data-needs='']"))) {
   // A page with several schools runs this once for each.
   list.dataset.needs = "followed";
   const places = [...list.querySelectorAll("[data-fragment]")];
-  const count = list.querySelector("[data-count]");
+  /** @param {string} selector */
+  const part = (selector) => /** @type {HTMLElement} */ (list.querySelector(selector));
+  const count = part("[data-count]");
+  /**
+   * @param {string} selector
+   * @param {Element[]} lines
+   */
   const draw = (selector, lines) => {
     const wanted = document.createElement("ul");
     wanted.append(...lines.map((line) => line.cloneNode(true)));
-    patch(list.querySelector(selector), wanted);
+    patch(part(selector), wanted);
   };
   // On a phone, a school that is mostly set up keeps its first screen for the day's work.
   const wide = matchMedia("(min-width: 48rem)");
   const fold = () => {
-    const [open, done] = [".needs-open", ".needs-done"].map((part) => list.querySelector(part).children.length);
+    const [open, done] = [".needs-open", ".needs-done"].map((selector) => part(selector).children.length);
     list.open = wide.matches || open >= done;
   };
   wide.addEventListener("change", fold);
   const show = () => {
     // The list is drawn once all have answered, so that no line moves away under a finger.
     if (places.some((place) => place.hasAttribute("aria-busy") && !place.firstElementChild)) return;
-    const lines = places.flatMap((place) => [...place.querySelectorAll("[data-need]")]);
-    lines.sort((one, other) => one.dataset.place - other.dataset.place);
+    const lines = /** @type {HTMLElement[]} */ (places.flatMap((place) => [...place.querySelectorAll("[data-need]")]));
+    lines.sort((one, other) => Number(one.dataset.place) - Number(other.dataset.place));
     const done = lines.filter((line) => "done" in line.dataset);
     draw(".needs-open", lines.filter((line) => !done.includes(line)));
     draw(".needs-done", done);
     const figures = [done.length, lines.length];
-    const words = count.dataset.count.replace(/%@/g, () => figures.shift());
+    const words = (count.dataset.count ?? "").replace(/%@/g, () => String(figures.shift()));
     if (count.textContent !== words) count.textContent = words;
-    list.querySelector("[data-partly]").hidden = places.every((place) => place.firstElementChild);
+    part("[data-partly]").hidden = places.every((place) => place.firstElementChild);
     // Journal has no lines for an organisation of clubs, which needs none of the others either.
     const isOrganisation = Boolean(list.querySelector("[data-lessons] > ul:not([data-filled])"));
     if (list.hidden) fold();
@@ -41,10 +47,12 @@ for (const list of document.querySelectorAll("[data-needs='']")) {
   const ask = () => {
     if (!document.hidden) places.filter((place) => !place.hasAttribute("aria-busy")).forEach(fill);
   };
-  const askAfter = (seconds) => setTimeout(() => {
-    if (!list.hidden || places.some((place) => !place.firstElementChild)) ask();
-    askAfter(Math.min(seconds * 2, 30));
-  }, seconds * 1000);
+  /** @param {number} seconds */
+  const askAfter = (seconds) =>
+    setTimeout(() => {
+      if (!list.hidden || places.some((place) => !place.firstElementChild)) ask();
+      askAfter(Math.min(seconds * 2, 30));
+    }, seconds * 1000);
   askAfter(2);
   document.addEventListener("visibilitychange", ask);
 }

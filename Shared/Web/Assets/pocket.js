@@ -2,30 +2,51 @@
 // without a connection. worker.js does the keeping.
 "use strict";
 
+/** @typedef {{ at?: number, waits?: number, refused?: number, place?: string | null }} Report The worker's answer to a wish. */
+
 if (navigator.serviceWorker && window.caches) {
-  const workers = navigator.serviceWorker, pages = document.body.dataset.pocket.split(" ");
-  const place = document.querySelector("[data-remember]"), strip = document.getElementById("unsent");
-  const button = (value) => place?.querySelector(`button[value=${value}]`);
+  const workers = navigator.serviceWorker;
+  const pages = document.body.dataset.pocket?.split(" ");
+  /** @type {HTMLElement | null} */
+  const place = document.querySelector("[data-remember]");
+  const strip = /** @type {HTMLElement} */ (document.getElementById("unsent"));
+  /** @type {HTMLElement | null | undefined} */
+  const said = place?.querySelector("[role=status]");
+  /** @param {string} value */
+  const button = (value) => /** @type {HTMLButtonElement} */ (place?.querySelector(`button[value=${value}]`));
 
-  const ask = (worker, wish) => new Promise((done) => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => { port1.close(); show(data); done(data); };
-    worker.postMessage({ wish, pages, isCopy: Boolean(copied) }, [port2]);
-  });
+  /**
+   * @param {ServiceWorker} worker
+   * @param {string} wish
+   * @returns {Promise<Report>}
+   */
+  const ask = (worker, wish) =>
+    new Promise((done) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = ({ data }) => {
+        port1.close();
+        show(data);
+        done(data);
+      };
+      worker.postMessage({ wish, pages, isCopy: Boolean(copied) }, [port2]);
+    });
 
+  /** @param {Report} report */
   function show({ at, waits, refused, place: sentTo }) {
     const words = refused ? strip.dataset.refused : sentTo ? strip.dataset.sent : waits ? strip.dataset.waits : "";
     strip.hidden = !words;
-    strip.querySelector("p").textContent = words;
+    strip.querySelector("p")?.replaceChildren(words ?? "");
     say(words);
-    if (!place) return;
-    const said = place.querySelector("[role=status]");
+    if (!said) return;
     said.textContent = at ? `${said.dataset.kept} ${moment(new Date(at))}.` : "";
     button("keep").hidden = Boolean(at);
     button("forget").hidden = !at;
   }
 
-  // Each page sends what waits, and has the copy renewed when it has grown old.
+  /**
+   * Each page sends what waits, and has the copy renewed when it has grown old.
+   * @returns {Promise<Report>}
+   */
   const look = async () => {
     const known = await workers.getRegistration("/");
     return known?.active ? ask(known.active, "look") : {};
@@ -35,7 +56,8 @@ if (navigator.serviceWorker && window.caches) {
   // A copy makes way for the page itself as soon as there is a connection, unless somebody is filling in a form.
   const makeWay = async () => {
     const { place: sentTo } = await look();
-    if (!copied || wouldLose() || document.activeElement?.form) return;
+    const focused = document.activeElement;
+    if (!copied || wouldLose() || (focused && "form" in focused && focused.form)) return;
     if (sentTo) location.replace(sentTo);
     else location.reload();
   };
@@ -50,13 +72,16 @@ if (navigator.serviceWorker && window.caches) {
     const day = new Date();
     if (!day.getDay()) day.setDate(day.getDate() + 1);
     const next = day.toLocaleDateString("sv");
-    for (const field of document.querySelectorAll("form[data-later] input[type=date]")) {
+    /** @type {NodeListOf<HTMLInputElement>} */
+    const dates = document.querySelectorAll("form[data-later] input[type=date]");
+    for (const field of dates) {
       if (field.value && field.value < next) field.value = next;
     }
   }
 
-  if (place) {
+  if (place && said) {
     place.hidden = false;
+    /** @type {(Event & { prompt?: () => Promise<unknown> }) | undefined} */
     let installing;
     addEventListener("beforeinstallprompt", (event) => {
       event.preventDefault();
@@ -64,18 +89,20 @@ if (navigator.serviceWorker && window.caches) {
       button("install").hidden = false;
     });
     place.addEventListener("click", async ({ target }) => {
-      if (!target.matches("button")) return;
+      if (!(target instanceof HTMLButtonElement)) return;
       if (target.value === "install") {
         target.hidden = true;
-        return installing.prompt();
+        return installing?.prompt?.();
       }
       target.disabled = true;
       try {
         if (target.value === "keep") await workers.register("/notifier/assets/worker.js", { scope: "/" });
-        const { at } = await ask((await workers.ready).active, target.value);
+        const { active } = await workers.ready;
+        if (!active) throw new Error("no worker is active");
+        const { at } = await ask(active, target.value);
         if (target.value === "keep" && !at) throw new Error("nothing was kept");
       } catch {
-        place.querySelector("[role=status]").textContent = place.querySelector("[role=status]").dataset.failed;
+        said.textContent = said.dataset.failed ?? "";
       }
       target.disabled = false;
     });

@@ -2,33 +2,43 @@
 // passwords, so the typed ones are put into its fields here; they never stand in a page's text.
 "use strict";
 
-document.addEventListener("input", ({ target: { form } }) => {
+/** @param {HTMLFormElement} form */
+const passwordsOf = (form) => /** @type {HTMLInputElement[]} */ (["password", "repeated"].map((name) => form.elements.namedItem(name)));
+
+document.addEventListener("input", ({ target }) => {
+  const { form } = /** @type {HTMLInputElement} */ (target);
   if (!form?.matches("[data-registration]")) return;
-  const { password, repeated } = form.elements;
-  repeated.setCustomValidity(repeated.value === password.value ? "" : form.dataset.differ);
+  const [password, repeated] = passwordsOf(form);
+  repeated.setCustomValidity(repeated.value === password.value ? "" : form.dataset.differ ?? "");
 });
 
+/**
+ * @param {HTMLFormElement} form
+ * @param {string} text
+ */
 function showRefusal(form, text) {
   const answer = new DOMParser().parseFromString(text, "text/html");
+  /** @type {HTMLFormElement | null} */
   const again = answer.querySelector("[data-registration]");
-  if (!again) return form.closest("main").replaceWith(answer.querySelector("main"));
-  const typed = ["password", "repeated"].map((name) => [name, form.elements[name].value]);
+  if (!again) return form.closest("main")?.replaceWith(answer.querySelector("main") ?? "");
+  const typed = passwordsOf(form).map((field) => field.value);
   again.querySelector("[data-retype]")?.remove();
   form.replaceWith(again);
-  for (const [name, value] of typed) again.elements[name].value = value;
+  for (const [place, field] of passwordsOf(again).entries()) field.value = typed[place];
+  /** @type {HTMLElement | null} */
   const wrong = again.querySelector("[aria-invalid=true]");
   wrong?.focus({ preventScroll: true });
   (wrong ?? again.querySelector("[role=alert]"))?.scrollIntoView({ block: "center" });
 }
 
 document.addEventListener("submit", async (event) => {
-  const form = event.target;
+  const form = /** @type {HTMLFormElement} */ (event.target);
   if (!form.matches("[data-registration]")) return;
   event.preventDefault();
-  const button = form.querySelector("button");
+  const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
   button.disabled = true;
   try {
-    const body = new URLSearchParams(new FormData(form));
+    const body = new URLSearchParams([...new FormData(form)].map(([name, value]) => [name, String(value)]));
     const answer = await fetch(form.action, { method: "POST", body, headers: { accept: "text/html" } });
     if (answer.redirected) return location.assign(answer.url);
     const text = await answer.text();

@@ -1,11 +1,23 @@
 // «Подписка»: <form data-push="KEY"> lets this browser be told. The browser is asked, and what its push service gives goes into the form.
 "use strict";
 
-for (const form of document.querySelectorAll("form[data-push]")) {
-  const button = form.querySelector("button"), said = form.querySelector("[role=status]");
-  const explain = (name) => { said.textContent = form.dataset[name]; };
+for (const form of /** @type {NodeListOf<HTMLFormElement>} */ (document.querySelectorAll("form[data-push]"))) {
+  const button = /** @type {HTMLButtonElement} */ (form.querySelector("button"));
+  const said = /** @type {HTMLElement} */ (form.querySelector("[role=status]"));
+  /** @param {string} name */
+  const field = (name) => /** @type {HTMLInputElement} */ (form.elements.namedItem(name));
+  /** @param {string} name */
+  const explain = (name) => {
+    said.textContent = form.dataset[name] ?? "";
+  };
+  /** @param {string} text */
   const bytes = (text) => Uint8Array.from(atob(text.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
-  const text = (buffer) => btoa(String.fromCharCode(...new Uint8Array(buffer))).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  /** @param {ArrayBuffer | null} buffer */
+  function text(buffer) {
+    const base64 = buffer ? btoa(String.fromCharCode(...new Uint8Array(buffer))) : "";
+    return base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  }
+  /** @param {string} address */
   const markOf = async (address) => text((await crypto.subtle.digest("SHA-256", new TextEncoder().encode(address))).slice(0, 12));
   const known = async () => (await navigator.serviceWorker.getRegistration("/"))?.pushManager.getSubscription();
 
@@ -15,10 +27,10 @@ for (const form of document.querySelectorAll("form[data-push]")) {
     const manager = (await navigator.serviceWorker.ready).pushManager;
     // One that was made for another school, or before this one began anew, would take nothing from it.
     await (await manager.getSubscription())?.unsubscribe();
-    const given = await manager.subscribe({ userVisibleOnly: true, applicationServerKey: bytes(form.dataset.push) });
-    form.elements.address.value = given.endpoint;
-    form.elements.key.value = text(given.getKey("p256dh"));
-    form.elements.secret.value = text(given.getKey("auth"));
+    const given = await manager.subscribe({ userVisibleOnly: true, applicationServerKey: bytes(form.dataset.push ?? "") });
+    field("address").value = given.endpoint;
+    field("key").value = text(given.getKey("p256dh"));
+    field("secret").value = text(given.getKey("auth"));
     form.submit();
   }
 
@@ -26,7 +38,7 @@ for (const form of document.querySelectorAll("form[data-push]")) {
   if (!("serviceWorker" in navigator && "PushManager" in window && "Notification" in window)) {
     button.hidden = true;
     // An iPhone lets only what stands on its home screen ask.
-    explain(navigator.standalone === false ? "install" : "unable");
+    explain("standalone" in navigator && navigator.standalone === false ? "install" : "unable");
     continue;
   }
   form.addEventListener("submit", async (event) => {
@@ -42,10 +54,11 @@ for (const form of document.querySelectorAll("form[data-push]")) {
     const row = own && document.querySelector(`[data-device="${await markOf(own.endpoint)}"]`);
     if (!row) return;
     form.hidden = true;
-    row.querySelector(".tag").hidden = false;
-    row.querySelector("form").addEventListener("submit", (event) => {
+    row.querySelector(".tag")?.removeAttribute("hidden");
+    const switchOff = row.querySelector("form");
+    switchOff?.addEventListener("submit", (event) => {
       event.preventDefault();
-      own.unsubscribe().catch(() => {}).then(() => event.target.submit());
+      own.unsubscribe().catch(() => {}).then(() => switchOff.submit());
     });
   }).catch(() => {});
 }
