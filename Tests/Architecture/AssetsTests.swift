@@ -10,13 +10,17 @@ import Testing
         Set(SourceTree.files(in: folder, ending: "").map { String($0.dropFirst(folder.count + 1)) })
     }
 
-    /// Returns the assets that the templates, workers and manifests below a folder name.
+    /// Returns the assets that the templates, workers and manifests below a folder name, and the shared ones that its scripts import.
     private static func named(below folder: String) throws -> Set<String> {
-        let marker = /\[\[asset:(.+?)\]\]/
+        let marker = /\[\[(?:asset|module):(.+?)\]\]/
+        let sharedImport = #/"[./]+Shared/Web/Assets/([^"]+)";/#
         var names: Set<String> = []
         for file in [".mustache", ".js", ".webmanifest"].flatMap({ SourceTree.files(in: folder, ending: $0) }) {
             let text = try SourceTree.text(file)
-            if text.mentions("[[asset:") { names.formUnion(text.matches(of: marker).map { String($0.output.1) }) }
+            if text.mentions("[[asset:") || text.mentions("[[module:") {
+                names.formUnion(text.matches(of: marker).map { String($0.output.1) })
+            }
+            if text.mentions("Shared/Web/Assets/") { names.formUnion(text.matches(of: sharedImport).map { String($0.output.1) }) }
         }
         return names
     }

@@ -23,7 +23,7 @@ import Web
         let pages = try Pages(IdentityService.bundle, prefix: "/identity")
         var texts: [String] = []
         for file in try Self.files(".mustache") {
-            texts += file.text.matches(of: /\[\[(.+?)\]\]/).map { String($0.output.1) }.filter { !$0.hasPrefix("asset:") }
+            texts += file.text.matches(of: /\[\[(.+?)\]\]/).map { String($0.output.1) }.filter { !$0.hasPrefix("asset:") && !$0.hasPrefix("module:") }
         }
         for file in try Self.files(".swift") {
             texts += file.text.matches(of: /\btr\(\s*"((?:[^"\\]|\\.)*)"/).map { String($0.output.1) }

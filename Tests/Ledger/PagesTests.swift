@@ -309,7 +309,7 @@ struct Cabinet: Sendable {
         for file in files {
             let path = root.appendingPathComponent(file)
             if file.hasSuffix(".mustache") {
-                for match in try String(contentsOf: path, encoding: .utf8).matches(of: /\[\[(?!asset:)(.+?)\]\]/) {
+                for match in try String(contentsOf: path, encoding: .utf8).matches(of: /\[\[(?!asset:|module:)(.+?)\]\]/) {
                     #expect(pages.catalogue.hasText(String(match.1)), "\(file): \(match.1)")
                     count += 1
                 }
