@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
-from testing import names, phases
+from testing import names, parts, phases
 from testing.phases import Outcome, Phase
 
 SOURCE = """
@@ -53,6 +53,7 @@ def test_a_name_that_nothing_has_is_refused_with_the_nearest(tmp_path):
 @pytest.mark.parametrize(("words", "said"), [
     (["Leger"], "perhaps Ledger"), (["--at", "tomorrow", "Browser"], "is no moment like"), (["All", "Cost,Gate"], "perhaps Gates"),
     (["Year", "july"], "takes no names"), (["--at", "2027-08-16T12:00", "Seeds"], "takes no --at"), (["Cost", "--table"], "goes with All"),
+    (["Scripts", "keypda"], "perhaps keypad"), (["Scripts", "keypad", "no such words"], "no test of keypad"),
 ])
 def test_a_slip_is_refused_before_anything_is_built(words, said):
     done = subprocess.run([names.TESTS.parent / "deploy" / "test", *words], capture_output=True, text=True, timeout=120)
@@ -62,6 +63,18 @@ def test_a_slip_is_refused_before_anything_is_built(words, said):
 @pytest.mark.parametrize("words", [["diary", "ticks off"], ["Tests/Browser/test_diary.py::ticks_off"], ["test_diary", "ticks", "off"]])
 def test_a_browser_test_is_found_as_people_name_it(words):
     assert names.pytest_choice("Browser", words) == ["Tests/Browser/test_diary.py", "-k", "ticks_off"]
+
+
+@pytest.mark.parametrize("file", ["press", "keypad/press", "Tests/Scripts/keypad/press_test.js"])
+def test_a_test_of_scripts_is_found_as_people_name_it(file):
+    assert names.deno_choice([file, "that", "bounces"]) == ["Tests/Scripts/keypad/press_test.js", "--filter=that bounces"]
+
+
+@pytest.mark.parametrize(("body", "passed"), [("", 2), ("throw new Error();", 1)])
+def test_tests_of_scripts_are_counted_and_fail_the_run(run, tmp_path, body, passed):
+    (tmp_path / "a_test.js").write_text(f'Deno.test("one", () => {{}}); Deno.test("two", () => {{ {body} }});')
+    parts.scripts(run, [str(tmp_path)])
+    assert (run.is_green, run.phases[0].outcome.tests) == (passed == 2, passed)
 
 
 def test_the_last_line_names_what_failed_and_what_was_skipped():

@@ -11,6 +11,7 @@ from stack.layout import ROOT
 TESTS = ROOT / "Tests"
 #: A suite or a test with its title, if it has one, and the name that is declared next.
 DECLARATION = re.compile(r'@(?:Suite|Test)\b(?:\(\s*"((?:[^"\\]|\\.)*)")?.*?\b(struct|class|enum|func) (\w+)', re.DOTALL)
+DENO_TITLE = re.compile(r"""Deno\.test\(\s*(["'`])(.*?)\1""")
 
 
 class Unknown(Exception):
@@ -88,3 +89,20 @@ def pytest_choice(folder: str, words: list[str]) -> list[str]:
         print(f"{known[stem].name} has:", *tests, sep="\n  ", file=sys.stderr)
         raise Unknown(f"test of {known[stem].name}", " ".join([test, *words[1:]]).strip(), [])
     return [str(known[stem].relative_to(ROOT)), *(["-k", chosen] if chosen else [])]
+
+
+def deno_choice(words: list[str]) -> list[str]:
+    """What Deno is told for no name, for a folder like `keypad` or a file like `keypad/queue`, and for words of its tests' titles."""
+    if not words:
+        return ["Tests/Scripts"]
+    folder = TESTS / "Scripts"
+    known = {str(path.relative_to(folder)).removesuffix("_test.js"): path for path in sorted(folder.rglob("*_test.js"))}
+    wanted = words[0].removeprefix("Tests/Scripts/").removesuffix("_test.js").rstrip("/")
+    files = [path for name, path in known.items() if wanted in (name, *name.split("/"))]
+    if not files:
+        raise Unknown("file of Tests/Scripts", words[0], [*known, *(part for name in known for part in name.split("/"))])
+    title = " ".join(words[1:])
+    # Deno passes when its filter leaves no test.
+    if title and not any(title in found[2] for file in files for found in DENO_TITLE.finditer(file.read_text())):
+        raise Unknown(f"test of {wanted}", title, [])
+    return [*(str(file.relative_to(ROOT)) for file in files), *([f"--filter={title}"] if title else [])]

@@ -26,6 +26,7 @@ TESTS = BUILT / "ZvonokPackageTests.xctest"
 SHARED_BROKER = "shared broker"
 EXPORT = re.compile(r'export (\w+)="(.*)"')
 NOT_PASSED = re.compile(r"^(?!.* PASSED +\[)")
+DENO_NOT_PASSED = re.compile(r"^(?!.* \.\.\. ok \(|running \d+ tests? from )")
 #: All but the compiler's progress and what it says at every build.
 BUILD_NEWS = re.compile(r"^(?!\[\d+/\d+\] |warning: ('swift-|prohibited flag)|remark: Incremental compilation|.*/CMakeLists\.txt$)")
 PYTEST_ENDED = re.compile(r"^Tests/\w+/(\S+::.+?) (?:PASSED|FAILED|ERROR)\b")
@@ -50,6 +51,12 @@ def checks(run: Run) -> None:
     # One at a time, for they have texts in common; a broken one does not hide the next.
     each = "; ".join(f"msgfmt --check -o /dev/null {shlex.quote(catalogue)} || failed=1" for catalogue in catalogues)
     run.phase("catalogues", ["sh", "-c", f"failed=0; {each}; exit $failed"], shown=re.compile("^(?!.*warning: header field)"))
+
+
+def scripts(run: Run, choice: list[str]) -> None:
+    """Runs tests of Tests/Scripts, whose types are left to the checks."""
+    command = ["deploy/checks/web/deno", "test", "--config", "deploy/checks/web/deno.jsonc", "--no-check", "--no-remote", "--allow-read"]
+    run.phase("scripts", [*command, *choice], shown=None if sys.stdout.isatty() else DENO_NOT_PASSED)
 
 
 def pytest(run: Run, name: str, choice: list[str], environment: dict[str, str] | None = None, server: Path | None = None) -> None:

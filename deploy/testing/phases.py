@@ -27,11 +27,11 @@ BEHIND = ["sh", "-c", '{ echo 19 >/proc/self/autogroup; } 2>/dev/null; exec nice
 #: Swift Testing colours what it writes into a pipe.
 COLOUR = re.compile(r"\x1b\[[0-9;]*m")
 FAILURE = re.compile(
-    r"^✘ |^↳ (?!Testing Library Version|Target Platform)|^(\S+ )?error: |^FAILED |^ERROR |Fatal error|unexpected signal")
+    r"^✘ |^↳ (?!Testing Library Version|Target Platform)|^(\S+ )?error: |^FAILED | \.\.\. FAILED |^ERROR |Fatal error|unexpected signal")
 #: How Swift Testing and pytest name what they skip.
 SKIPPED = re.compile(r'^➜ (Suite|Test) (.+) skipped(?:\.|: "(.*)")$|^SKIPPED \[\d+\] (.+)')
-#: How each of them sums up.
-COUNT = re.compile(r"^. Test run with (\d+) tests?|^(?:\d+ failed, )?(\d+) passed\b")
+#: How they and Deno sum up.
+COUNT = re.compile(r"^. Test run with (\d+) tests?|^(?:\d+ failed, |(?:ok|FAILED) \| )?(\d+) passed\b")
 #: Swift Testing has loaded the program and found its tests.
 STARTED = re.compile(r"^◇ Test run started")
 

@@ -23,7 +23,7 @@ INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name
 #: The other trials that have a command of their own.
 LONG = {trial.name: trial for trial in TRIALS if trial.program or trial.phases}
 #: What is no module of Swift.
-OTHERS = [*INSTALLED, "Deploy", "Checks", "All", *LONG]
+OTHERS = [*INSTALLED, "Deploy", "Scripts", "Checks", "All", *LONG]
 #: What `deploy/test All` plays.
 ALL = {"everything": ["deploy/test"]} | {trial.name: ["deploy/test", *trial.name.split()] for trial in TRIALS}
 
@@ -36,6 +36,7 @@ def everything(run: Run) -> None:
     def without_programs() -> None:
         if run.phase("installing packages", ["deploy/install", "tests"]):
             parts.checks(run)
+            parts.scripts(run, names.deno_choice([]))
             # From here to the services each module waits for the one before, and the compiler leaves a core free.
             parts.wait_for_module(run, "Messaging")
             parts.pytest(run, "commands and demo", ["Tests/Deploy"])
@@ -85,6 +86,8 @@ def chosen(run: Run, what: str, words: list[str], is_running: bool) -> None:
         everything(run)
     elif what == "Checks":
         parts.checks(run)
+    elif what == "Scripts":
+        parts.scripts(run, names.deno_choice(words))
     elif what == "Deploy":
         run.costs.whole = set() if words else {what}
         parts.pytest(run, "commands and demo", names.pytest_choice(what, words))
@@ -119,6 +122,8 @@ def refuse_unknown(what: str, words: list[str]) -> None:
     try:
         if what in (*INSTALLED, "Deploy"):
             names.pytest_choice(what, words)
+        elif what == "Scripts":
+            names.deno_choice(words)
         elif what == "All":
             names.trials(" ".join(words), ALL)
         elif what and what not in OTHERS:
@@ -147,7 +152,7 @@ def main() -> None:
         parser.error("--running goes with Browser or Gates, and without --at")
     if arguments.table and (what != "All" or arguments.words):
         parser.error("--table goes with All, and without names")
-    if what in ("Checks", "All", *LONG) and arguments.at:
+    if what in ("Scripts", "Checks", "All", *LONG) and arguments.at:
         parser.error(f"{what} takes no --at")
     if arguments.words and (what == "Checks" or what in LONG and not LONG[what].takes):
         parser.error(f"{what} takes no names")
@@ -157,7 +162,7 @@ def main() -> None:
         sys.exit(series.show() if arguments.table else series.play(names.trials(" ".join(arguments.words), ALL)))
 
     # Everything installs the rest while it builds.
-    needs = "checks" if what == "Checks" else "tests" if what or arguments.at else "build"
+    needs = "checks" if what in ("Scripts", "Checks") else "tests" if what or arguments.at else "build"
     if subprocess.run([ROOT / "deploy" / "install", needs]).returncode != 0:
         sys.exit("deploy/test: deploy/install failed")
     os.environ["ZVONOK_TEST_PYTHON"] = str(parts.PYTHON)
