@@ -1,15 +1,18 @@
 // «Who ate»: the sum on the button follows the ticks. The form sends that sum, and the server charges no other.
-"use strict";
-for (const form of document.querySelectorAll("form[data-eaten]")) {
-  const count = () => {
-    const ticked = [...form.querySelectorAll("[data-kopecks]:checked")];
-    // data-eaten: what the school's rule charges whoever is ticked.
-    const kopecks = ticked.reduce((sum, box) => sum + Number(box.dataset.kopecks), Number(form.dataset.eaten));
-    const roubles = new Intl.NumberFormat(document.documentElement.lang, { minimumFractionDigits: kopecks % 100 ? 2 : 0 }).format(kopecks / 100);
-    form.elements.kopecks.value = kopecks;
-    for (const sum of form.querySelectorAll("[data-sum]")) sum.textContent = `${roubles}\u00a0₽`;
-  };
-  form.addEventListener("change", count);
+
+import { findAll, findInput } from "./dom.js";
+import { money } from "./money.js";
+
+/** @param {HTMLElement} form Its `data-eaten` is what the school's rule charges, whoever is ticked. */
+function showSum(form) {
+  const ticked = findAll(form, "[data-kopecks]:checked");
+  const kopecks = ticked.reduce((sum, box) => sum + Number(box.dataset.kopecks), Number(form.dataset.eaten));
+  findInput(form, "[name=kopecks]").value = String(kopecks);
+  for (const sum of findAll(form, "[data-sum]")) sum.textContent = money(kopecks);
+}
+
+for (const form of findAll(document, "form[data-eaten]")) {
+  form.addEventListener("change", () => showSum(form));
   // After Back the browser restores the ticks without an event.
-  addEventListener("pageshow", () => setTimeout(count));
+  addEventListener("pageshow", () => setTimeout(() => showSum(form)));
 }

@@ -1,34 +1,49 @@
-// Beside the cashier's page in her browser: when the network is gone it brings the page as it was kept. Everything else goes its usual way.
+// The till's service worker brings the stored page when the network is gone. All other requests go their usual way.
 "use strict";
-const kept = (request) => caches.match(request, { cacheName: "till", ignoreVary: true });
-// A network that says nothing is none: a queue waits.
-const silence = () => new Promise((_, fail) => setTimeout(fail, 8000));
+
+/** @param {RequestInfo} request */
+const cached = (request) => caches.match(request, { cacheName: "till", ignoreVary: true });
+
+/**
+ * A network that says nothing counts as none, because a queue of children waits.
+ * @returns {Promise<null>}
+ */
+const silence = () => new Promise((resolve) => setTimeout(resolve, 8000, null));
 
 addEventListener("install", () => skipWaiting());
 addEventListener("activate", (event) => event.waitUntil(clients.claim()));
 addEventListener("fetch", (event) => {
-  const { request } = event, { pathname } = new URL(request.url);
-  if (pathname.startsWith("/canteen/assets/")) return event.respondWith(kept(request).then((found) => found || fetch(request)));
+  const { request } = event;
+  const { pathname } = new URL(request.url);
+  if (pathname.startsWith("/canteen/assets/")) return event.respondWith(cached(request).then((found) => found || fetch(request)));
   if (request.mode !== "navigate") return;
   // A form comes from our own page; what another site sends is left to the browser, which keeps our cookies from it.
   const isOurs = request.method === "GET" || request.referrer.startsWith(`${location.origin}/`);
-  if (isOurs && /^\/canteen\/till(\/(cash-)?sales|\/sales\/[^/]+\/undoing)?$/.test(pathname)) event.respondWith(page(request, request.clone()));
+  if (isOurs && /^\/canteen\/till(\/(cash-)?sales|\/sales\/[^/]+\/undoing)?$/.test(pathname)) event.respondWith(tillPage(request));
 });
 
-async function page(request, copy) {
-  try {
-    const answer = await Promise.race([fetch(request), silence()]);
-    if (![502, 503, 504].includes(answer.status)) return answer;
-  } catch { /* no network */ }
-  // Nobody knows whether the sale has arrived: it goes on under its own id.
-  if (copy.method === "POST") {
-    const typed = new URLSearchParams(await copy.formData()), [, , , kind, undone] = new URL(copy.url).pathname.split("/");
-    if (undone) typed.set("undo", undone);
-    else typed.set("tried", kind === "cash-sales" ? "cash" : "account");
-    return Response.redirect(`/canteen/till#${typed}`);
-  }
-  const found = await kept("/canteen/till");
-  if (!found) return Response.error();
-  const text = (await found.text()).replace("data-away hidden", "data-away");
-  return new Response(text, { headers: found.headers });
+/** @param {Request} request */
+async function tillPage(request) {
+  const copy = request.clone();
+  const answer = await Promise.race([fetch(request), silence()]).catch(() => null);
+  if (answer && ![502, 503, 504].includes(answer.status)) return answer;
+  return copy.method === "POST" ? handBack(copy) : storedTill();
+}
+
+/**
+ * Nobody knows whether the form has arrived, so the page gets it behind its address and goes on under the sale's own id.
+ * @param {Request} request
+ */
+async function handBack(request) {
+  const form = new URLSearchParams(await request.text());
+  const [, , , kind, undone] = new URL(request.url).pathname.split("/");
+  if (undone) form.set("undo", undone);
+  else form.set("tried", kind === "cash-sales" ? "cash" : "account");
+  return Response.redirect(`/canteen/till#${form}`);
+}
+
+async function storedTill() {
+  const page = await cached("/canteen/till");
+  if (!page) return Response.error();
+  return new Response((await page.text()).replace("data-away hidden", "data-away"), { headers: page.headers });
 }
