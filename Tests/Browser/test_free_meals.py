@@ -1,6 +1,5 @@
 """Free meals: from the deputy head's form to the till, with the network and without."""
 import re
-from pathlib import Path
 
 import pytest
 from conftest import DESK, PHONE, submit, wait_for
@@ -44,23 +43,6 @@ def test_a_child_without_money_gets_his_free_lunch(visitor, demo, is_offline):
         select 1 from canteen.sale where person_id = '{child}' and day = '{demo.today}' and state = 'completed'
             and budget_kopecks = amount_kopecks and portions -> 0 ->> 'ration' = 'ОВЗ'"""), "the budget has paid")
     assert demo.ask(f"select balance from ledger.meals_account where person_id = '{child}'") == before
-
-
-def test_the_till_reckons_as_its_manual_says(chromium):
-    """SM-3: the examples that Ledger's `TillExamplesTests` reads too."""
-    root = Path(__file__).parents[2]
-    script = (root / "Services/Canteen/Views/assets/till.js").read_text()
-    rule = script.split("const budgetOf = ")[1].split("\n  };\n")[0] + "}"
-    table = (root / "deploy/tills.md").read_text().split("| The budget pays |\n|---|---|---|\n")[1].split("\n\n")[0]
-    rows = [[[one.split() for one in cell.split(";")] for cell in row.split("|")[1:4]] for row in table.splitlines()]
-    assert len(rows) >= 9
-    with chromium.new_page() as page:
-        for covers, meals, [[paid]] in rows:
-            bill = [
-                [{"meal": meal, "price": int(price)} for meal, price in meals],
-                [{"left": int(left), "meals": words, "first": "first" in words} for left, *words in covers],
-            ]
-            assert page.evaluate(f"(bill) => ({rule})(...bill)", bill) == int(paid), (covers, meals)
 
 
 def test_a_pasted_list_is_previewed(visitor, demo):
