@@ -390,7 +390,7 @@ def archive() -> None:
         post("director", found["action"])
     address = awaited("the year is stored", lambda: demo.send(director, page).get("zip"), 3600)
     content = download("director", address)
-    line = manual.named("unzip archive-", manual.commands(manual.DEPLOY / "manual" / "archive.md"))
+    line = manual.named("unzip archive-", manual.commands(manual.DEPLOY / "manual" / "year-end.md"))
     with tempfile.TemporaryDirectory() as folder, zipfile.ZipFile(io.BytesIO(content)) as stored:
         (Path(folder) / line.split()[1]).write_bytes(content)
         checked = subprocess.run(["env", "LC_ALL=C", "bash", "-c", f"{line} --strict"], cwd=folder, capture_output=True, text=True)

@@ -60,7 +60,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The work «{{ $labels.work }}» of {{ $labels.service }} fails every time."
-          manual: watching.md#periodic-work-stands-still
+          manual: watching.md#a-scheduled-job-fails-or-hangs
 
       # Copies take turns at an item, and a card payment that has failed once is shown for eleven minutes.
       - alert: RoundItemFailing
@@ -69,7 +69,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The work «{{ $labels.work }}» of {{ $labels.service }} keeps failing for {{ $labels.item }}."
-          manual: watching.md#periodic-work-fails-for-one-school-or-item
+          manual: watching.md#a-job-fails-for-one-school-or-item
 
       # The five minutes cover the age of the last scrape, which is longer than many a pause.
       - alert: RoundOverdue
@@ -80,7 +80,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The work «{{ $labels.work }}» of {{ $labels.service }} is two hours overdue."
-          manual: watching.md#periodic-work-stands-still
+          manual: watching.md#a-scheduled-job-fails-or-hangs
 
   - name: broker
     rules:
@@ -297,7 +297,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: A letter has been due for more than an hour.
-          manual: watching.md#letters-do-not-go-out
+          manual: watching.md#e-mails-do-not-go-out
 
       - alert: LettersPaused
         expr: max(notifier_letter_kinds_paused) > 0
@@ -320,7 +320,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: Letters come back as spam, or because of the sender's DNS records or rate.
-          manual: mail.md#letters-that-come-back
+          manual: mail.md#bounces
 
       - alert: LettersRefused
         expr: |
@@ -329,4 +329,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: The mail relay refuses more than a tenth of the letters for good.
-          manual: watching.md#letters-do-not-go-out
+          manual: watching.md#e-mails-do-not-go-out

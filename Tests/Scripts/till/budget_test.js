@@ -4,7 +4,7 @@ import { budgetOf } from "../../../Services/Canteen/Views/assets/till/budget.js"
 const lunch = { meal: "lunch", price: 11000 };
 
 Deno.test("SM-3: the till reckons the examples of its manual, which Ledger's TillExamplesTests reads too", () => {
-  const manual = Deno.readTextFileSync(new URL("../../../deploy/tills.md", import.meta.url));
+  const manual = Deno.readTextFileSync(new URL("../../../deploy/manual/tills.md", import.meta.url));
   const rows = manual.split("| The budget pays |\n|---|---|---|\n")[1].split("\n\n")[0].trim().split("\n");
   assert.ok(rows.length >= 9);
   for (const row of rows) {

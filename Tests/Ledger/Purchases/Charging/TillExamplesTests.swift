@@ -7,12 +7,12 @@ import Testing
 
 @testable import Ledger
 
-/// The examples of `deploy/tills.md`; `Tests/Browser/test_free_meals.py` holds the till's page to them too.
+/// The examples of `deploy/manual/tills.md`; `Tests/Scripts/till/budget_test.js` holds the till's page to them too.
 @Suite("The examples for tills", .database(LedgerService.migrations)) struct TillExamplesTests {
     let school = SchoolOfTests()
 
     @Test("SM-1, SM-3: a charge and a recount pay what the manual of tills says") func examples() async throws {
-        let manual = try String(contentsOf: Repository.root.appending(path: "deploy/tills.md"), encoding: .utf8)
+        let manual = try String(contentsOf: Repository.root.appending(path: "deploy/manual/tills.md"), encoding: .utf8)
         let table: String = try #require(manual.components(separatedBy: "| The budget pays |\n|---|---|---|\n").last)
         let rows: [[[[String]]]] = table.split(separator: "\n").prefix { $0.hasPrefix("|") }.map { row in
             row.split(separator: "|").map { $0.split(separator: ";").map { $0.split(separator: " ").map(String.init) } }

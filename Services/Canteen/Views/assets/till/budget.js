@@ -1,4 +1,4 @@
-// What the budget pays of a bill, as Ledger's budget_parts.sql decides it. The examples in deploy/tills.md test both.
+// What the budget pays of a bill, as Ledger's budget_parts.sql decides it. The examples in deploy/manual/tills.md test both.
 
 /**
  * @typedef {object} Cover A free-meal category of a pupil.

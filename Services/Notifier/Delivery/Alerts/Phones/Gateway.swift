@@ -9,7 +9,7 @@ import Web
 
 /// Sends short texts to the operator's gateway, which forwards them as SMS or through a messenger.
 ///
-/// Requests are signed as in Standard Webhooks, which has libraries in every language; see `deploy/manual/gateway.md`.
+/// Requests are signed as in Standard Webhooks, which has libraries in every language; see `deploy/manual/phones.md`.
 struct Gateway: Sendable {
     /// The channel's name on the subscription page, such as «SMS».
     let title: String
