@@ -52,7 +52,8 @@ def test_a_trial_still_loads(trial):
 
 def test_the_cluster_is_upgraded_from_the_last_two_releases():
     notes = (ROOT / "deploy" / "manual" / "upgrading.md").read_text()
-    assert re.findall(r"(?m)^### To .*\(`(\w+)`\)", notes)[-2:] == release.COMMITS
+    *earlier, _present = re.findall(r"(?m)^\| [\d.]+ \| \d+ \| `(\w+)` \|$", notes)
+    assert earlier[-2:] == release.COMMITS
 
 
 def test_a_release_has_at_most_ten_notes_and_none_republishes():
