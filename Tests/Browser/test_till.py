@@ -259,3 +259,12 @@ def test_a_card_that_is_read_while_a_bill_is_dropped_is_whole(visitor, demo):
     page.keyboard.type(second[2][4:])
     page.keyboard.press("Enter")
     expect(page.locator(".buyer h2:visible")).to_contain_text(second[1])
+
+
+def test_a_tile_that_is_tapped_before_the_modules_have_come_counts_once(visitor):
+    page, held = visitor("cashier").page, []
+    page.route("**/till-page.*.js", lambda route: route.continue_() if held else held.append(route))
+    page.goto("/canteen/till?cash=1", wait_until="commit")
+    button(page, "Чай с лимоном").click()
+    held[0].continue_()
+    expect(button(page, "Чай с лимоном")).to_contain_text("×1")
