@@ -28,8 +28,9 @@ struct SettleSale {
         let isKept: Bool
     }
 
-    /// - Throws: `SellGoods.Refused`.
+    /// - Throws: `SellGoods.Refused`, also for a bill that was paid in cash.
     func run(now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Settled {
+        guard try !CashSale.exists(sale.saleID, in: transaction) else { throw SellGoods.Refused.differs }
         guard let (list, since) = try PriceList.kept(prices, of: sale.school, in: transaction) else {
             throw SellGoods.Refused.unknownPrices
         }

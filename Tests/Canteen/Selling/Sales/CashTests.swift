@@ -151,6 +151,11 @@ import Testing
             for _ in 1...2 { try await expect(isKept("undoings", undoing(sent))) }
             try await expectEqual(canteen.said(sent), [Charge.name, SaleCompleted.name, WithdrawCharge.name])
             try await expect(isKept("undoings", undoing(.v7())))
+
+            let paidInCash: UUID = .v7()
+            try await expect(isKept("cash-sales", tea(paidInCash, list)))
+            try await expect(!isKept("sales", tea(paidInCash, list, buyer)))
+            try await expect(canteen.sale(paidInCash) == nil, "a bill that was paid in cash is not charged too")
         }
     }
 
