@@ -20,7 +20,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         let calendar = SchoolCalendar(terms: [], unusual: [:])
         for (text, week) in [
             ("2026-08-31", 1), ("2026-09-06", 1), ("2026-09-07", 2), ("2026-12-13", 15), ("2026-12-14", 16), ("2027-01-11", 20),
-            ("2027-08-31", 1), ("2025-09-01", 1),
+            ("2027-08-31", 1), ("2025-09-01", 1), ("2026-12-28", 18), ("2027-01-01", 18), ("2025-12-29", 18),
         ] {
             expectEqual(calendar.cycleWeek(of: try day(text)), week, "\(text)")
         }

@@ -146,7 +146,8 @@ package struct SchoolCalendar: Sendable, Equatable {
     /// Weeks count from the week of 1 September, holidays included, unless the deputy head has restarted the count.
     func cycleWeek(of day: Day) -> Int {
         let monday = day.monday
-        let year = (monday + 6).month >= 9 ? monday.year : monday.year - 1
+        let sunday = monday + 6
+        let year = sunday.month >= 9 ? sunday.year : sunday.year - 1
         let first = (Day(year: year, month: 9, day: 1) ?? monday).monday
         let anew = weekCounts.lazy.filter { first <= $0.key && $0.key <= monday }.max { $0.key < $1.key }
         return anew.map { $0.value + $0.key.days(until: monday) / 7 } ?? first.days(until: monday) / 7 + 1
