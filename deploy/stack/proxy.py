@@ -32,13 +32,24 @@ http {
 }
 """
 
+#: A browser fetches an asset once, so it is worth compressing harder than a page, even if it is a small module.
+LOCATIONS = """\
+    location /{name}/ {{
+        proxy_pass http://{name};
+    }}
+    location /{name}/assets/ {{
+        gzip_comp_level 6;
+        gzip_min_length 200;
+        proxy_pass http://{name};
+    }}"""
+
 
 def site(ports: dict[str, int], **values: str) -> str:
     """`deploy/proxy.conf` filled in: `listen`, `name`, `host` (what services take for the host), `tls` (a folder) and `log`."""
     upstreams = "\n".join(
         f"upstream {name} {{\n    server 127.0.0.1:{ports[name]} max_fails=0;\n    keepalive 16;\n    keepalive_timeout 50s;\n}}"
         for name in SERVICES)
-    locations = "\n".join(f"    location /{name}/ {{\n        proxy_pass http://{name};\n    }}" for name in SERVICES)
+    locations = "\n".join(LOCATIONS.format(name=name) for name in SERVICES)
     text = (ROOT / "deploy" / "proxy.conf").read_text()
     for name, value in {**values, "fonts": str(FONTS), "upstreams": upstreams, "locations": locations}.items():
         text = text.replace(f"@{name}@", value)
