@@ -241,7 +241,7 @@ def test_a_till_sells_without_a_network(visitor, demo, family, size):
     page.get_by_role("button", name=re.compile("^Чай с лимоном")).first.click()
     page.get_by_role("button", name=re.compile("^Продать")).click()
     expect(page.get_by_role("status").filter(has_text="Записано без сети")).to_be_visible()
-    expect(page.get_by_text("Продаж в очереди на отправку: 1")).to_be_visible()
+    expect(page.get_by_text("Продаж и отмен в очереди на отправку: 1")).to_be_visible()
     cashier.context.set_offline(False)
     expect(page.get_by_text("Сеть снова есть, всё отправлено")).to_be_visible()
     sale = demo.ask("select id from canteen.sale where is_offline order by received_at desc limit 1")[0][0]
@@ -286,7 +286,7 @@ def test_the_till_remembers_its_sales_when_the_network_goes(visitor, demo, size)
     second, pay = page.get_by_role("button", name="Продать вторую порцию"), page.locator("[data-sell] .pay")
     expect(second).to_be_in_viewport()
     assert second.bounding_box()["y"] < pay.bounding_box()["y"]
-    expect(page.get_by_text("Продаж в очереди на отправку: 0")).to_be_visible()
+    expect(page.get_by_text("Продаж и отмен в очереди на отправку: 0")).to_be_visible()
 
 
 @pytest.mark.parametrize("is_offline", [False, True], ids=["online", "offline"])

@@ -184,18 +184,18 @@ def test_scans_cash_and_undoings_go_on_without_a_network(visitor, demo):
     read(page, slip[2])
     expect(away.get_by_role("alert").filter(has_text="Второй раз не продано")).to_be_visible()
     page.keyboard.press("Escape")
-    expect(page.get_by_text("Продаж в очереди на отправку: 2")).to_be_visible()
+    expect(page.get_by_text("Продаж и отмен в очереди на отправку: 2")).to_be_visible()
     for count, child in ((3, slip), (4, earlier)):
         take_back(1)
         expect(done).to_contain_text(re.compile(f"Отменено без сети: .*{child[1]}"))
-        expect(page.get_by_text(f"Продаж в очереди на отправку: {count}")).to_be_visible()
+        expect(page.get_by_text(f"Продаж и отмен в очереди на отправку: {count}")).to_be_visible()
     for count in (5, 6):
         page.keyboard.press("F2")
         button(page, "Чай с лимоном").click()
         page.get_by_label("Получено").last.fill("100")
         page.keyboard.press("Control+Enter")
         expect(done).to_contain_text("Сдача")
-        expect(page.get_by_text(f"Продаж в очереди на отправку: {count}")).to_be_visible()
+        expect(page.get_by_text(f"Продаж и отмен в очереди на отправку: {count}")).to_be_visible()
     take_back(0)
     expect(done).to_contain_text("Верните наличными")
 

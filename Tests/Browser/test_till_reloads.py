@@ -83,7 +83,7 @@ class Till:
         expect(self.page.locator(".bill:visible")).to_have_count(0)
 
     def expect_waiting(self, count):
-        expect(self.page.get_by_text(f"Продаж в очереди на отправку: {count}")).to_be_visible()
+        expect(self.page.get_by_text(f"Продаж и отмен в очереди на отправку: {count}")).to_be_visible()
 
     def expect_forms(self, count):
         assert self.worker.evaluate("network.posts") == count
@@ -238,3 +238,17 @@ def test_a_till_sells_and_reloads_in_a_browser_of_2020(demo):
     *_, paid, reloaded = map(json.loads, done.stdout.splitlines())
     assert "Оплачено наличными" in paid["text"] and "Оплачено" not in reloaded["text"]
     assert reloaded["errors"] == []
+
+
+def test_an_interrupted_renewal_keeps_the_offline_copy(till):
+    till.page.add_init_script("Cache.prototype.addAll = async () => { window.isInterrupted = true; throw new TypeError('no network'); }")
+    till.disconnect()
+    till.expect_waiting(0)
+    till.reconnect()
+    wait_for(lambda: till.page.evaluate("window.isInterrupted"), "the page renews its copy")
+    till.disconnect()
+    expect(till.page.get_by_text("Сеть снова есть")).to_have_count(0)
+    till.page.reload()
+    till.expect_waiting(0)
+    read(till.page, till.card)
+    expect(button(till.page, TEA)).to_be_visible()

@@ -81,7 +81,7 @@ export function continueWork() {
   if (unsent.has("sale")) beginAttempt(unsent);
   if (unsent.has("sale") || query.has("sent")) resetAddress();
   if (isOffline() || !navigator.onLine || unsent.has("undo")) showOfflineTill();
-  else if (query.has("sent")) onlineTill.root.before(makeNotice(words.sent));
+  else if (query.has("sent")) onlineTill.root.before(Object.assign(makeNotice(words.sent), { id: "all-sent" }));
 
   const attempt = unsent.has("sale") ? unsent : openAttempt();
   if (unsent.has("undo")) inTurn(() => resume(unsent));

@@ -18,6 +18,7 @@ export const isOffline = () => !offlineTill.root.hidden;
 
 export function showOfflineTill() {
   document.getElementById("offline")?.remove();
+  document.getElementById("all-sent")?.remove();
   onlineTill.root.hidden = readyNote.hidden = true;
   offlineTill.root.hidden = false;
   resetAddress();

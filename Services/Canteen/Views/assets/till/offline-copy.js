@@ -113,6 +113,23 @@ async function isCopyFresh() {
 }
 
 /**
+ * The network may go at any moment, so a page is stored only after its assets, and the old copy is deleted last.
+ * @param {Response} page
+ * @param {Response} supply
+ * @param {string[]} assets
+ */
+async function replaceCopy(page, supply, assets) {
+  const cache = await caches.open(cacheName);
+  const old = await cache.keys();
+  const stored = new Set(old.map(({ url }) => new URL(url).pathname));
+  // An asset's address has its hash, so a stored one is never out of date.
+  await cache.addAll([...new Set(assets)].filter((address) => !stored.has(address)));
+  await Promise.all([cache.put(tillPath, page), cache.put(supplyPath, supply)]);
+  const needed = new Set([tillPath, supplyPath, ...assets]);
+  await Promise.all(old.filter(({ url }) => !needed.has(new URL(url).pathname)).map((request) => cache.delete(request)));
+}
+
+/**
  * Fetches the page and all that it needs, unless the copy is fresh.
  * @param {() => Sale[]} listedSales
  */
@@ -127,14 +144,8 @@ export async function renewCopy(listedSales) {
   // After an upgrade the fetched page names other assets than the open one.
   const assets = [document, parsePage(await page.clone().text())]
     .flatMap((one) => addresses(one, "link[rel=stylesheet], link[rel=icon], link[rel=modulepreload], script[src]"));
-  await caches.delete(cacheName);
-  const cache = await caches.open(cacheName);
-  await Promise.all([
-    cache.put(supplyPath, supply),
-    cache.put(tillPath, page),
-    cache.addAll([...new Set(assets)]),
-    keepListed(listedSales()),
-  ]);
+  await replaceCopy(page, supply, assets);
+  await keepListed(listedSales());
   remembered(renewedKey, String(Date.now()));
   setClock(at);
 }
