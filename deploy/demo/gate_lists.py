@@ -56,6 +56,7 @@ def confirm(demo: Demo, name: str) -> str:
         parts = listener.whole_list()
         listener.hold(parts[0]["version"])
     finally:
-        listener.process.terminate()
+        # mosquitto_sub can hang for ever after SIGTERM.
+        listener.process.kill()
         listener.process.wait()
     return f"{name} has confirmed its list of {sum(len(part['add']) for part in parts)} cards"
