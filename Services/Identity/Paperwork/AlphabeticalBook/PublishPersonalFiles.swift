@@ -44,7 +44,7 @@ struct PublishPersonalFiles: ScheduledJob {
         try files(
             """
             select \(columns) from book_entry
-            where told_version is not null and \(page.rows(by: fileID))
+            where told_version is not null and person_id is not null and \(page.rows(by: fileID))
             """, in: tx)
     }
 
