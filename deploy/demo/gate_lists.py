@@ -56,7 +56,7 @@ def confirm(demo: Demo, name: str) -> str:
         parts = listener.whole_list()
         listener.hold(parts[0]["version"])
     finally:
-        # mosquitto_sub can hang for ever after SIGTERM.
+        # mosquitto_sub deadlocks in its signal handler if SIGTERM comes while it acknowledges a message.
         listener.process.kill()
         listener.process.wait()
     return f"{name} has confirmed its list of {sum(len(part['add']) for part in parts)} cards"
