@@ -17,9 +17,9 @@ import Testing
         "Canteen": [
             "MealPlanning": ["Live", "Calendar", "Menu", "PageParts", "Rations", "Kiosk", "FederalFiles"],
             "Diners": ["Cards", "Moves", "Absences", "Categories", "YearChange", "Diets", "Bans"],
-            "Selling": ["Tills", "Sales", "Offline", "Complaints", "Comparison"],
+            "Selling": ["Tills", "Sales", "Offline", "Complaints"],
             "Ordering": ["Requests", "Family"],
-            "Reporting": ["SchoolToday", "Purchases", "Month", "Export"],
+            "Reporting": ["Comparison", "SchoolToday", "Purchases", "Month", "Export"],
             "Cooking": ["MenuFiles", "Kitchen"],
             "Commands": [],
         ],
