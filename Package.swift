@@ -153,7 +153,9 @@ let sharedModules: [Target] = [
         resources: [.copy("Migrations")]),
     .shared(
         "Directory", ["Kernel", "Events", "Postgres", "Messaging", .logging],
-        resources: [.copy("Migrations"), .copy("keep_roles.sql")]),
+        resources: [
+            .copy("Migrations"), .copy("keep_roles.sql"), .copy("keep_stays.sql"), .copy("rebuild_stays.sql"), .copy("stay_with_grade.sql"),
+        ]),
     .shared(
         "Web",
         ["CGettextPO", "CQREncode", "Kernel", "Events", "Directory", "Postgres", .hummingbird, .httpTypes, .jwt, .crypto, .logging, .tracing, .lifecycle],

@@ -103,13 +103,14 @@ extension Directory {
         let written = try tx.rows(
             """
             insert into directory_pupil as t (
-                id, school_id, class_id, account_number, pupil_code, roster_number, ended, epoch, version, told_at)
+                id, school_id, class_id, account_number, pupil_code, roster_number, ended, epoch, version, told_at, coming_moves)
             select * from unnest(
                 \(events.map(\.personID)), \(events.map(\.schoolID)), \(events.map(\.classID)),
                 \(events.map(\.accountNumber)), \(events.map(\.pupilCode)), \(events.map(\.rosterNumber)),
-                \(events.map(\.ended)), \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)))
+                \(events.map(\.ended)), \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
+                \(events.map { JSON($0.comingMoves ?? []) }))
             on conflict (id) do update set
-                school_id = excluded.school_id, class_id = excluded.class_id,
+                school_id = excluded.school_id, class_id = excluded.class_id, coming_moves = excluded.coming_moves,
                 account_number = excluded.account_number, pupil_code = excluded.pupil_code,
                 roster_number = excluded.roster_number, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at,
@@ -120,6 +121,7 @@ extension Directory {
             """, as: UUID.self)
         let changed = Set(written)
         try replaceStays(of: events.filter { $0.pastClasses != nil && changed.contains($0.personID) }, in: tx)
+        try noteBegunDays(of: events.filter { changed.contains($0.personID) }, in: tx)
     }
 
     public static func apply(_ told: [Told<RightsChanged>], in tx: borrowing Transaction) throws {
@@ -128,13 +130,14 @@ extension Directory {
         let events = states.map(\.event)
         let changed = try tx.rows(
             """
-            insert into directory_rights as t (id, roles, children, ended, epoch, version, told_at)
+            insert into directory_rights as t (id, roles, children, ended, epoch, version, told_at, former_children)
             select * from unnest(
                 \(events.map(\.personID)), \(events.map { JSON($0.roles) }), \(events.map { JSON($0.children) }),
-                \(events.map(\.ended)), \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)))
+                \(events.map(\.ended)), \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
+                \(events.map { JSON($0.formerChildren ?? []) }))
             on conflict (id) do update set
                 roles = excluded.roles, children = excluded.children, ended = excluded.ended, epoch = excluded.epoch,
-                version = excluded.version, told_at = excluded.told_at
+                version = excluded.version, told_at = excluded.told_at, former_children = excluded.former_children
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             returning id
             """, as: UUID.self)

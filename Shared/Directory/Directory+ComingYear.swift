@@ -56,8 +56,8 @@ extension Directory {
     ///
     /// `class_id` is null for one who leaves.
     public static let comingPlaces: SQL = """
-        (select y.school_id, y.day, place.person_id, place.class_id from directory_coming_year y
-        cross join lateral unnest(y.pupil_ids, y.pupil_class_ids) as place (person_id, class_id)
+        (select y.school_id, y.day, s.person_id, case when s.until_on is null or s.until_on >= y.day then s.class_id end as class_id
+        from directory_coming_year y join directory_stay s on s.change_id = y.id
         where y.day is not null)
         """
 
@@ -75,8 +75,13 @@ extension Directory {
         if recalled.comingYears.knows(school) { return recalled.comingYears[school] }
         let found = try tx.records(
             """
-            select id, year, day, pupil_ids, pupil_class_ids, teacher_ids, teacher_class_ids from directory_coming_year
-            where school_id = \(school) and day is not null order by year limit 1
+            select y.id, y.year, y.day, coalesce(p.ids, '{}') as pupil_ids, coalesce(p.class_ids, '{}') as pupil_class_ids,
+                y.teacher_ids, y.teacher_class_ids
+            from directory_coming_year y cross join lateral (
+                select array_agg(s.person_id order by s.person_id) as ids,
+                    array_agg(case when s.until_on is null or s.until_on >= y.day then s.class_id end order by s.person_id) as class_ids
+                from directory_stay s where s.change_id = y.id) p
+            where y.school_id = \(school) and y.day is not null order by y.year limit 1
             """
         ) { row -> ComingClasses in
             func places(_ people: [UUID], _ classes: [UUID?]) -> [ComingPlaces.Place] {

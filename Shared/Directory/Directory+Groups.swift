@@ -30,12 +30,24 @@ extension Directory {
         """
     }
 
-    /// The condition that membership `m` of pupil `p` in group `g` holds on a day, which may be in the past.
+    /// The condition that pupil `p` may be in group `g` on a day: by that day's stay, or by his present place while no order ends it.
+    private static func hasPlace(on day: Day) -> SQL {
+        """
+        ((\(hasPlace) and not exists (
+                select from directory_stay s where s.person_id = p.id and s.phase = 'present' and s.until_on < \(day) offset 0))
+            or exists (
+                select from directory_stay s where s.person_id = p.id and \(stayIncludes(day))
+                    and (s.school_id = g.school_id or g.kind = \(GroupKind.supplementary.rawValue))
+                    and (g.class_ids = '{}' or s.class_id = any(g.class_ids)) offset 0))
+        """
+    }
+
+    /// The condition that membership `m` of pupil `p` in group `g` holds on a day, past or future.
     private static func belongs(on day: Day, school: UUID, in tx: borrowing Transaction) throws -> SQL {
         let today = try zone(of: school, in: tx).day(of: Date())
         return """
             (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day))
-                and (m.until_on < \(today) or \(hasPlace))
+                and (m.until_on < \(today) or \(hasPlace(on: day)))
             """
     }
 
@@ -107,7 +119,8 @@ extension Directory {
     /// For each pupil, the subject of each group other than his class in which he learns on a day. Pupils in none are left out.
     public static func groups(beside pupils: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
         guard !pupils.isEmpty else { return [:] }
-        let isBeside: SQL = "p.id \(pupils.matched) and not g.ended and g.kind <> \(GroupKind.wholeClass.rawValue) and \(hasPlace)"
+        let isBeside: SQL =
+            "p.id \(pupils.matched) and not g.ended and g.kind <> \(GroupKind.wholeClass.rawValue) and \(hasPlace(on: day))"
         let rows = try tx.rows(
             """
             select p.id, g.id, coalesce(g.subject, '') from directory_pupil p
@@ -165,8 +178,10 @@ extension Directory {
         // Days are each school's own.
         for (school, groups) in Dictionary(grouping: records, by: \.schoolID) {
             let whole = groups.filter(\.kind.takesWholeClasses)
-            for (pupil, home) in try pupils(ofClasses: whole.flatMap(\.classIDs).withoutRepeats, on: day, school: school, in: tx) {
-                for group in whole where group.classIDs.contains(home) { groupsOfPupils[pupil, default: []].insert(group.id) }
+            for place in try places(inClasses: whole.flatMap(\.classIDs).withoutRepeats, on: day, in: tx) {
+                for group in whole where group.classIDs.contains(place.classID) {
+                    groupsOfPupils[place.personID, default: []].insert(group.id)
+                }
             }
             let listed = groups.filter { !$0.kind.takesWholeClasses }.map(\.id)
             guard !listed.isEmpty else { continue }
@@ -229,26 +244,12 @@ extension Directory {
         }
     }
 
-    /// Returns the class that a pupil was in on a day; on the day of a transfer, the new class.
+    /// Returns a pupil's class on a day, which may lie ahead; on the day of a transfer, the new class.
     private static func classID(of pupil: ChildRecord, on day: Day, in tx: borrowing Transaction) throws -> UUID? {
-        let past = try pastClasses(of: pupil.id, in: tx).first { day < $0.until }
-        return past?.classID ?? (pupil.hasLeft ? nil : pupil.classID)
-    }
-
-    /// Who was in which of these classes on a day.
-    private static func pupils(
-        ofClasses classes: [UUID], on day: Day, school: UUID, in tx: borrowing Transaction
-    ) throws -> [(pupil: UUID, schoolClass: UUID)] {
-        guard !classes.isEmpty else { return [] }
-        let end = try zone(of: school, in: tx).start(of: day + 1)
-        return try tx.records(
-            """
-            select id, class_id from directory_pupil
-            where class_id \(classes.matched) and not ended and (placed_at is null or placed_at < \(end))
-            union all
-            select person_id, class_id from directory_past_class
-            where class_id \(classes.matched) and (from_at is null or from_at < \(end)) and until_at >= \(end)
-            """
-        ) { try ($0["id"], $0["class_id"]) }
+        let stays: [ClassStay] = try placements(of: [pupil.id], includingComing: true, in: tx)
+        if let stay = stays.first(where: { $0.includes(day) }) { return stay.classID }
+        // A day before the records of a pupil begin counts in his first class.
+        guard let first = stays.first, !first.isComing, day <= first.until ?? day else { return nil }
+        return first.classID
     }
 }

@@ -10,6 +10,18 @@ extension Directory {
         from directory_pupil p join directory_class c on c.id = p.class_id where not p.ended)
         """
 
+    /// `person_id, school_id, class_id, from_on, until_on, is_coming`: every stay in a class, with the orders for later days.
+    ///
+    /// Both days are included, and either may be null. A pupil has at most one stay on a day. Ask by person, class or school.
+    public static let allStays: SQL = """
+        (select person_id, school_id, class_id, from_on, until_on, phase = 'coming' as is_coming from directory_stay)
+        """
+
+    /// `person_id, school_id, class_id, day`: the days that pupils began in a class from which an order moved them on that day.
+    ///
+    /// Ask by person, or by school and day.
+    public static let begunDays: SQL = "(select person_id, school_id, class_id, day from directory_begun_day)"
+
     /// `person_id, school_id, time_zone`: pupils who have not left; the zone is null while their school is unknown.
     public static let pupilsWithZones: SQL = """
         (select p.id as person_id, p.school_id, s.time_zone
@@ -21,12 +33,8 @@ extension Directory {
     /// Both days are included, and either may be null. Ask by person.
     public static let placesOfLearning: SQL = """
         (select stay.person_id, stay.school_id, place.id as place_id,
-            (stay.from_at at time zone 'Europe/Moscow')::date as from_on,
-            (stay.until_at at time zone 'Europe/Moscow')::date - 1 as until_on
-        from (
-            select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
-            from directory_pupil where not ended and class_id is not null
-            union all select person_id, school_id, class_id, from_at, until_at from directory_past_class) stay
+            stay.from_on, case when stay.phase = 'past' then stay.until_on end as until_on
+        from (select * from directory_stay where phase <> 'coming') stay
         cross join lateral (
             select stay.class_id as id
             union all select id from directory_group where kind = 'merged' and class_ids @> array[stay.class_id]) place

@@ -12,6 +12,8 @@ public struct ClassStay: Sendable, Hashable {
     public let from: Day?
     /// The last day; nil while he stays.
     public let until: Day?
+    /// Whether the order that begins the stay has not been carried out yet.
+    public internal(set) var isComing: Bool = false
 
     public func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
 
@@ -21,46 +23,50 @@ public struct ClassStay: Sendable, Hashable {
 
 extension Directory {
     /// Every stay in these classes, past and present, oldest first.
-    public static func stays(inClasses classes: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try placements(where: "t.class_id", isAmong: classes, in: tx).filter(\.lasted)
+    ///
+    /// - Parameter includingComing: whether orders for later days count, so that the present stay may have a last day and others
+    ///   may follow it. Ask so about a future day, and never to give somebody a right.
+    public static func stays(inClasses classes: [UUID], includingComing: Bool = false, in tx: borrowing Transaction) throws -> [ClassStay] {
+        try placements(where: "s.class_id", isAmong: classes, includingComing: includingComing, in: tx).filter(\.lasted)
     }
 
     /// Every stay of these pupils, past and present, oldest first.
-    public static func stays(ofPupils pupils: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try placements(of: pupils, in: tx).filter(\.lasted)
+    ///
+    /// - Parameter includingComing: whether orders for later days count, as in `stays(inClasses:)`.
+    public static func stays(ofPupils pupils: [UUID], includingComing: Bool = false, in tx: borrowing Transaction) throws -> [ClassStay] {
+        try placements(of: pupils, includingComing: includingComing, in: tx).filter(\.lasted)
     }
 
     /// Every class that these pupils were put in, oldest first, those that they left on the same day included.
-    static func placements(of pupils: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        pupils.isEmpty ? [] : try placements(where: "t.person_id", isAmong: pupils, in: tx)
+    static func placements(of pupils: [UUID], includingComing: Bool = false, in tx: borrowing Transaction) throws -> [ClassStay] {
+        try placements(where: "s.person_id", isAmong: pupils, includingComing: includingComing, in: tx)
     }
 
-    private static func placements(where column: SQL, isAmong ids: [UUID], in tx: borrowing Transaction) throws -> [ClassStay] {
-        try tx.records(
+    /// The statement is the same with and without coming stays, so that a read answers the second question from its memory.
+    private static func placements(
+        where column: SQL, isAmong ids: [UUID], includingComing: Bool, in tx: borrowing Transaction
+    ) throws -> [ClassStay] {
+        guard !ids.isEmpty else { return [] }
+        return try tx.records(
             """
-            with t as materialized (select t.* from unnest(\(ids.withoutRepeats)::uuid[]) as asked (id) cross join lateral (select * from (
-                select id as person_id, school_id, class_id, placed_at as from_at, null::timestamptz as until_at
-                from directory_pupil where not ended and class_id is not null
-                union all
-                select person_id, school_id, class_id, from_at, until_at from directory_past_class
-            ) t where \(column) = asked.id offset 0) t),
-            s as materialized (select id, time_zone from directory_school where id = any(array(select school_id from t)))
-            select t.person_id, t.school_id, t.class_id, t.from_at, t.until_at, s.time_zone
-            from t left join s on s.id = t.school_id order by t.until_at nulls last, t.person_id
+            select s.person_id, s.school_id, s.class_id, s.from_on, s.until_on, s.phase
+            from unnest(\(ids.withoutRepeats)::uuid[]) as asked (id)
+            cross join lateral (select * from directory_stay s where \(column) = asked.id offset 0) s
+            order by s.phase <> 'past', case when s.phase = 'past' then s.until_on end, s.phase = 'coming', s.person_id, s.position
             """
-        ) { row in
-            let zone = try row["time_zone", as: String?.self].flatMap(SchoolZone.init) ?? .moscow
+        ) { row -> ClassStay? in
+            let phase: String = try row["phase"]
+            guard includingComing || phase != "coming" else { return nil }
             return try ClassStay(
-                personID: row["person_id"], schoolID: row["school_id"], classID: row["class_id"],
-                from: row["from_at", as: Date?.self].map { zone.day(of: $0) },
-                until: row["until_at", as: Date?.self].map { zone.day(of: $0) - 1 })
-        }
+                personID: row["person_id"], schoolID: row["school_id"], classID: row["class_id"], from: row["from_on"],
+                until: includingComing || phase == "past" ? row["until_on", as: Day?.self] : nil, isComing: phase == "coming")
+        }.compactMap(\.self)
     }
 
     /// Replaces the pupils' dates with those that their events name.
     ///
-    /// The tables hold moments. A day is stored as its noon, which is the same day in every zone of the country, so it stays right
-    /// when the school's zone arrives later.
+    /// A trigger builds `directory_stay` from these tables, which hold moments. A day is stored as its noon, which is the same day in
+    /// every zone of the country, so it stays right when the school's zone arrives later.
     static func replaceStays(of pupils: [PupilChanged], in tx: borrowing Transaction) throws {
         guard !pupils.isEmpty else { return }
         let ids = pupils.map(\.personID)

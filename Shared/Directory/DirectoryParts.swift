@@ -43,8 +43,8 @@ public enum DirectoryParts {
             state(PupilChanged.self, table: "directory_pupil") { told, tx, outbox in
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: [], pupils: told.map(\.event.personID)), tx, outbox)
-            }.needing(revision: 2),
-            rights(then: rightsChanged).needing(revision: 3),
+            }.needing(revision: 3),
+            rights(then: rightsChanged).needing(revision: 4),
             state(SigningKeyChanged.self, table: "directory_signing_key") { told, tx, _ in try Directory.apply(told, in: tx) },
             .batch(SessionEnded.self, neverSkip: true) { received, tx, _ in
                 try Directory.apply(ended: received.map(\.event), in: tx)

@@ -22,7 +22,7 @@ public enum EventCatalogue {
                 ContactChanged.self, SigningKeyChanged.self, SessionEnded.self, TransferChanged.self,
                 ConsentChanged.self, PersonErased.self, SignInsEnded.self, ParticularsChanged.self, CertificatePrinted.self,
                 PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                StudyCertificateReady.self,
+                StudyCertificateReady.self, ParentRightsEnded.self,
             ]),
         Publisher(
             service: "ledger",
@@ -58,7 +58,7 @@ public enum EventCatalogue {
                 ResultChanged.self, ControlWorkRequestChanged.self, GradebookReminderChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
-                YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self,
+                YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
             ]),
         Publisher(
             service: "notifier",
@@ -139,7 +139,7 @@ public enum EventCatalogue {
                 HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self, MenuPublished.self, SchoolHoursChanged.self,
                 CertificateChanged.self, ControlWorkRequestChanged.self, CertificateAccountChanged.self, FundingChanged.self,
                 MealEntitlementEnding.self, MealsRecounted.self, AutoTopUpStepped.self,
-                StudyCertificateReady.self,
+                StudyCertificateReady.self, ParentRightsEnded.self, SeatsLost.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,

@@ -8,6 +8,7 @@ enum Example {
     static let schoolClass = id(2)
     static let child = id(3)
     static let guardian = id(4)
+    static let otherChild: UUID = id(202)
     static let key = id(5)
     static let session = id(6)
     static let account = id(7)

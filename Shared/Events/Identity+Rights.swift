@@ -32,7 +32,7 @@ public struct RightsChanged: VersionedEvent {
     private enum CodingKeys: String, CodingKey {
         case personID, version
         case commonRoles = "roles"
-        case furtherRoles, children, ended
+        case furtherRoles, children, formerChildren, ended
     }
 
     public let personID: UUID
@@ -42,11 +42,16 @@ public struct RightsChanged: VersionedEvent {
     /// The roles outside `CommonRole`; a consumer skips those that it does not know. Nil when there are none.
     private let furtherRoles: [FurtherRoleHeld]?
     public let children: [Guardianship]
+    /// The children to whom the person has lost his rights; nil from a publisher that keeps no such dates.
+    ///
+    /// An account that was merged into another one has lost nothing, so what it has ordered still holds.
+    public let formerChildren: [FormerGuardianship]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
-        personID: UUID, version: Int64, roles: [RoleHeld], children: [Guardianship], ended: Bool = false
+        personID: UUID, version: Int64, roles: [RoleHeld], children: [Guardianship], formerChildren: [FormerGuardianship]? = nil,
+        ended: Bool = false
     ) {
         self.personID = personID
         self.version = version
@@ -56,6 +61,7 @@ public struct RightsChanged: VersionedEvent {
         let further = roles.filter { CommonRole(rawValue: $0.role.rawValue) == nil }
         furtherRoles = further.isEmpty ? nil : further.map { FurtherRoleHeld(schoolID: $0.schoolID, role: $0.role.rawValue) }
         self.children = children
+        self.formerChildren = formerChildren
         self.ended = ended
     }
 
@@ -84,6 +90,6 @@ public struct RightsChanged: VersionedEvent {
                     childID: Example.child, topics: [.diary, .meals, .money, .remarks], isPrimary: true,
                     until: Example.lastDay, isLegal: true)
             ],
-            ended: false)
+            formerChildren: [FormerGuardianship(childID: Example.otherChild, until: Example.day)], ended: false)
     }
 }

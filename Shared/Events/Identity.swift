@@ -235,12 +235,19 @@ public struct PupilChanged: VersionedEvent {
     public let since: Day?
     /// The classes that he has left, oldest first; nil from a publisher that keeps no dates.
     public let pastClasses: [PastClass]?
+    /// The moves that are ordered for later days, earliest first; nil from a publisher that tells no future.
+    ///
+    /// The moves of a scheduled change of year travel in `YearChangeChanged`.
+    public let comingMoves: [ComingMove]?
+    /// The days on which an order moved him after the day had begun; nil from a publisher that keeps no such days.
+    public let begunDays: [BegunDay]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         personID: UUID, version: Int64, schoolID: UUID, classID: UUID? = nil, accountNumber: String,
-        pupilCode: String, rosterNumber: String? = nil, since: Day? = nil, pastClasses: [PastClass]? = nil, ended: Bool = false
+        pupilCode: String, rosterNumber: String? = nil, since: Day? = nil, pastClasses: [PastClass]? = nil,
+        comingMoves: [ComingMove]? = nil, begunDays: [BegunDay]? = nil, ended: Bool = false
     ) {
         self.personID = personID
         self.version = version
@@ -251,6 +258,8 @@ public struct PupilChanged: VersionedEvent {
         self.rosterNumber = rosterNumber
         self.since = since
         self.pastClasses = pastClasses
+        self.comingMoves = comingMoves
+        self.begunDays = begunDays
         self.ended = ended
     }
 
@@ -261,7 +270,8 @@ public struct PupilChanged: VersionedEvent {
             personID: Example.child, version: 4, schoolID: Example.school, classID: Example.schoolClass,
             accountNumber: "4071000714", pupilCode: "ИДН-0714-26", rosterNumber: "У-0714", since: Example.day,
             pastClasses: [PastClass(schoolID: Example.school, classID: Example.otherClass, from: Example.day - 80, until: Example.day - 1)],
-            ended: false)
+            comingMoves: [ComingMove(day: Example.day + 30, schoolID: Example.school, classID: Example.otherClass)],
+            begunDays: [BegunDay(day: Example.day, schoolID: Example.school, classID: Example.otherClass)], ended: false)
     }
 }
 

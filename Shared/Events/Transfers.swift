@@ -33,6 +33,8 @@ public struct TransferChanged: VersionedEvent {
     public let state: TransferState
     /// The first day in the new place, by the clock of the receiving school; none until it is confirmed.
     public let movedOn: Day?
+    /// The later day from which the receiving side has accepted the pupil. Until that day the state stays `asked`.
+    public let acceptedFrom: Day?
     /// The version of the pupil’s state with which his new place stands: whoever knows that one or a newer one has let him go.
     public let placeVersion: Int64?
     /// When it came to this state.
@@ -42,8 +44,8 @@ public struct TransferChanged: VersionedEvent {
 
     public init(
         transferID: UUID, version: Int64, personID: UUID, fromSchoolID: UUID, fromClassID: UUID? = nil, toSchoolID: UUID,
-        toClassID: UUID, state: TransferState, movedOn: Day? = nil, placeVersion: Int64? = nil, at: Date? = nil,
-        ended: Bool = false
+        toClassID: UUID, state: TransferState, movedOn: Day? = nil, acceptedFrom: Day? = nil, placeVersion: Int64? = nil,
+        at: Date? = nil, ended: Bool = false
     ) {
         self.transferID = transferID
         self.version = version
@@ -54,6 +56,7 @@ public struct TransferChanged: VersionedEvent {
         self.toClassID = toClassID
         self.state = state
         self.movedOn = movedOn
+        self.acceptedFrom = acceptedFrom
         self.placeVersion = placeVersion
         self.at = at
         self.ended = ended
@@ -65,7 +68,7 @@ public struct TransferChanged: VersionedEvent {
         TransferChanged(
             transferID: Example.transfer, version: 2, personID: Example.child, fromSchoolID: Example.school,
             fromClassID: Example.schoolClass, toSchoolID: Example.school, toClassID: Example.otherClass, state: .confirmed,
-            movedOn: Example.day, placeVersion: 7, at: Example.moment, ended: false)
+            movedOn: Example.day, acceptedFrom: Example.day, placeVersion: 7, at: Example.moment, ended: false)
     }
 }
 

@@ -17,8 +17,8 @@ import Testing
 @Suite("Every state that a consumer needs can be had from its owner, with its new fields") struct RevisionTests {
     /// For each revised state, a field that a copy stored by an older version may lack.
     private static let newFields: [String: String] = [
-        SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "pastClasses",
-        RightsChanged.name: "furtherRoles", ContactChanged.name: "phone", AccountChanged.name: "held", BankDetailsChanged.name: "encoding",
+        SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
+        RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held", BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells",
     ]
