@@ -100,8 +100,16 @@ struct PersonalRecord: Sendable {
             columns: [
                 .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.relation", "Relation"),
                 .init("array_to_string(t.topics, ', ')", "Topics"), .init("t.is_primary", "First parent"), .init("t.until_on", "Until"),
-                .init("t.granted_at", "Since"), .init("t.ended", "Ended"),
+                .init("t.granted_at", "Since"), .init("t.ended", "Ended"), .init("t.last_on", "Last day"),
             ], end: .blanked),
+        PersonalRecord(
+            table: "rights_ending", about: ["guardian_id", "child_id"], merely: ["entered_by", "cancelled_by"],
+            title: "Ended rights of a parent",
+            columns: [
+                .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.from_on", "First day without rights"),
+                .init("t.paper_kind", "Document"), .init("t.paper_number", "Number of the document"),
+                .init("t.paper_on", "Date of the document"), .init("t.cancelled_at", "Revoked"),
+            ], order: "t.entered_at", end: .deleted),
         PersonalRecord(
             table: "invitation", about: ["person_id", "child_id", "used_by"], merely: ["issued_by"], title: "Invitations",
             columns: [

@@ -16,6 +16,8 @@ struct GuardianshipState: Codable, Sendable, Hashable {
     var grantedAt: Int64
     var ended: Bool
     var endedBy: String?
+    /// The last day of one that has ended; nil in a trace that the previous release wrote.
+    var lastDay: Day?
 
     var terms: GrantTerms { GrantTerms(kept: topics, until: until, source: source) }
 
@@ -33,14 +35,14 @@ struct GuardianshipState: Codable, Sendable, Hashable {
         try transaction.records(
             """
             select child_id, relation, topics, is_primary, until_on, source, granted_by,
-                (extract(epoch from granted_at) * 1000000)::bigint as granted_at_microseconds, ended, ended_by
+                (extract(epoch from granted_at) * 1000000)::bigint as granted_at_microseconds, ended, ended_by, last_on
             from guardianship where guardian_id = \(guardian) order by child_id
             """
         ) { row in
             try GuardianshipState(
                 childID: row["child_id"], relation: row["relation"], topics: row.topics(), isPrimary: row["is_primary"], until: row["until_on"],
                 source: row["source"], grantedBy: row["granted_by"], grantedAt: row["granted_at_microseconds"], ended: row["ended"],
-                endedBy: row["ended_by"])
+                endedBy: row["ended_by"], lastDay: row["last_on"])
         }
     }
 
@@ -55,10 +57,11 @@ struct GuardianshipState: Codable, Sendable, Hashable {
             try transaction.execute(
                 """
                 insert into guardianship (guardian_id, child_id, relation, topics, is_primary, until_on, source, granted_by,
-                                          granted_at, ended, ended_by)
+                                          granted_at, ended, ended_by, last_on)
                 values (\(guardian), \(state.childID), \(state.relation), \(state.topics.map(\.rawValue)), \(state.isPrimary),
                         \(state.until), \(state.source), \(state.grantedBy),
-                        timestamptz 'epoch' + \(state.grantedAt) * interval '1 microsecond', \(state.ended), \(state.endedBy))
+                        timestamptz 'epoch' + \(state.grantedAt) * interval '1 microsecond', \(state.ended), \(state.endedBy),
+                        \(state.lastDay))
                 """)
         }
     }

@@ -62,6 +62,7 @@ enum JoinedGuardianships {
         guard let now, let less, !less.topics.isEmpty else {
             state.ended = true
             state.endedBy = now?.endedBy ?? "merged"
+            state.lastDay = now?.lastDay
             state.isPrimary = false
             return state
         }

@@ -93,7 +93,7 @@ enum PeopleFacts {
         }
     }
 
-    /// The whole truth of what people may do; a guardianship that has ended is simply not in it any more.
+    /// The whole truth of what people may do; of a guardianship that has ended only the last day is told.
     static func rights(_ which: Which, in transaction: borrowing Transaction) throws -> [RightsChanged] {
         try transaction.records(
             """
@@ -102,12 +102,15 @@ enum PeopleFacts {
                         'schoolID', r.school_id, 'role', r.role, 'classID', r.class_id))
                     from role_held r where r.person_id = p.id and not r.ended), '[]'::jsonb) as roles,
                 coalesce((select jsonb_agg(jsonb_build_object(
-                        'childID', g.child_id, 'topics', array_remove(g.topics, 'remarks'), 'isPrimary', g.is_primary, 'until', g.until_on,
+                        'childID', g.child_id, 'topics', array_remove(g.topics, 'remarks'), 'isPrimary', g.is_primary,
+                        'until', \(GuardianshipEnds.lastDay(of: "g")),
                         'furtherTopics', case when g.source = 'family'
                             then array(select t from unnest(g.topics) t where t = 'remarks') else array['remarks'] end,
                         'isLegal', g.source <> 'family')
                         order by g.child_id)
                     from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb) as children,
+                coalesce((select jsonb_agg(jsonb_build_object('childID', f.child_id, 'until', f.until_on) order by f.child_id)
+                    from \(GuardianshipEnds.ofEnded) f where f.guardian_id = p.id and f.until_on is not null), '[]'::jsonb) as former_children,
                 p.ended
             from person p
             where \(which.rows(by: "p.id"))
@@ -115,7 +118,8 @@ enum PeopleFacts {
         ) { row in
             try RightsChanged(
                 personID: row["id"], version: row["rights_number"], roles: row["roles", as: JSON<[RoleHeld]>.self].value,
-                children: row["children", as: JSON<[Guardianship]>.self].value, ended: row["ended"])
+                children: row["children", as: JSON<[Guardianship]>.self].value,
+                formerChildren: row["former_children", as: JSON<[FormerGuardianship]>.self].value, ended: row["ended"])
         }
     }
 
@@ -175,7 +179,8 @@ struct TouchedPeople {
             try Directory.apply(told(facts), in: transaction)
         }
         if !rights.isEmpty {
-            let facts = try PeopleFacts.rights(.ids(Array(rights)), in: transaction)
+            let merged = try GuardianshipEnds.touchMerged(into: Array(rights), in: transaction)
+            let facts = try PeopleFacts.rights(.ids(Array(rights) + merged), in: transaction)
             try outbox.publish(facts, in: transaction)
             try Directory.apply(told(facts), in: transaction)
             try ParticularsFacts.reconcile(guardians: Array(rights), in: transaction, outbox)
