@@ -26,7 +26,9 @@ struct EnterParent: Sendable {
             "select school_id from pupil where person_id = \(childID) and not ended for update", as: UUID.self)
         guard let school else { throw EntryRefused.notOfThisSchool }
         var touched = TouchedPeople()
-        let parent = try known(at: school, in: transaction) ?? enter(at: school, &touched, in: transaction)
+        let found = try known(at: school, in: transaction)
+        if try EndedRights(about: [childID], in: transaction).bar(found, called: name, from: childID) { throw EntryRefused.rightsEnded }
+        let parent = try found ?? enter(at: school, &touched, in: transaction)
         let hadParent = try transaction.first("select exists (select from guardianship where child_id = \(childID))", as: Bool.self)
         let granted = try transaction.execute(
             """

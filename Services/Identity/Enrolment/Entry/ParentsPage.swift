@@ -14,6 +14,8 @@ struct ParentsPage: Page {
         let address: String
         /// The dialog that removes the parent; present only for a parent who was added by hand.
         let removal: Confirmation?
+        /// The page on which the office ends the parent's rights, or cancels that entry.
+        let rights: String
     }
 
     /// A parent of the same name, about whom the form asks.
@@ -30,6 +32,8 @@ struct ParentsPage: Page {
     let action: String
     let done: String?
     let parents: [Parent]
+    /// Those whose rights the office has ended, and those whom a list names no more.
+    let former: [Parent]
     /// The URL of the family's invitations; nil if the user may not issue them.
     let invitations: String?
     let question: String?
@@ -45,6 +49,9 @@ struct ParentsPage: Page {
         let relation: String?
         let isByHand: Bool
         let isRegistered: Bool
+        let hasEnded: Bool
+        /// The first day without rights, by the office's entry.
+        let endsFrom: Day?
 
         init(row: DatabaseRow) throws {
             id = try row["id"]
@@ -52,6 +59,8 @@ struct ParentsPage: Page {
             relation = try row["relation"]
             isByHand = try row["by_hand"]
             isRegistered = try row["is_registered"]
+            hasEnded = try row["ended"]
+            endsFrom = try row["from_on"]
         }
     }
 
@@ -64,10 +73,12 @@ struct ParentsPage: Page {
             guard let pupil = try Directory.child(id, in: tx), !pupil.hasLeft, let name = pupil.name else { throw Problem.notFound }
             let listed = try tx.records(
                 """
-                select p.id, p.surname, p.given_name, p.patronymic, g.relation, g.by_hand,
+                select p.id, p.surname, p.given_name, p.patronymic, g.relation, g.by_hand, g.ended, e.from_on,
                     exists (select from login l where l.person_id = p.id) as is_registered
                 from guardianship g join person p on p.id = g.guardian_id
-                where g.child_id = \(id) and not g.ended and not p.ended and g.source <> 'family'
+                    left join rights_ending e on e.child_id = g.child_id and e.guardian_id = p.id and e.cancelled_at is null
+                where g.child_id = \(id) and not p.ended and g.source <> 'family'
+                    and (not g.ended or not g.by_hand or e.id is not null)
                 order by g.is_primary desc, \(SQL.nameOrder(of: "p")), p.id
                 """, as: Listed.self)
             let invited = try pupil.classID.flatMap { home in
@@ -81,17 +92,8 @@ struct ParentsPage: Page {
         childAddress = Routes.address("/identity/people/{person}", id)
         action = Routes.address("/identity/people/{person}/parents", id)
         done = visit.isAsked(EntryRoutes.done) ? visit.tr("Saved. All parts of the system know it in a moment.") : nil
-        parents = listed.map { parent in
-            let removal = Confirmation(
-                id: "remove-\(parent.id.text)", button: visit.tr("Added by mistake"), heading: parent.name.full,
-                sentence: visit.tr("This person loses access to the child at once, and so do the adults whom he or she has let in."),
-                action: Routes.address("/identity/people/{person}/parents/{parent}/end", id, parent.id),
-                decision: visit.tr("Remove from the parents"))
-            let facts = [parent.relation, parent.isRegistered ? nil : visit.tr("not registered")]
-            return Parent(
-                name: parent.name.full, what: facts.compactMap(\.self).joined(separator: ", "),
-                address: Routes.address("/identity/people/{person}", parent.id), removal: parent.isByHand ? removal : nil)
-        }
+        parents = listed.filter { !$0.hasEnded }.map { Self.parent($0, of: id, visit) }
+        former = listed.filter(\.hasEnded).map { Self.parent($0, of: id, visit) }
         invitations = invited.map { Routes.address("/identity/classes/{class}/invitations", $0, query: ["family": id]) }
         question = errors[inputs.namesake]
         candidates = namesakes.map {
@@ -101,5 +103,21 @@ struct ParentsPage: Page {
         relation = form.field(inputs.relation)
         phone = form.field(inputs.phone)
         email = form.field(inputs.email)
+    }
+
+    private static func parent(_ parent: Listed, of child: UUID, _ visit: Visit) -> Parent {
+        let removal = Confirmation(
+            id: "remove-\(parent.id.text)", button: visit.tr("Added by mistake"), heading: parent.name.full,
+            sentence: visit.tr("This person loses access to the child at once, and so do the adults whom he or she has let in."),
+            action: Routes.address("/identity/people/{person}/parents/{parent}/end", child, parent.id),
+            decision: visit.tr("Remove from the parents"))
+        let facts = [
+            parent.relation, parent.isRegistered || parent.hasEnded ? nil : visit.tr("not registered"),
+            parent.endsFrom.map { visit.tr("no rights from %@", visit.fullDate($0)) } ?? (parent.hasEnded ? visit.tr("no longer in the lists") : nil),
+        ]
+        return Parent(
+            name: parent.name.full, what: facts.compactMap(\.self).joined(separator: ", "),
+            address: Routes.address("/identity/people/{person}", parent.id), removal: parent.isByHand && !parent.hasEnded ? removal : nil,
+            rights: Routes.address("/identity/people/{person}/parents/{parent}/rights", child, parent.id))
     }
 }

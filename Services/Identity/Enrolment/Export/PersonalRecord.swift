@@ -149,6 +149,10 @@ struct PersonalRecord: Sendable {
             ], joined: "join consent_text x on x.id = t.text_id", order: "t.at",
             end: .kept("Consents stay without a name: the school has to be able to show that it had them.")),
         PersonalRecord(
+            table: "consent_lapse", about: ["person_id"], title: "Consents",
+            columns: [.init("cardinality(t.consent_ids)", "Lapsed with the rights of a parent")],
+            end: .kept("Consents stay without a name: the school has to be able to show that it had them.")),
+        PersonalRecord(
             table: "consent_text", about: [], merely: ["published_by"], title: "Texts of consents", columns: [],
             end: .kept("The words of consents name nobody.")),
         PersonalRecord(
@@ -200,7 +204,7 @@ struct PersonalRecord: Sendable {
                 .init("t.number || '/' || t.year", "Number of the paper"), .init("t.issued_on", "Issued"),
             ], order: "t.issued_on", end: .kept("The register of certificates keeps its numbers, without a name.")),
         PersonalRecord(
-            table: "study_certificate_request", about: ["person_id"], title: "Ordered certificates of study",
+            table: "study_certificate_request", about: ["person_id"], merely: ["asked_by"], title: "Ordered certificates of study",
             columns: [.init(schoolName, "School"), .init("t.asked_on", "Asked for"), .init("t.ready_on", "Done")],
             order: "t.asked_on", end: .deleted),
         PersonalRecord(

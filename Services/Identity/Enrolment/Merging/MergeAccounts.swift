@@ -19,6 +19,7 @@ enum MergingRefused: Error, Equatable, Sendable {
     case tooLate
     case mergedAgain
     case undone
+    case rightsEnded
 
     /// English; the catalogue has the Russian.
     var text: String {
@@ -36,12 +37,13 @@ enum MergingRefused: Error, Equatable, Sendable {
         case .tooLate: "The time for taking it back is over."
         case .mergedAgain: "One of the accounts was merged once more since. Take that back first."
         case .undone: "This has been taken back already."
+        case .rightsEnded: "The school has ended the rights of one of these accounts to a child, and this step could give them back."
         }
     }
 
     static let all: [MergingRefused] = [
         .sameAccount, .notGuardians, .ended, .worksAtSchool, .ownAccount, .elsewhere, .otherWayRound, .unlikeGrants, .tooLate,
-        .mergedAgain, .undone, .worksElsewhere, .staffNotRegistered,
+        .mergedAgain, .undone, .worksElsewhere, .staffNotRegistered, .rightsEnded,
     ]
 }
 
@@ -232,6 +234,10 @@ struct MergingCheck: Sendable {
         let mine = Set(try SchoolsOf.keeper(by, [.curator], in: transaction))
         guard schools.isSubset(of: mine), !schools.isEmpty else { throw MergingRefused.elsewhere }
         guard try mine.isSuperset(of: HeldRole.of(keptID, in: transaction).map(\.schoolID)) else { throw MergingRefused.worksElsewhere }
+        // An entry of the office stays with its account, so that account must stay, and must not be given the child.
+        guard try EndedRights.children(of: extraID, in: transaction).isEmpty,
+            try EndedRights.children(of: keptID, in: transaction).isDisjoint(with: extra.filter { !$0.ended }.map(\.childID))
+        else { throw MergingRefused.rightsEnded }
         guard first.isRegistered || !other.isRegistered else { throw first.isStaff ? MergingRefused.staffNotRegistered : .otherWayRound }
         do {
             let after = try JoinedGuardianships.joined(kept: kept, extra: extra) { child in

@@ -35,6 +35,9 @@ struct UndoMerging: Sendable {
                   and (l.kept_id in (m.kept_id, m.extra_id) or l.extra_id in (m.kept_id, m.extra_id)))
             """, as: Bool.self)
         if isMergedAgain == true { throw MergingRefused.mergedAgain }
+        guard try EndedRights.children(of: keptID, in: transaction).isDisjoint(with: trace.extraBefore.map(\.childID)) else {
+            throw MergingRefused.rightsEnded
+        }
 
         let (kept, extra) = try apart(trace, keptID, in: transaction)
         let children = Set(trace.extraBefore.map(\.childID))

@@ -52,6 +52,11 @@ struct WithdrawTransfer: Sendable {
     /// - Throws: ``TransferRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard try TransferSide.answers(by, for: childID, in: transaction) else { throw TransferRefused.notYours }
+        try close(in: transaction, outbox)
+    }
+
+    /// Withdraws the request whoever `by` is, as the office does when it ends the rights of the parent who asked.
+    func close(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let found = try transaction.first(
             "select id, state from transfer where child_id = \(childID) and state = 'asked' for update",
             as: UUID.self, String.self)

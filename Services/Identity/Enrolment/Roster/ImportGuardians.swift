@@ -24,6 +24,7 @@ struct ImportGuardians: Sendable {
             lines.map(\.content.person.number) + lines.map(\.content.pupilNumber), at: school, in: transaction)
         let forgotten = try ForgottenNumbers.among(lines.map(\.content.person.number), at: school, in: transaction)
         let staff = try ParentsOnStaff(school: school).named(by: lines.map { NumberClaim($0.content) }, kind: "staff", in: transaction)
+        let ended = try EndedRights(about: known.values.filter { $0.kind == "pupil" }.map(\.id), in: transaction)
         var good: [(line: GuardianLine, child: UUID)] = []
         for line in lines {
             let number = line.content.person.number
@@ -38,6 +39,11 @@ struct ImportGuardians: Sendable {
             }
             if let other = known[number], other.kind != "guardian", staff[number] == nil {
                 step.report.badLines.append(line.refused(taken: other, number))
+                continue
+            }
+            if ended.bar(known[number]?.id, called: line.content.person.name, from: child.id) {
+                step.report.badLines.append(
+                    line.refused("%@: the school has ended this parent's rights to the child, and a list does not give them back", line.content.person.name.full))
                 continue
             }
             good.append((line.content, child.id))

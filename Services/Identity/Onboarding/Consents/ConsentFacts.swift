@@ -41,11 +41,15 @@ enum ConsentFacts {
     private static func fact(_ person: UUID, _ purpose: ConsentPurpose, in transaction: borrowing Transaction) throws -> ConsentChanged? {
         let decided = try transaction.first(
             """
-            select count(*), max(c.at) from consent c join consent_text t on t.id = c.text_id
+            select count(*) + coalesce((select turns from consent_lapse where person_id = \(person)), 0), max(c.at)
+            from consent c join consent_text t on t.id = c.text_id
             where c.person_id = \(person) and t.purpose = \(purpose.rawValue)
             """, as: Int64.self, Date?.self)
         guard let (version, last) = decided, let last else { return nil }
-        let holds = try ConsentsOf.read(person, in: transaction).contains { $0.purpose == purpose && $0.state.holds }
+        // Canteen hides allergies when it hears that this consent does not hold, and a lapse must never cause that.
+        let holds = try ConsentsOf.read(person, in: transaction).contains {
+            $0.purpose == purpose && ($0.state.holds || purpose == .health && $0.hasLapsed)
+        }
         return ConsentChanged(
             consentID: id(person, purpose), version: version, personID: person, kind: purpose.kind, holds: holds, at: last)
     }

@@ -16,6 +16,8 @@ struct ConsentLine: Sendable, Equatable {
     let last: ConsentDecision?
     /// Who decided last; nil when it was the person himself.
     let lastBy: PersonName?
+    /// Whether the last decision was a consent that has lapsed with its giver's rights, and so is not `last`.
+    var hasLapsed = false
 
     var state: ConsentState { ConsentState(last, present: version) }
     var isShown: Bool { purpose.isAsked || last != nil }
@@ -142,17 +144,23 @@ enum ConsentsOf {
         let decisions = try transaction.records(
             """
             select distinct on (c.person_id, t.purpose, t.school_id) c.person_id, t.purpose, t.school_id, t.version, c.given, c.at,
-                   b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id as is_own
+                   b.surname, b.given_name, b.patronymic, c.by_person_id = c.person_id as is_own, l.is_lapsed,
+                   first_value(l.is_lapsed) over (
+                       partition by c.person_id, t.purpose, t.school_id order by c.at desc, c.id desc) as is_last_lapsed
             from consent c join consent_text t on t.id = c.text_id join person b on b.id = c.by_person_id
+                cross join lateral (select \(LapsedConsents.condition) as is_lapsed offset 0) l
             where c.person_id = any(\(people.map(\.id)))
-            order by c.person_id, t.purpose, t.school_id, c.at desc, c.id desc
+            order by c.person_id, t.purpose, t.school_id, l.is_lapsed, c.at desc, c.id desc
             """
-        ) { row -> (Key, (decision: ConsentDecision, by: PersonName?))? in
+        ) { row -> (Key, (decision: ConsentDecision?, by: PersonName?, hasLapsed: Bool))? in
             guard let purpose = try ConsentPurpose(rawValue: row["purpose"]) else { return nil }
             let key = try Key(person: row["person_id"], stream: Stream(purpose: purpose, school: row["school_id"]))
             let decision = try ConsentDecision(version: row["version"], isGiven: row["given"], at: row["at"])
             let by: PersonName? = try row["is_own", as: Bool.self] ? nil : row.name()
-            return (key, (decision, by))
+            let hasLapsed: Bool = try row["is_last_lapsed"]
+            // An earlier consent of the other parent takes the place of a lapsed one; an overruled refusal does not.
+            let isOpen: Bool = try row["is_lapsed", as: Bool.self] || hasLapsed && !decision.isGiven
+            return (key, isOpen ? (nil, nil, true) : (decision, by, hasLapsed))
         }
         let last = Dictionary(decisions.compactMap(\.self), uniquingKeysWith: { $1 })
         var result: [UUID: [ConsentLine]] = [:]
@@ -168,7 +176,8 @@ enum ConsentsOf {
                     result[person, default: []].append(
                         ConsentLine(
                             textID: text.id, purpose: purpose, title: text.title, version: text.version, schoolID: text.schoolID,
-                            schoolName: text.schoolName, last: latest?.decision, lastBy: latest?.by))
+                            schoolName: text.schoolName, last: latest?.decision, lastBy: latest?.by,
+                            hasLapsed: latest?.hasLapsed ?? false))
                 }
             }
         }

@@ -72,6 +72,8 @@ struct Invitation: Sendable, Equatable {
             left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             left join login l on l.person_id = i.person_id
             where i.id = \(id) and p.ended is not true and c.ended is not true
+                and not exists (select from rights_ending e where e.child_id = i.child_id and e.guardian_id = i.person_id
+                    and e.cancelled_at is null and e.from_on <= (\(now) at time zone s.time_zone)::date)
                 and (i.kind = 'family' or i.issued_by is null
                     or not exists (select from pupil x where x.person_id = i.child_id and x.school_id <> i.school_id))
             """
@@ -105,6 +107,8 @@ enum InvitationRefused: Error, Equatable, Sendable {
     case revoked
     /// Whoever printed it could not give a role that the person holds.
     case belowRole
+    /// The office has ended the rights of whoever presents it to the child that it opens.
+    case rightsEnded
 
     /// English; the catalogue has the Russian.
     var text: String {
@@ -114,6 +118,7 @@ enum InvitationRefused: Error, Equatable, Sendable {
         case .expired: "This code has expired. Ask the curator for a new one."
         case .belowRole:
             "This code does not open your role at the school. Register with a new invitation for staff; a director gets it from the operator."
+        case .rightsEnded: "This code does not open the child to you. Ask the school's office."
         case .revoked: "This code is no longer valid. Ask the curator for a new one."
         }
     }

@@ -64,6 +64,8 @@ struct AddChild: Sendable {
         _ guardianID: UUID, _ invitations: [Invitation], now: Date, _ touched: inout TouchedPeople,
         in transaction: borrowing Transaction
     ) throws -> Bool {
+        let children = invitations.flatMap(\.offers).map(\.childID)
+        if try EndedRights.bar(guardianID, fromAnyOf: children, in: transaction) { throw InvitationRefused.rightsEnded }
         var isChanged = false
         for invitation in invitations {
             if let giver = invitation.giverID {

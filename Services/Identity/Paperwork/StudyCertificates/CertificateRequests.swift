@@ -8,18 +8,25 @@ import Web
 
 /// The certificates of study that families have ordered. A child has one open request at a school.
 enum CertificateRequests {
+    /// The condition that the request `r` is open, but whoever made it is the child's guardian no more.
+    static let hasLapsed: SQL = """
+        (r.ready_on is null and \(GuardianshipEnds.areOver(of: "r.asked_by", about: "r.person_id")))
+        """
+
     /// The open requests `r` of a school, about pupils `u` who still learn there.
     static func open(at schools: [UUID]) -> SQL {
         """
         study_certificate_request r join pupil u on u.person_id = r.person_id and u.school_id = r.school_id
-            and not u.ended and r.school_id = any(\(schools)) and r.ready_on is null
+            and not u.ended and r.school_id = any(\(schools)) and r.ready_on is null and not \(hasLapsed)
         """
     }
 
     /// Orders a certificate at the child's school, unless one is open there or was ordered today.
     ///
+    /// A request that has lapsed becomes this parent's own.
+    ///
     /// - Throws: `Problem.notFound` for a child who learns nowhere.
-    static func ask(for child: UUID, at now: Date, in tx: borrowing Transaction) throws {
+    static func ask(for child: UUID, by parent: UUID, at now: Date, in tx: borrowing Transaction) throws {
         let found: UUID? = try tx.first(
             "select school_id from pupil where person_id = \(child) and not ended and class_id is not null",
             as: UUID.self)
@@ -27,8 +34,13 @@ enum CertificateRequests {
         let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
         try tx.execute(
             """
-            insert into study_certificate_request (person_id, school_id, asked_on)
-            values (\(child), \(school), \(today)) on conflict do nothing
+            update study_certificate_request r set asked_by = \(parent), asked_on = \(today)
+            where r.person_id = \(child) and r.school_id = \(school) and \(hasLapsed)
+            """)
+        try tx.execute(
+            """
+            insert into study_certificate_request (person_id, school_id, asked_on, asked_by)
+            values (\(child), \(school), \(today), \(parent)) on conflict do nothing
             """)
     }
 

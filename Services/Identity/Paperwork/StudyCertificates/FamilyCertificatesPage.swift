@@ -35,8 +35,9 @@ struct FamilyCertificatesPage: Page {
             from pupil u join person p on p.id = u.person_id join class k on k.id = u.class_id
                 join school s on s.id = u.school_id
                 left join lateral (
-                    select asked_on, ready_on from study_certificate_request
-                    where person_id = p.id and school_id = s.id order by asked_on desc limit 1) r on true
+                    select asked_on, ready_on from study_certificate_request r
+                    where person_id = p.id and school_id = s.id and not \(CertificateRequests.hasLapsed)
+                    order by asked_on desc limit 1) r on true
             where u.person_id = any(\(own)) and not u.ended order by k.grade desc, \(SQL.nameOrder(of: "p")), p.id
             """
         ) { try Self.child($0, visit) }

@@ -42,7 +42,8 @@ struct StudyCertificateRoutes: Sendable {
         book.post("/identity/children/{child}/study-certificate", .representChild, about: .child(parameter: "child")) {
             let child: UUID = try $0.uuid("child")
             let now: Date = $0.now
-            try await database.transaction { tx in try CertificateRequests.ask(for: child, at: now, in: tx) }
+            let by: UUID = $0.viewer.personID
+            try await database.transaction { tx in try CertificateRequests.ask(for: child, by: by, at: now, in: tx) }
             return .seeOther("/identity/family/study-certificates")
         }
     }

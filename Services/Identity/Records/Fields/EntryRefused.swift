@@ -16,13 +16,15 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
     case leavesBeforeComing
     /// A newcomer who waits for his first day cannot leave.
     case hasNotCome
+    /// The office has ended this parent's rights to the child.
+    case rightsEnded
 
     var field: String {
         switch self {
         case .noSuchClass, .gradeUnknown, .classNotEmpty, .classKnown: "class"
         case .numberTaken: "number"
         case .firstDayNeeded, .beforeEarlierClass, .atFormerSchool: "since"
-        case .keptElsewhere: "surname"
+        case .keptElsewhere, .rightsEnded: "surname"
         case .leavesBeforeComing, .hasNotCome: "left"
         case .namesakes, .notOfThisSchool: "namesake"
         }
@@ -46,6 +48,7 @@ enum EntryRefused: Error, Equatable, Sendable, CaseIterable {
             "On this day the pupil was still at the former school. Write a later day, or ask that school to correct the day of withdrawal in its order."
         case .leavesBeforeComing: "The pupil came to the class on this day or later. Write a later day."
         case .hasNotCome: "This child has not come yet. Strike him out of the newcomers, or cancel his admission."
+        case .rightsEnded: "The school has ended this person's rights to the child. If that was wrong, cancel the entry."
         }
     }
 }

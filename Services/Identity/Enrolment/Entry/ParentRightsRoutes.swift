@@ -1,0 +1,67 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The day from which a parent has no rights, and the document that says so.
+struct ParentRightsInputs: Inputs {
+    let from: Input<Day> = Input<Day>.day("from", .tr("First day without rights"))
+        .checked(.tr("Write a day of the pupil's school years, at most a year ahead.")) { day, visit in
+            day <= visit.today + 366 && visit.today.year - day.year < 15
+        }
+    let kind: Input<RightsEnding.PaperKind> = Input<RightsEnding.PaperKind>.choice(
+        "document", .tr("Document"), of: RightsEnding.PaperKind.allCases)
+    let number: Input<String> = Input<String>.line("number", .tr("Number of the document"), maximumLength: 60)
+        .ifEmpty(.tr("Write the number of the document."))
+    let day: Input<Day> = Input<Day>.day("dated", .tr("Date of the document"))
+        .checked(.tr("A document is not dated in the future.")) { day, visit in day <= visit.today }
+}
+
+/// Lets the office end a parent's rights to a pupil, and cancel such an entry.
+struct ParentRightsRoutes: Sendable {
+    static let inputs: ParentRightsInputs = ParentRightsInputs()
+
+    let cabinet: Cabinet
+
+    func add(to book: inout RouteBook) {
+        let path: String = "/identity/people/{person}/parents/{parent}/rights"
+        let pupil: RouteSubject = .child(parameter: "person")
+        book.page(path, .managePeople, about: pupil) { try await ParentRightsPage(for: $0, cabinet.database) }
+        book.form(
+            path, .managePeople, about: pupil, inputs: Self.inputs,
+            again: { try await ParentRightsPage(for: $0, cabinet.database, errors: $1) }
+        ) { try await end($0) }
+        book.post("/identity/people/{person}/parents/{parent}/rights/restoration", .managePeople, about: pupil) {
+            try await restore($0)
+        }
+    }
+
+    private func end(_ visit: Visit) async throws -> Answer {
+        let inputs: ParentRightsInputs = Self.inputs
+        let (from, kind, number, day) = try await visit.formReader().read(
+            inputs.from, inputs.kind, inputs.number, inputs.day)
+        let command: EndParentRights = EndParentRights(
+            childID: try visit.uuid("person"), parentID: try visit.uuid("parent"), from: from, paperKind: kind,
+            paper: SignedPaper(number: number, day: day), by: visit.viewer.personID, now: visit.now)
+        guard try await cabinet.enter(for: visit, { try command.run(in: $0, $1) }) else { throw Problem.notFound }
+        return .seeOther(
+            Routes.address("/identity/people/{person}/parents/{parent}/rights", command.childID, command.parentID))
+    }
+
+    private func restore(_ visit: Visit) async throws -> Answer {
+        let command: RestoreParentRights = RestoreParentRights(
+            childID: try visit.uuid("person"), parentID: try visit.uuid("parent"), by: visit.viewer.personID,
+            now: visit.now)
+        // A parent who works in the office does not give himself back what a court has taken.
+        guard command.by != command.parentID else { throw Problem.notFound }
+        try await cabinet.enter(for: visit) { tx, outbox in
+            guard try EndParentRights.name(ofParent: command.parentID, of: command.childID, in: tx) != nil else {
+                throw Problem.notFound
+            }
+            try command.run(in: tx, outbox)
+        }
+        return .seeOther(Routes.address("/identity/people/{person}/parents", command.childID, query: ["done": "yes"]))
+    }
+}
