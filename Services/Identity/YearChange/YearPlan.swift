@@ -172,8 +172,8 @@ struct YearPlan: Sendable {
 
     /// The classes that have to be open on the day.
     var neededClasses: [ClassName] {
-        let led = chosenTeachers.filter { $0.key.grade == 1 && !$0.value.isEmpty }.keys.filter { name in
-            classes.contains { $0.name == name }
+        let led = classes.map(\.name).filter { name in
+            name.grade == 1 && !(chosenTeachers[name] ?? returning(to: name)).isEmpty
         }
         let filled: [ClassName] = moves.compactMap(\.to) + arriving.map(\.className) + enrolled.values
         return Set(movingClasses.compactMap(next) + filled + led).sorted()
@@ -185,11 +185,20 @@ struct YearPlan: Sendable {
     /// Returns the proposed class teachers of one of next year's classes.
     ///
     /// Whoever was appointed to it for the new year stays; otherwise the largest class that arrives brings its own.
+    /// A teacher who finishes a fourth class takes a first class, if there is one, instead of going on.
     func proposedTeachers(of name: ClassName) -> [UUID] {
         let own: [UUID] = staying(\.teachers, in: name)
         guard own.isEmpty else { return own }
-        let led: [SchoolClass] = sources(of: name).filter { !going(\.teachers, with: $0).isEmpty }
-        return led.max { size(of: $0) < size(of: $1) }.map { going(\.teachers, with: $0) } ?? []
+        if name.grade == 1 { return returning(to: name) }
+        let taken: [UUID] = name.grade == 5 ? returningTeachers.values.flatMap(\.self) : []
+        func brought(by source: SchoolClass) -> [UUID] { going(\.teachers, with: source).filter { !taken.contains($0) } }
+        let led: [SchoolClass] = sources(of: name).filter { !brought(by: $0).isEmpty }
+        return led.max { size(of: $0) < size(of: $1) }.map(brought) ?? []
+    }
+
+    /// The teachers of a fourth class who are proposed for this first class, unless the school has given them another.
+    private func returning(to name: ClassName) -> [UUID] {
+        (returningTeachers[name] ?? []).filter { teacher in !chosenTeachers.values.contains { $0.contains(teacher) } }
     }
 
     func teachers(of name: ClassName) -> [UUID] { chosenTeachers[name] ?? proposedTeachers(of: name) }
@@ -219,14 +228,14 @@ struct YearPlan: Sendable {
     }
 
     /// The staff of a class that has no pupils of the old year, as far as they stay with it.
-    private func staying(_ staff: KeyPath<SchoolClass, [UUID]>, in name: ClassName) -> [UUID] {
+    func staying(_ staff: KeyPath<SchoolClass, [UUID]>, in name: ClassName) -> [UUID] {
         guard let own = classes.first(where: { $0.name == name && sizes[$0.id] == nil }) else { return [] }
         let changesHands: Bool = ordered[own.id] != nil || !sources(of: name).isEmpty
         return own[keyPath: staff].filter { !changesHands || !own.formerStaff.contains($0) }
     }
 
     /// The staff of a class who go on with its pupils.
-    private func going(_ staff: KeyPath<SchoolClass, [UUID]>, with source: SchoolClass) -> [UUID] {
+    func going(_ staff: KeyPath<SchoolClass, [UUID]>, with source: SchoolClass) -> [UUID] {
         source[keyPath: staff].filter { sizes[source.id] != nil || source.formerStaff.contains($0) }
     }
 
