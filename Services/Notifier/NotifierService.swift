@@ -25,6 +25,7 @@ import Web
             pages: parts.pages, publicAddress: parts.publicAddress, sendsMail: MailSettings(parts.configuration) != nil)
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
             + [WhatIsKept.hearing, WhenYearChanges.hearing, payers.hearing]
+            + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing]
     }
 
     static let republications: [Republication] = [

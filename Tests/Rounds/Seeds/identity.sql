@@ -12,6 +12,16 @@ select put('order_line', 'kind', 'leaving', 'state', 'ahead', 'from_class_id', o
 select put('year_change', 'id', derived('change of year 2025'),
     'year', '2025', 'state', 'scheduled', 'day_on', '2026-08-15', 'confirmed_by', own(2)::text);
 
+-- round DueRightsEndings fails in rights_ending
+-- served: ended from guardianship where child_id = own()
+select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster');
+select put('rights_ending', 'guardian_id', own(2)::text);
+
+-- round DueRightsEndings fails in consent_lapse
+-- served: turns = 1 from consent_lapse where person_id = own()
+select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster', 'ended', 'true');
+select put('consent', 'text_id', '00000000-0000-7000-8000-000000000c01', 'given', 'true', 'by_person_id', own(2)::text);
+
 -- round Housekeeping fails in guardianship
 -- served: ended from guardianship where child_id = own()
 select put('guardianship', 'guardian_id', own(2)::text, 'source', 'roster', 'until_on', '2020-01-15');

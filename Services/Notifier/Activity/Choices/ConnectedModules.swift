@@ -32,6 +32,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
+        case .parentRights: nil
         case .termRisk, .unusualDay, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: nil
         }

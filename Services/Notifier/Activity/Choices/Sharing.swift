@@ -20,17 +20,23 @@ struct Sharing: Sendable, Equatable, Codable {
     var tellsAbsence: Bool?
     /// Whether the user may read why the budget pays for meals; nil for e-mails, which never say it.
     var benefitGrounds: Bool?
+    /// The user, if he is the child's legal guardian; nil for e-mails, which tell no notice of named readers.
+    var parentID: UUID?
 
     private static let ofGuardians: Set<Notice.Kind> = [
         .remark, .refusal, .answer, .topUp, .lowBalance, .service, .movement, .enrolment, .termRisk,
     ]
 
-    func shows(_ notice: Notice) -> Bool { shows(notice.kind, audience: notice.audience, topic: notice.topic) }
+    func shows(_ notice: Notice) -> Bool {
+        if case .parentRights(let news) = notice.facts { return !isPupil && parentID.map(news.readers.contains) == true }
+        return shows(notice.kind, audience: notice.audience, topic: notice.topic)
+    }
 
     func shows(_ kind: Notice.Kind, audience: Notice.Audience, topic: Topic) -> Bool {
         // Twice on purpose: neither a wrong audience nor a wrong kind alone may show a remark to a pupil (JR-15).
         if isPupil, audience == .guardians || Self.ofGuardians.contains(kind) { return false }
         if !isPupil, audience == .pupil { return false }
+        if audience == .named { return false }
         if kind == .remark { return remarks }
         switch topic {
         case .diary: return diary
@@ -91,6 +97,7 @@ struct Sharing: Sendable, Equatable, Codable {
         certificate = powers.may(.seeContracts, child)
         tellsAbsence = powers.may(.sendAbsenceNotes, child)
         benefitGrounds = powers.may(.seeBenefitGrounds, child)
+        parentID = powers.may(.representChild, child) ? viewer.personID : nil
     }
 
     /// Returns whether this access includes every topic that `other` includes.

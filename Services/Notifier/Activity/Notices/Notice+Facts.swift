@@ -49,6 +49,8 @@ extension Notice {
         case studyCertificateReady
         /// What changes for the child in the new school year, as far as it belongs to the notice's topic.
         case newYear(NewYearNews)
+        /// The office has ended the other parent's rights, or has cancelled that entry.
+        case parentRights(ParentRightsNews)
         case loanReminder(LoanReminder, title: String, dueOn: Day)
         /// The state of a pupil's sign-up for a course; an offered place waits for his answer until `answerBy`.
         case course(CourseState, title: String, answerBy: Date?)
@@ -80,6 +82,7 @@ extension Notice {
             case .lowBalance: .lowBalance
             case .service, .documentEnds, .mealChangedByPupil: .service
             case .transfer, .studyCertificateReady, .newYear: .transfer
+            case .parentRights: .transfer
             case .loanReminder: .loan
             case .course: .course
             case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: .enrolment

@@ -33,6 +33,8 @@ struct Notice: Sendable, Equatable {
         case guardians
         /// The pupil alone (TS-06).
         case pupil
+        /// Only the adults whom the facts name, and only on pages.
+        case named
     }
 
     let id: UUID
@@ -183,6 +185,7 @@ struct Notice: Sendable, Equatable {
             case .enrolment(.prolonged, _, let until?): until >= day
             case .documentEnds(_, let lastDay): lastDay >= day
             case .termRisk(let risk): risk.lastDay >= day
+            case .parentRights: true
             case .mark: notice.failedPeriod != nil
             default: false
             }

@@ -62,6 +62,7 @@ struct StoredFacts: Codable, Sendable {
     private var isStanding: Bool?
     private var isWanted: Bool?
     private var newYear: NewYearNews?
+    private var parentRights: ParentRightsNews?
 
     // MARK: - Writing
 
@@ -108,6 +109,7 @@ struct StoredFacts: Codable, Sendable {
         case .transfer(let state, let destination, let firstDay): (value, place, movedOn) = (state.rawValue, destination, firstDay)
         case .studyCertificateReady: value = "studyCertificate"
         case .newYear(let news): newYear = news
+        case .parentRights(let news): parentRights = news
         case .loanReminder(let reminder, let title, let dueOn): (value, text, until) = (reminder.rawValue, title, dueOn)
         case .course(let state, let title, let answerBy): (value, text, self.answerBy) = (state.rawValue, title, answerBy)
         case .enrolment(let state, let programme, let objectionUntil): (value, text, until) = (state.rawValue, programme, objectionUntil)
@@ -207,6 +209,7 @@ struct StoredFacts: Codable, Sendable {
                 meal: required(meal), day: required(until), isStanding: required(isStanding),
                 isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
+        case .transfer where parentRights != nil: try .parentRights(required(parentRights))
         case .transfer where newYear != nil: try .newYear(required(newYear))
         case .transfer where value == "studyCertificate": .studyCertificateReady
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)

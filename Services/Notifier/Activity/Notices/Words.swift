@@ -77,6 +77,7 @@ struct Words: Sendable {
         case .transfer(let state, let destination, let firstDay): return transfer(state, to: destination, from: firstDay)
         case .studyCertificateReady: return tr("The certificate of study is ready: collect it from the secretary")
         case .newYear(let news): return sentences(news).joined(separator: ". ")
+        case .parentRights(let news): return headline(news)
         case .loanReminder(.overdue, let title, let dueOn): return tr("«%@» was due back at the library on %@", title, format.date(dueOn))
         case .loanReminder(.soon, let title, let dueOn): return tr("«%@» is due back at the library by %@", title, format.date(dueOn))
         case .course(let state, let title, let answerBy): return course(state, title, answerBy: answerBy)

@@ -88,6 +88,7 @@ struct MatterSorter {
         case .comment: return .praise
         case .lesson: return .changedLesson
         case .termRisk: return .failingTerm
+        case .parentRights: return .place
         case .unusualDay: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen

@@ -261,6 +261,7 @@ extension HomePage {
         let papers: [WaitsForReader] =
             WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
             + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
+            + WaitsForReader.parentRights(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.studyCertificates(read.waiting, of: zip(days, kids), words)
         let failed: [WaitsForReader] = WaitsForReader.failedPeriods(

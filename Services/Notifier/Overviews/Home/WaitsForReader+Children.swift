@@ -105,6 +105,23 @@ extension WaitsForReader {
         return lines
     }
 
+    /// Returns a line for each parent whose rights the school has ended or given back within the last week.
+    static func parentRights(
+        _ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words
+    ) -> [WaitsForReader] {
+        children.flatMap { day, kid in
+            waiting.compactMap { notice -> WaitsForReader? in
+                guard case .parentRights(let news) = notice.facts, notice.childID == day.child.id, day.isToday,
+                    day.sharing.shows(notice)
+                else { return nil }
+                let headline: String = words.subjectInSentence(words.headline(news))
+                return WaitsForReader(
+                    text: "\(kid.childName): \(headline). \(words.detail(news))", action: words.tr("Who has access"),
+                    address: "/identity/family", child: kid.named, headline: headline, detail: words.detail(news))
+            }
+        }
+    }
+
     /// Returns a line for each child whose certificate of study became ready within the last week.
     static func studyCertificates(
         _ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words
