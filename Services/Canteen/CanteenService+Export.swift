@@ -21,12 +21,12 @@ extension CanteenService {
             sale attempt cash_sale drawer_count unknown_charge sale_difference double_charge repeated_meal
             uneaten_meal
             """,
-            .unfinished: "meal_wish menu_draft cycle_day year_change carried_ration outgrown_ration",
+            .unfinished: "meal_wish replaced_wish menu_draft cycle_day year_change carried_ration outgrown_ration",
             .settings: "till order_rules offline_rules meal_break food_index",
             .working: """
             known_card account_hint absence_note absence known_subsidy price_list known_allowance known_refund
             menu_due booked_day booked_charge health_consent sales_comparison gate_day withdrawn_menu freed_meal
-            noted_lesson class_lessons known_correction
+            noted_lesson class_lessons known_correction lapsed_giver
             """,
         ])
 }

@@ -25,8 +25,12 @@ import Web
     static func main() async { await run() }
 
     static func hearings(_ parts: Parts) -> [Hearing] {
-        [
-            WhenMealDaysChange.hearing, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+        let outbox: Outbox = parts.outbox
+        return [
+            WhenMealDaysChange.hearing(
+                placed: { try WhenRightsOrPlacesChange.follow(pupils: $0, at: Date(), in: $1, outbox) },
+                rightsChanged: { try WhenRightsOrPlacesChange.follow(rightsOf: $0, at: Date(), in: $1, outbox) }),
+            WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
             WhenMonthIsBooked.hearing, MissedDays.hearing,
             HealthConsent.hearing, CompareSales.hearing, GateDays.hearing, WhenYearChanges.hearing,
             Hearing(

@@ -194,13 +194,8 @@ extension DraftPage {
             known = try KnownDishes(of: school.id, cycle, before: day, in: tx).names
             isSold = try WithdrawMenu.isSold(at: school.id, on: day, in: tx)
             isDayOff = try MealCalendar.of(school.id, on: day, in: tx).isDayOff(day)
-            let leavers: Set<UUID> =
-                try Directory.comingYear(at: school.id, on: day, today: school.zone.day(of: visit.now), in: tx)?.leavers
-                ?? []
-            let pupils =
-                try published.isEmpty
-                ? [] : Directory.pupils(ofSchool: school.id, in: tx).filter { !leavers.contains($0.id) }
-            ordered = try pupils.isEmpty ? 0 : Places(of: pupils, school: school.id, on: day, in: tx).all.count(where: \.isOrdered)
+            let roll: MealRoll? = try published.isEmpty ? nil : MealRoll(ofSchool: school.id, on: day, in: tx)
+            ordered = try roll.map { try Places(of: $0, in: tx).all.count(where: \.isOrdered) } ?? 0
         }
     }
 }

@@ -55,7 +55,7 @@ struct Coverage: Sendable, Equatable {
 
     /// Returns, in one query, the coverage of each of these children who has a category that pays for meals.
     static func of(_ children: [UUID], at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [UUID: Coverage] {
-        try of(children, at: school, on: day, held: "\(day) between e.from_on and e.until_on", in: transaction)
+        try of(children, at: school, on: day, among: EntitledAtMeals.rows(of: children, on: day), held: "true", in: transaction)
     }
 
     /// Returns what a child keeps at a school on the day on which he moved or left; nil on any other day.
@@ -70,12 +70,12 @@ struct Coverage: Sendable, Equatable {
             e.until_on = \(day - 1) and coalesce(c.valid_until >= \(day), true)
                 and not exists (select from meal_entitlement where id = e.entitlement_id and valid_until < \(day))
             """
-        return try of([child], at: school, on: day, held: endedWithStay, in: transaction)[child]
+        return try of([child], at: school, on: day, among: "entitled", held: endedWithStay, in: transaction)[child]
     }
 
     /// - Parameter held: the condition on a row `e` of `entitled` and its category `c`.
     private static func of(
-        _ children: [UUID], at school: UUID, on day: Day, held: SQL, in transaction: borrowing Transaction
+        _ children: [UUID], at school: UUID, on day: Day, among entitled: SQL, held: SQL, in transaction: borrowing Transaction
     ) throws -> [UUID: Coverage] {
         let found = try transaction.records(
             """
@@ -84,7 +84,7 @@ struct Coverage: Sendable, Equatable {
                     order by r.from_on desc limit 1) as rate,
                 (select coalesce(sum(p.amount_kopecks), 0)::bigint from budget_part p
                     where p.person_id = e.person_id and p.day = \(day) and p.category_id = c.id) as paid
-            from entitled e join meal_category c on c.id = e.category_id
+            from \(entitled) e join meal_category c on c.id = e.category_id
             where e.person_id = any(\(children)) and e.school_id = \(school) and e.kind <> 'home' and \(held)
             order by e.kind <> 'grade', cardinality(c.meals), c.id
             """

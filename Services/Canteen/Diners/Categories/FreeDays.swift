@@ -18,8 +18,11 @@ struct FreeDays: Sendable, Equatable {
         """
         (select e.person_id, e.school_id, m.meal,
             array_agg(e.from_on) as free_from, array_agg(e.until_on) as free_until
-        from entitled e cross join unnest(e.category_meals) as m (meal)
-        where e.person_id = any(\(children)) and e.kind <> 'home' group by e.person_id, e.school_id, m.meal)
+        from (
+            select * from entitled where person_id = any(\(children))
+            union all \(EntitledAtMeals.ofBegunDays(where: "b.person_id = any(\(children))"))
+        ) e cross join unnest(e.category_meals) as m (meal)
+        where e.kind <> 'home' group by e.person_id, e.school_id, m.meal)
         """
     }
 }

@@ -27,6 +27,12 @@ struct OrderRules: Sendable, Equatable {
 
     func isOpen(_ day: Day, at now: Date, in zone: SchoolZone) -> Bool { now < deadline(for: day, in: zone) }
 
+    /// Returns the first day whose meals can still be ordered.
+    func firstOpenDay(at now: Date, in zone: SchoolZone) -> Day {
+        let today: Day = zone.day(of: now)
+        return (0...4).map { today + $0 }.first { isOpen($0, at: now, in: zone) } ?? today + 5
+    }
+
     func save(for school: UUID, by person: UUID, in transaction: borrowing Transaction, at now: Date) throws {
         try transaction.execute(
             """

@@ -10,12 +10,19 @@ import Web
 /// Meal orders need no update, since they are read through ``MealCalendar``.
 enum WhenMealDaysChange {
     /// The consumer of Directory's events; after each committed batch it refreshes the open pages of portions.
-    static var hearing: Hearing {
+    ///
+    /// - Parameters:
+    ///   - placed: what follows in the same transaction from a change of these pupils' stays.
+    ///   - rightsChanged: what follows in the same transaction from a change of these people's rights.
+    static func hearing(
+        placed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void
+    ) -> Hearing {
         let directory = DirectoryParts.hearing(
-            queue: "canteen.directory",
+            queue: "canteen.directory", placed: { changed, tx, _ in try placed(changed.pupils, tx) },
             daysChanged: { schools, tx, outbox in
                 for school in schools.sorted() { try react(school, at: Date(), in: tx, outbox) }
-            })
+            }, rightsChanged: rightsChanged)
         return Hearing(queue: directory.queue, afterBatch: { await CanteenNews.ordersChanged.tell($0) }, directory.subscriptions)
     }
 

@@ -11,10 +11,8 @@ struct Eater: Sendable, Hashable {
     var grade: Int?
     /// The meals that the child's free-meal categories pay for.
     var covered: Set<MealKind> = []
-    /// The day of the scheduled change of year with which the child leaves the school.
-    var goneFrom: Day?
-
-    func isAtSchool(on day: Day) -> Bool { goneFrom.map { day < $0 } ?? true }
+    /// Whether the school's kitchen does not cook for him on the day: he has left by then, or eats at another school.
+    var isAway: Bool = false
 
     /// Returns the meals of the child's ration and shift in the order of the day; empty if the menu has none.
     func meals(of served: [MenuOfDay.Served]) -> [MenuOfDay.Served] {
@@ -36,13 +34,16 @@ struct Eater: Sendable, Hashable {
 extension Eater {
     /// Returns each child's `Eater` on a day, by child id.
     ///
-    /// - Parameter classOf: each child's class on that day; a child missing from it counts in today's class.
-    ///   From the day of a scheduled change of year on, every child counts in his coming class.
+    /// His class is that of his `DiningPlace`, if that is at the same school.
+    ///
+    /// - Parameter classOf: each child's class on that day, which names the school; a child missing from it is asked about at the
+    ///   school of his record.
     static func of(
         _ children: [ChildRecord], classes classOf: [UUID: ClassRecord] = [:], on day: Day, in transaction: borrowing Transaction
     ) throws -> [UUID: Eater] {
         guard !children.isEmpty else { return [:] }
         func classID(_ child: ChildRecord) -> UUID? { classOf[child.id]?.id ?? child.classID }
+        func school(_ child: ChildRecord) -> UUID { classOf[child.id]?.schoolID ?? child.schoolID }
         // Staff eat what the eldest pupils do.
         func grade(_ child: ChildRecord) -> Int? {
             child.isStaff ? 11 : (classOf[child.id]?.name ?? child.className)?.grade
@@ -52,27 +53,34 @@ extension Eater {
             """
             select child.id, own.ration as own_ration, (\(KnownSubsidy.ration(on: day))) as subsidy_ration,
                 home.ration as class_ration, home.shift, held.rations as category_rations, held.meals as covered,
-                coming.class_id as coming_class_id, coming.school_id as coming_school_id, gone.day as gone_from
-            from unnest(\(children.map(\.id)), \(children.map(classID)), \(children.map(\.schoolID)))
-                as child (id, class_id, school_id)
-            left join \(Directory.comingPlaces) gone on gone.person_id = child.id and gone.school_id = child.school_id
-                and gone.school_id = any(\(Set(children.map(\.schoolID)).sorted())) and gone.class_id is null
-            left join \(Directory.comingPlaces) coming on coming.person_id = child.id and coming.day <= \(day)
-                and coming.school_id = any(\(Set(children.map(\.schoolID)).sorted())) and coming.class_id is not null
-            left join child_ration own on own.person_id = child.id
-            left join class_ration home on home.class_id = child.class_id
+                here.class_id, child.school_id, year.school_id is not null as is_in_coming_year,
+                case when here.class_id is distinct from child.class_id
+                    then (select grade from stay_with_grade where class_id = here.class_id limit 1) end as grade,
+                coalesce(place.school_id <> child.school_id, child.needs_stay and exists (
+                    select from \(Directory.allStays) s where s.person_id = child.id and s.until_on < \(day) offset 0)) as is_away
+            from unnest(\(children.map(\.id)), \(children.map(classID)), \(children.map(school)),
+                \(children.map { $0.hasLeft || $0.classID != nil })) as child (id, class_id, school_id, needs_stay)
+            left join lateral \(DiningPlace.row(of: "child.id", on: "\(day)")) place on true
+            cross join lateral (
+                select case when place.school_id = child.school_id then place.class_id else child.class_id end
+            ) here (class_id)
             left join (
-                select e.person_id, array_agg(m.meal) as meals,
+                select distinct school_id from \(Directory.comingPlaces) y
+                where y.school_id = any(\(Set(children.map(school)).sorted())) and y.day <= \(day)
+            ) year on year.school_id = child.school_id
+            left join child_ration own on own.person_id = child.id
+            left join class_ration home on home.class_id = here.class_id
+            left join (
+                select e.person_id, e.school_id, array_agg(m.meal) as meals,
                     array_agg(r.ration order by cardinality(e.category_meals) desc, e.category_id)
                         filter (where r.ration is not null) as rations
-                from entitled e cross join unnest(e.category_meals) as m (meal)
+                from \(EntitledAtMeals.rows(of: children.map(\.id), on: day)) e cross join unnest(e.category_meals) as m (meal)
                 left join lateral (
                     select ration from subsidy_ration
                     where e.kind = 'document' and school_id = e.school_id and title = e.category_title offset 0
                 ) r on true
-                where e.person_id = any(\(children.map(\.id))) and e.kind <> 'home' and \(day) between e.from_on and e.until_on
-                group by e.person_id
-            ) held on held.person_id = child.id
+                where e.kind <> 'home' group by e.person_id, e.school_id
+            ) held on held.person_id = child.id and held.school_id = child.school_id
             """, as: Stored.self)
         var coming: [UUID: ComingRations] = [:]
         for school in Set(rows.compactMap(\.comingSchool)) {
@@ -81,9 +89,8 @@ extension Eater {
         let present: [UUID: Int?] = Dictionary(children.map { ($0.id, $0.className?.grade) }) { $1 }
         var eaters: [UUID: Eater] = [:]
         for var row in rows {
-            var grade: Int? = grades[row.child] ?? nil
-            if let schoolClass = row.comingClass, let rations = row.comingSchool.flatMap({ coming[$0] }) {
-                grade = rations.grades[schoolClass] ?? grade
+            let grade: Int? = row.grade ?? grades[row.child] ?? nil
+            if let schoolClass = row.schoolClass, let rations = row.comingSchool.flatMap({ coming[$0] }) {
                 row.ofClass = rations.ofClasses[schoolClass]?.ration
                 row.shift = rations.ofClasses[schoolClass]?.shift
                 if ComingRations.isOutgrown(row.own ?? "", from: present[row.child] ?? nil, to: grade) { row.own = nil }
@@ -91,7 +98,7 @@ extension Eater {
             let others: [String] = [row.ofSubsidy, row.ofClass].compactMap(\.self)
             eaters[row.child] = Eater(
                 rations: [row.own].compactMap(\.self) + row.ofCategories + others, shift: row.shift, grade: grade,
-                covered: row.covered, goneFrom: row.goneFrom)
+                covered: row.covered, isAway: row.isAway)
         }
         return eaters
     }
@@ -104,9 +111,12 @@ extension Eater {
         var ofClass: String?
         var shift: String?
         let covered: Set<MealKind>
-        let comingClass: UUID?
+        let schoolClass: UUID?
+        /// The grade of that class, unless it is the class that was asked about.
+        let grade: Int?
+        /// The school, if its scheduled change of year holds on the day.
         let comingSchool: UUID?
-        let goneFrom: Day?
+        let isAway: Bool
 
         init(row: DatabaseRow) throws {
             child = try row["id"]
@@ -116,9 +126,10 @@ extension Eater {
             ofClass = try row["class_ration"]
             shift = try row["shift"]
             covered = try Set((row["covered", as: [String]?.self] ?? []).compactMap(MealKind.init))
-            comingClass = try row["coming_class_id"]
-            comingSchool = try row["coming_school_id"]
-            goneFrom = try row["gone_from"]
+            schoolClass = try row["class_id"]
+            grade = try row["grade"]
+            comingSchool = try row["is_in_coming_year", as: Bool.self] ? row["school_id", as: UUID.self] : nil
+            isAway = try row["is_away"]
         }
     }
 

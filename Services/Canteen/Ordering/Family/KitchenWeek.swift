@@ -9,6 +9,8 @@ struct KitchenWeek: Sendable {
     let rules: OrderRules
     /// The nearest days with a menu around the day.
     let neighbours: (before: Day?, after: Day?)
+    /// Whether one of the children who were asked about changes his place in that week or later.
+    let hasMoves: Bool
 
     /// How many days ahead the first one that can be ordered is looked for: beyond the summer holidays.
     private static let lookAhead = 100
@@ -27,18 +29,21 @@ struct KitchenWeek: Sendable {
     }
 
     /// Returns the week around a day, and the weeks after it, for each of these schools, by school id.
-    static func of(_ schools: [UUID], around day: Day, in transaction: borrowing Transaction) throws -> [UUID: KitchenWeek] {
+    static func of(
+        _ schools: [UUID], around day: Day, for children: [UUID] = [], in transaction: borrowing Transaction
+    ) throws -> [UUID: KitchenWeek] {
         guard !schools.isEmpty else { return [:] }
         let rows = try transaction.records(
             """
             select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + lookAhead)),
                 \(MenuOfDay.neighbourColumns(of: day)),
-                closes_at, is_day_before, is_uneaten_paid
+                closes_at, is_day_before, is_uneaten_paid, \(DiningPlace.changes(of: children, from: day.monday)) as has_moves
             from unnest(\(schools)) as school (id) left join order_rules on order_rules.school_id = school.id
             """
         ) { row in
             let week = try KitchenWeek(
-                calendar: MealCalendar(row: row), rules: OrderRules(row: row), neighbours: (row["day_before"], row["day_after"]))
+                calendar: MealCalendar(row: row), rules: OrderRules(row: row), neighbours: (row["day_before"], row["day_after"]),
+                hasMoves: row["has_moves"])
             return (try row["id", as: UUID.self], week)
         }
         var weeks = Dictionary(rows, uniquingKeysWith: { first, _ in first })

@@ -22,11 +22,17 @@ struct MealsOfToday: Encodable, Sendable {
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let id = try visit.uuid("child")
         let own = try await database.read(keepingPlans: true) { tx -> [MenuOfDay.Served] in
-            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            guard var child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            var eater: Eater = try Eater.of(child, on: visit.today, in: tx)
+            if eater.isAway {
+                child = try DiningPlace.placing(child, on: visit.today, in: tx)
+                eater = try Eater.of(child, on: visit.today, in: tx)
+            }
+            guard !eater.isAway else { return [] }
             let served = try MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx)
             guard !served.isEmpty, try !MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)
             else { return [] }
-            return try Eater.of(child, on: visit.today, in: tx).meals(of: served)
+            return eater.meals(of: served)
         }
         return fragment(own.map { Meal($0, isUnordered: false, visit) }, of: id, on: visit.today, visit, pages)
     }
@@ -36,7 +42,7 @@ struct MealsOfToday: Encodable, Sendable {
         let id = try visit.uuid("child")
         let own = try await database.read(keepingPlans: true) { tx -> [Place] in
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
-            return try Places(of: [child], school: child.schoolID, on: day, in: tx).all
+            return try Places(of: child, on: day, in: tx).all
         }
         let meals: [Meal] = own.map { place in
             let isUnordered: Bool = !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil

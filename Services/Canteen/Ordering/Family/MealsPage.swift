@@ -31,7 +31,7 @@ struct MealsPage: Page {
         let isWithoutMenu: Bool
         /// Said where the child's class has no lessons, while others have.
         let isDayOff: Bool
-        /// Said where he will have left with a scheduled change of year.
+        /// Said where he will have left by the day.
         let isGone: Bool
         /// What the week's meals give him, drawn; nil where the menu does not say.
         let week: String?
@@ -210,29 +210,32 @@ extension MealsPage {
             for child in asked ?? [] where !open.contains(child) {
                 if try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed { open.insert(child) }
             }
-            let children: [ChildRecord] = visit.chosenFirst(present.filter { open.contains($0.id) }, by: \.id)
-            self.children = children
+            let own: [ChildRecord] = visit.chosenFirst(records.filter { open.contains($0.id) }, by: \.id)
             hidesAbsence = Set(allowed[3].map(\.id)).subtracting(allowed[4].map(\.id))
             mayBan = records.isEmpty ? [] : Set(allowed[1].map(\.id))
             mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))
             // Whoever works at a school and has no child there reads what his school serves.
-            var schools: [UUID] = []
-            for school in present.map(\.schoolID) where !schools.contains(school) { schools.append(school) }
-            let first = try chosen ?? schools.first ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID
-            if schools.isEmpty, let first { schools = [first] }
-            let kitchens = try KitchenWeek.of(schools, around: askedDay ?? visit.today, in: tx)
+            var usual: [UUID] = Self.schools(of: present)
+            if usual.isEmpty, let first = try chosen ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID { usual = [first] }
+            let start: Day = askedDay ?? visit.today
+            var kitchens = try KitchenWeek.of(usual, around: start, for: own.map(\.id), in: tx)
+            let ordering: [ChildRecord] = own.filter { [mayOrder] in mayOrder.contains($0.id) && !$0.hasLeft }
+            let day: Day = try askedDay ?? Self.firstOpenDay(for: ordering, kitchens, visit, in: tx) ?? visit.today
+            let hasMoves: Bool = kitchens.values.contains(where: \.hasMoves)
+            let moves = try FamilyPlaces(of: own.filter { hasMoves || $0.hasLeft }.map(\.id), around: day, in: tx)
+            // A leaver is named on his own page, and on the family's for the days on which he still ate at school.
+            let children: [ChildRecord] = try own.map { try moves.placing($0, in: tx) }.filter { !$0.hasLeft || asked != nil }
+            self.children = children
+            let attending: [ChildRecord] = (records.map { one in children.first { $0.id == one.id } ?? one }).filter { !$0.hasLeft }
+            let schools: [UUID] = attending.isEmpty ? usual : Self.schools(of: attending)
+            kitchens.merge(try KitchenWeek.of(moves.schools.subtracting(kitchens.keys).sorted(), around: start, in: tx)) { $1 }
             let zones: [UUID: SchoolZone] = try Dictionary(
                 uniqueKeysWithValues: schools.map { ($0, try Directory.zone(of: $0, in: tx)) })
-            let openDays: [Day] = children.filter { [mayOrder] in mayOrder.contains($0.id) }.compactMap { child in
-                kitchens[child.schoolID]?.firstOpenDay(
-                    for: child.classID, at: visit.now, in: zones[child.schoolID] ?? visit.zone)
-            }
-            let day: Day = askedDay ?? openDays.min() ?? visit.today
             let served = try MenuOfDay.served(schools: schools, from: day, until: day, in: tx).compactMapValues { $0[day] }
-            let calendars = kitchens.mapValues(\.calendar)
+            let calendars = kitchens.filter { schools.contains($0.key) }.mapValues(\.calendar)
             let eaters = try Eater.of(children, on: day, in: tx)
-            gone = Set(eaters.filter { !$0.value.isAtSchool(on: day) }.keys)
-            let week: Week = try Week(of: children, eaters, calendars, around: day, in: tx)
+            gone = Set(eaters.filter(\.value.isAway).keys)
+            let week: Week = try Week(of: children, eaters, moves, kitchens.mapValues(\.calendar), around: day, in: tx)
             var places: [Place] = []
             if !children.isEmpty, !served.isEmpty {
                 let recorded = try MealRecords(
@@ -260,6 +263,21 @@ extension MealsPage {
             neighbours = (before: around.compactMap(\.before).max(), after: around.compactMap(\.after).min())
         }
 
+        /// Returns the children's schools, each once, in the order of the children.
+        private static func schools(of children: [ChildRecord]) -> [UUID] {
+            var seen: Set<UUID> = []
+            return children.map(\.schoolID).filter { seen.insert($0).inserted }
+        }
+
+        private static func firstOpenDay(
+            for children: [ChildRecord], _ kitchens: [UUID: KitchenWeek], _ visit: Visit, in tx: borrowing Transaction
+        ) throws -> Day? {
+            try children.compactMap { child -> Day? in
+                let zone: SchoolZone = try Directory.zone(of: child.schoolID, in: tx)
+                return kitchens[child.schoolID]?.firstOpenDay(for: child.classID, at: visit.now, in: zone)
+            }.min()
+        }
+
         private static func coverage(of places: [Place], on day: Day, in tx: borrowing Transaction) throws -> [UUID:
             Coverage]
         {
@@ -278,31 +296,29 @@ extension MealsPage {
         var orders: [Day: MealOrders] = [:]
 
         init(
-            of children: [ChildRecord], _ eaters: [UUID: Eater], _ calendars: [UUID: MealCalendar], around day: Day,
-            in tx: borrowing Transaction
+            of children: [ChildRecord], _ eaters: [UUID: Eater], _ moves: FamilyPlaces, _ calendars: [UUID: MealCalendar],
+            around day: Day, in tx: borrowing Transaction
         ) throws {
             guard !children.isEmpty else { return }
-            let schools = Set(children.map(\.schoolID)).sorted()
+            let schools = moves.schools.union(children.map(\.schoolID)).sorted()
             let served = try MenuOfDay.nutrition(schools: schools, from: day.monday, until: day.monday + 6, in: tx)
             let read = try MealOrders.ofDays(
                 (0...6).map { day.monday + $0 }, of: children.map(\.id), at: schools, in: tx)
             orders = read.orders
             for child in children {
-                let eater = eaters[child.id] ?? Eater()
-                let eaten = served[child.schoolID, default: [:]].filter { calendars[child.schoolID]?.isDayOff($0.key, for: child.classID) != true }
-                    .filter { eater.isAtSchool(on: $0.key) }
-                let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
-                food[child.id] = WeekOfFood(
-                    days.map { WeekOfFood.OfDay($0, eater.meals(of: eaten[$0] ?? []).map(\.meal)) })
+                var eaten: [Day: [PublishedMeal]] = [:]
                 var meals: [Day: [MealKind]] = [:]
-                for (day, menu) in eaten {
-                    let own: [MealKind] = eater.meals(of: menu).map(\.meal.kind)
+                for (day, seat) in try moves.seats(of: child, eaters[child.id] ?? Eater(), in: tx) {
+                    guard let menu = served[seat.school]?[day], calendars[seat.school]?.isDayOff(day, for: seat.schoolClass) != true
+                    else { continue }
+                    let own: [PublishedMeal] = seat.eater.meals(of: menu).map(\.meal)
+                    eaten[day] = own
                     guard !own.isEmpty else { continue }
                     let isAway: Bool = read.away[child.id]?.contains(day) == true
-                    meals[day] = own.filter {
-                        !isAway && read.orders[day]?[child.id, $0, at: child.schoolID].isWanted == true
-                    }
+                    meals[day] = own.map(\.kind).filter { !isAway && read.orders[day]?[child.id, $0, at: seat.school].isWanted == true }
                 }
+                let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
+                food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eaten[$0] ?? []) })
                 ordered.append(WeekOfOrders.Ordered(child: child, meals: meals))
             }
         }

@@ -45,7 +45,8 @@ struct ClassMealsForm {
             guard ahead?.opens(schoolClass) ?? !isComing else {
                 throw FieldErrors(["form": visit.tr("On this day the class has other pupils than yours.")])
             }
-            let places = try Places(of: record, on: day, coming: ahead?.coming, in: tx)
+            let roll: MealRoll = try MealRoll(of: [record], at: record.schoolID, on: day, in: tx)
+            let places = try Places(of: roll, in: tx)
             let choices = places.all.compactMap { place -> OrderMeals.Choice? in
                 // What the family has said is the family's.
                 guard place.order.family == nil else { return nil }
@@ -57,11 +58,20 @@ struct ClassMealsForm {
                 guard seen.contains(value), isStanding || eats.contains(value) != was.contains(value) else { return nil }
                 return .init(child: place.child.id, meal: place.meal, isWanted: eats.contains(value))
             }
+            // A request for a pupil who is only expected depends on the change of year or the order that brings him.
+            let ofYear = Set(choices.filter { ahead?.coming.classID(of: $0.child) == schoolClass })
+            let ofOrders = Set(choices.filter { roll.coming.contains($0.child) }).subtracting(ofYear)
+            let parts: [(choices: Set<OrderMeals.Choice>, prepared: (change: UUID?, schoolClass: UUID)?)] = [
+                (ofYear, (ahead?.coming.changeID, schoolClass)), (ofOrders, (nil, schoolClass)),
+                (Set(choices).subtracting(ofYear).subtracting(ofOrders), nil),
+            ]
             do {
-                try OrderMeals(
-                    school: record.schoolID, day: day, isStanding: isStanding, side: .schoolClass, choices: Set(choices),
-                    by: visit.viewer.personID, prepared: ahead.map { ($0.coming.changeID, schoolClass) }
-                ).run(in: tx, at: visit.now)
+                for part in parts {
+                    try OrderMeals(
+                        school: record.schoolID, day: day, isStanding: isStanding, side: .schoolClass, choices: part.choices,
+                        by: visit.viewer.personID, prepared: part.prepared
+                    ).run(in: tx, at: visit.now)
+                }
             } catch OrderMeals.Refused.closed {
                 throw closed
             }

@@ -116,7 +116,7 @@ extension ClassMealsPage {
             return Row(
                 number: index + 1, name: name,
                 notes: own.compactMap { $0.lapse(visit) }
-                    + (read.isLedLater ? [] : Self.notes(own, free: read.free[pupil.id], visit)),
+                    + (read.isLedLater || read.unmet.contains(pupil.id) ? [] : Self.notes(own, free: read.free[pupil.id], visit)),
                 cells: places.meals.map { meal in
                     let value = "\(pupil.id.text).\(meal.rawValue)"
                     let place = own.first { $0.meal == meal }
@@ -167,6 +167,8 @@ extension ClassMealsPage {
         let neighbours: (before: Day?, after: Day?)
         let rules: OrderRules
         let places: Places
+        /// The coming pupils to whom the reader has no right yet; she reads their names and ticks alone.
+        let unmet: Set<UUID>
         /// Each child's available money, by Ledger's latest events; children with no known account have no entry.
         let free: [UUID: Money]
         let mayConfirm: Bool
@@ -205,8 +207,13 @@ extension ClassMealsPage {
                 school: record.schoolID, day: day, in: tx)
             neighbours = (around.before.flatMap { $0 >= earliest ?? $0 ? $0 : nil }, around.after)
             rules = try OrderRules.of(record.schoolID, in: tx)
-            places = try Places(
-                ofClasses: isOfOthers ? [] : [record], school: record.schoolID, on: day, coming: held?.coming, in: tx)
+            let roll: MealRoll = try MealRoll(of: isOfOthers ? [] : [record], at: record.schoolID, on: day, in: tx)
+            places = try Places(of: roll, in: tx)
+            let coming: [ChildRecord] = day > today ? roll.pupils.filter { roll.coming.contains($0.id) } : []
+            let isForSchool: Bool =
+                try !coming.isEmpty
+                && Directory.decide(visit.viewer, .requestClassMeals, about: .school(record.schoolID), on: today, in: tx) == .allowed
+            unmet = Set(coming.filter { !isForSchool || $0.hasLeft || $0.schoolID != record.schoolID }.map(\.id))
             let accounts = try tx.rows(
                 """
                 select person_id, case when is_open then balance_kopecks - held_kopecks else 0 end from account_hint

@@ -103,10 +103,14 @@ extension ClassesPage {
             let coming: ComingClasses? = try Directory.comingYear(at: school, on: day, today: today, in: tx)
             areLedLater = coming != nil && !own.contains(nil)
             let shown: Set<UUID?> = areLedLater ? Set(coming?.classes(ledBy: visit.viewer.personID) ?? []) : own
-            classes = try Directory.classes(ofSchool: school, in: tx).filter {
-                (shown.contains(nil) || shown.contains($0.id)) && coming?.pupils(of: $0.id).isEmpty != true
-            }
-            places = try Places(ofClasses: classes, school: school, on: day, coming: coming, in: tx)
+            let roll: MealRoll =
+                try shown.contains(nil)
+                ? MealRoll(ofSchool: school, on: day, in: tx)
+                : MealRoll(of: Directory.classes(ofSchool: school, in: tx).filter { shown.contains($0.id) }, at: school, on: day, in: tx)
+            let attended: Set<UUID> = Set(roll.classOf.values.map(\.id))
+            classes = roll.classes.filter { coming == nil || attended.contains($0.id) }
+            let seated: [ChildRecord] = roll.pupils.filter { roll.classOf[$0.id] != nil }
+            places = try Places(of: seated, classes: roll.classOf, school: school, on: day, in: tx)
             uneaten = try UneatenMeals(of: places, in: tx)
         }
     }

@@ -48,9 +48,9 @@ struct ConfirmMeal {
         guard let record = try Directory.schoolClass(schoolClass, in: transaction) else { return 0 }
         let today = try Directory.zone(of: record.schoolID, in: transaction).day(of: now)
         guard day <= today, day > today - Self.daysToConfirm else { throw Refused.notNow }
-        let pupils = try Directory.stays(inClasses: [schoolClass], in: transaction).filter { $0.includes(day) }.map(\.personID)
-        try Serving.lock(pupils, in: transaction)
-        let places = try Places(of: record, on: day, in: transaction).of(meal).filter { pupils.contains($0.child.id) }
+        let roll: MealRoll = try MealRoll(of: [record], at: record.schoolID, on: day, in: transaction)
+        try Serving.lock(roll.pupils.map(\.id), in: transaction)
+        let places = try Places(of: roll, in: transaction).of(meal)
         let charged = ticks.charged(among: places, try OrderRules.of(record.schoolID, in: transaction))
         let sum = charged.map(\.price).total
         // A form that is sent twice has nothing left to charge, and needs no question.

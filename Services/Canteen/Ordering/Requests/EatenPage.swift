@@ -166,7 +166,10 @@ private struct Reading: Sendable {
         self.record = record
         today = try Directory.zone(of: record.schoolID, in: tx).day(of: visit.now)
         try ChangedYear.check(.confirmClassMeals, on: day, at: record.schoolID, for: visit, in: tx)
-        places = try Places(of: record, on: day, in: tx)
+        let roll: MealRoll = try MealRoll(of: [record], at: record.schoolID, on: day, in: tx)
+        // The list shows diets and absences, to which a stay that has not begun gives no right.
+        let hidden: Set<UUID> = day > today ? roll.coming : []
+        places = try Places(of: roll.pupils.filter { !hidden.contains($0.id) }, classes: roll.classOf, school: roll.school, on: day, in: tx)
         rules = try OrderRules.of(record.schoolID, in: tx)
         uneaten = try UneatenMeals(of: places, in: tx)
         unseen = try GateDays.unseen(among: places.pupils.map(\.id), school: record.schoolID, on: day, in: tx)

@@ -151,7 +151,12 @@ struct FamilyOrderForm {
     ) async throws -> Result {
         let child = try visit.uuid("child")
         let result = try await database.transaction { tx in
-            guard let record = try Directory.child(child, in: tx), !record.hasLeft else { throw Problem.notFound }
+            guard let present = try Directory.child(child, in: tx) else { throw Problem.notFound }
+            let record: ChildRecord = try DiningPlace.placing(present, on: day, in: tx)
+            guard !record.hasLeft else { throw Problem.notFound }
+            guard try !Eater.of(record, on: day, in: tx).isAway else {
+                throw Problem(.conflict, "By this day the child will have left the school. Nothing is ordered.")
+            }
             do {
                 guard visit.viewer.personID == child else { return try change(record, tx) }
                 let before = try MealWanted(meal, by: record, on: day, in: tx)

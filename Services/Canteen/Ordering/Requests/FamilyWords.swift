@@ -10,16 +10,17 @@ struct FamilyWords: Sendable, Equatable {
     /// Whether the meal is wanted on every day from that day on; nil if the family has not chosen.
     var fromDay: Bool?
 
-    /// Leaves out an order that has lapsed with its free meal, which undoing would bring back as a paid one.
+    /// Leaves out an order that has lapsed with its free meal or its giver's rights, which undoing would bring back.
     static func of(_ child: ChildRecord, _ meal: MealKind, on day: Day, in tx: borrowing Transaction) throws -> FamilyWords {
         let words = try tx.rows(
             """
-            select is_standing, is_wanted from meal_wish
-            where \(rows(child.id, meal, day)) and school_id = \(child.schoolID)
+            select is_standing, is_wanted from \(MealWishes.rows(of: [child.id])) w
+            where \(rows(child.id, meal, day)) and school_id = \(child.schoolID) and \(MealWishes.counts(on: "\(day)"))
                 and not (is_wanted and was_free and not exists (
                     select from entitled e
                     where e.person_id = \(child.id) and e.school_id = \(child.schoolID) and e.kind <> 'home'
                         and \(meal.rawValue) = any(e.category_meals) and \(day) between e.from_on and e.until_on))
+            order by \(MealWishes.precedence)
             """, as: Bool.self, Bool.self)
         return FamilyWords(ofDay: words.first { !$0.0 }?.1, fromDay: words.first { $0.0 }?.1)
     }
@@ -30,9 +31,16 @@ struct FamilyWords: Sendable, Equatable {
     func restore(_ child: ChildRecord, _ meal: MealKind, on day: Day, by: UUID, in tx: borrowing Transaction, at now: Date) throws {
         let zone = try Directory.zone(of: child.schoolID, in: tx)
         guard try OrderRules.of(child.schoolID, in: tx).isOpen(day, at: now, in: zone) else { throw OrderMeals.Refused.closed }
-        try tx.execute("delete from meal_wish where \(Self.rows(child.id, meal, day))")
+        // A standing word that is as it was stays its giver's.
+        let keepsStanding: Bool = try fromDay != nil && Self.of(child, meal, on: day, in: tx).fromDay == fromDay
+        let undone: SQL = """
+            \(Self.rows(child.id, meal, day)) and w.school_id = \(child.schoolID) and not (w.is_standing and \(keepsStanding))
+                and not \(MealWishes.hasLapsed("w.said_by", on: "\(day)"))
+            """
+        try MealWishes.keepReplaced(where: undone, at: child.schoolID, by: by, in: tx)
+        try tx.execute("delete from meal_wish w where \(undone)")
         // The standing word first: it takes the word of the day away.
-        for case (let isStanding, let isWanted?) in [(true, fromDay), (false, ofDay)] {
+        for case (let isStanding, let isWanted?) in [(true, keepsStanding ? nil : fromDay), (false, ofDay)] {
             try OrderMeals(
                 school: child.schoolID, day: day, isStanding: isStanding, side: .family,
                 choices: [.init(child: child.id, meal: meal, isWanted: isWanted)], by: by

@@ -50,10 +50,10 @@ struct MealOrders: Sendable, Equatable {
             select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free,
                 w.free_counts_from, free.free_from, free.free_until
             from (
-                select distinct on (person_id, school_id, meal, side) * from meal_wish
-                where person_id = any(\(children)) and school_id = any(\(schools)) and not is_dormant
+                select distinct on (person_id, school_id, meal, side) * from \(MealWishes.rows(of: children)) w
+                where school_id = any(\(schools)) and \(MealWishes.counts(on: "\(day)"))
                     and (is_standing and from_on <= \(day) or from_on = \(day) and not \(isStandingOnly))
-                order by person_id, school_id, meal, side, is_standing, from_on desc
+                order by person_id, school_id, meal, side, \(MealWishes.precedence)
             ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
             """
         ) { try Self.wish(in: $0, on: day) }
@@ -76,9 +76,9 @@ struct MealOrders: Sendable, Equatable {
             from (
                 select distinct on (asked.day, w.person_id, w.school_id, w.meal, w.side) asked.day, w.*
                 from unnest(\(days)) as asked (day)
-                join meal_wish w on w.from_on = asked.day or w.is_standing and w.from_on < asked.day
-                where w.person_id = any(\(children)) and w.school_id = any(\(schools)) and not w.is_dormant
-                order by asked.day, w.person_id, w.school_id, w.meal, w.side, w.is_standing, w.from_on desc
+                join \(MealWishes.rows(of: children)) w on w.from_on = asked.day or w.is_standing and w.from_on < asked.day
+                where w.school_id = any(\(schools)) and \(MealWishes.counts(on: "asked.day"))
+                order by asked.day, w.person_id, w.school_id, w.meal, w.side, \(MealWishes.precedence)
             ) w left join \(FreeDays.rows(of: children)) free using (person_id, school_id, meal)
             """
         ) { row in

@@ -23,8 +23,8 @@ struct OrderMeals {
     let side: OrderSide
     let choices: Set<Choice>
     let by: UUID
-    /// For a request that is made ahead: the scheduled change of year, and the class that the children come to.
-    var prepared: (change: UUID, schoolClass: UUID)?
+    /// For a request that is made ahead: the class that the children come to, and the scheduled change of year if that brings them.
+    var prepared: (change: UUID?, schoolClass: UUID)?
 
     /// - Throws: `Refused`.
     func run(in transaction: borrowing Transaction, at now: Date) throws {
@@ -35,6 +35,11 @@ struct OrderMeals {
         guard !choices.isEmpty else { return }
         let children = choices.map(\.child)
         let meals = choices.map(\.meal.rawValue)
+        try MealWishes.keepReplaced(
+            where: """
+                w.person_id = any(\(children)) and (w.person_id, w.meal) in (select * from unnest(\(children), \(meals)))
+                    and w.side = \(side.rawValue) and w.from_on = \(day) and (\(isStanding) or not w.is_standing)
+                """, at: school, by: by, in: transaction)
         if isStanding {
             // What holds from today on holds today too.
             try transaction.execute(

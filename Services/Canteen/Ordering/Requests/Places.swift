@@ -85,39 +85,20 @@ struct Places: Sendable {
 
     func of(_ meal: MealKind) -> [Place] { all.filter { $0.meal == meal } }
 
-    /// Reads the places of the pupils who were in a class on a day.
-    init(of schoolClass: ClassRecord, on day: Day, coming: ComingClasses? = nil, in tx: borrowing Transaction) throws {
-        try self.init(ofClasses: [schoolClass], school: schoolClass.schoolID, on: day, coming: coming, in: tx)
+    /// Reads the places of the pupils who eat with a class on a day.
+    init(of schoolClass: ClassRecord, on day: Day, in tx: borrowing Transaction) throws {
+        try self.init(of: MealRoll(of: [schoolClass], at: schoolClass.schoolID, on: day, in: tx), in: tx)
     }
 
-    /// Reads the places of several classes of a school on a day, ordered by class and surname.
-    ///
-    /// - Parameters:
-    ///   - others: pupils to append to the list, unless they were in one of the classes.
-    ///   - coming: the classes after a scheduled change of year, for a day on which they hold.
-    init(
-        ofClasses classes: [ClassRecord], and others: [ChildRecord] = [], school: UUID, on day: Day,
-        coming: ComingClasses? = nil, in tx: borrowing Transaction
-    ) throws {
-        let records = Dictionary(classes.map { ($0.id, $0) }, uniquingKeysWith: { $1 })
-        var classOf: [UUID: ClassRecord] = [:]
-        for stay in try Directory.stays(inClasses: classes.map(\.id), in: tx) where stay.includes(day) {
-            classOf[stay.personID] = records[stay.classID]
-        }
-        let leavers: Set<UUID> = coming?.leavers ?? []
-        for (pupil, id) in coming?.classOfPupil ?? [:] { classOf[pupil] = records[id] }
-        for pupil in leavers { classOf[pupil] = nil }
-        // A school's pupils are read together far cheaper than one by one. That serves each class which has the same pupils today.
-        let today = Dictionary(grouping: try classes.count > 1 ? Directory.pupils(ofSchool: school, in: tx) : [], by: \.classID)
-        let then: [UUID?: [UUID]] = Dictionary(grouping: classOf.keys) { classOf[$0]?.id }
-        let unchanged = today.filter { id, pupils in Set(pupils.map(\.id)) == Set(then[id] ?? []) }
-        let rest = try Directory.childrenBySurname(then.filter { unchanged[$0.key] == nil }.flatMap(\.value), in: tx)
-            .filter { coming == nil || !$0.hasLeft && $0.schoolID == school }
-        let byClass = unchanged.merging(Dictionary(grouping: rest) { classOf[$0.id]?.id }) { $1 }
-        let children =
-            classes.flatMap { byClass[$0.id] ?? [] }
-            + others.filter { classOf[$0.id] == nil && !leavers.contains($0.id) }
-        try self.init(of: children, classes: classOf, school: school, on: day, in: tx)
+    /// Reads the places of the pupils on a roll, in its order.
+    init(of roll: MealRoll, in tx: borrowing Transaction) throws {
+        try self.init(of: roll.pupils, classes: roll.classOf, school: roll.school, on: roll.day, in: tx)
+    }
+
+    /// Reads one child's places at the school where he eats on a day.
+    init(of child: ChildRecord, on day: Day, in tx: borrowing Transaction) throws {
+        let placed: ChildRecord = try DiningPlace.placing(child, on: day, in: tx)
+        try self.init(of: [placed], school: placed.schoolID, on: day, in: tx)
     }
 
     /// - Parameter classes: each child's class on that day; a child missing from it counts in today's class.
@@ -144,7 +125,7 @@ struct Places: Sendable {
         for eater in Set(eaters.values) { mealsOf[eater] = eater.meals(of: served) }
         var all: [Place] = []
         var unserved: [ChildRecord] = []
-        for child in children where eaters[child.id]?.isAtSchool(on: day) != false {
+        for child in children where eaters[child.id]?.isAway != true {
             let own = eaters[child.id].flatMap { mealsOf[$0] } ?? []
             if own.isEmpty { unserved.append(child) }
             all += own.map { one in

@@ -73,13 +73,9 @@ struct Portions: Encodable, Sendable, Equatable {
 
 extension Portions {
     init(school: SchoolRecord, day: Day, in tx: borrowing Transaction, _ visit: Visit) throws {
-        let records = try Directory.classes(ofSchool: school.id, in: tx)
-        let classIDs: Set<UUID?> = Set(records.map(\.id))
-        // The family of a pupil without a class can still order for him.
-        let classless = try Directory.pupils(ofSchool: school.id, in: tx).filter { !classIDs.contains($0.classID) }
-        let coming: ComingClasses? = try Directory.comingYear(
-            at: school.id, on: day, today: school.zone.day(of: visit.now), in: tx)
-        let places = try Places(ofClasses: records, and: classless, school: school.id, on: day, coming: coming, in: tx)
+        let roll: MealRoll = try MealRoll(ofSchool: school.id, on: day, in: tx)
+        let records: [ClassRecord] = roll.classes
+        let places = try Places(of: roll, in: tx)
         let rules = try OrderRules.of(school.id, in: tx)
         let ordered = places.all.filter(\.isOrdered)
         let now = max(visit.now, Date())

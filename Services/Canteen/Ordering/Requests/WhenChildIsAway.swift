@@ -62,16 +62,21 @@ enum WhenChildIsAway {
     private static func follow(
         _ note: ToldAbsence, version: Int64, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date
     ) throws {
+        // A note that comes back without being sent anew, as with its author's rights, is in time only for days that are still open.
+        let isSentBefore: Bool =
+            try transaction.first("select told_at >= \(note.at) from absence_note where id = \(note.noteID)", as: Bool.self) ?? false
         guard try remember(note, version, in: transaction) else { return }
-        let zone = try Directory.zone(of: note.schoolID, in: transaction)
-        let rules = try OrderRules.of(note.schoolID, in: transaction)
+        let sentAt: Date = isSentBefore ? max(note.at, now) : note.at
         let stored = try transaction.records(
             "select day, note_id, is_in_time from absence where person_id = \(note.personID) order by day for update"
         ) { try (day: $0["day", as: Day.self], note: $0["note_id", as: UUID.self], isInTime: $0["is_in_time", as: Bool.self]) }
         let known = Set(stored.map(\.day))
         let away = try days(of: note.personID, in: transaction)
+        let changing: [Day] = Array(known.symmetricDifference(away.keys))
+        let deadlines = try deadlines(of: note.personID, on: changing, otherwiseAt: note.schoolID, in: transaction)
+        func isOpen(_ day: Day, at moment: Date) -> Bool { deadlines[day].map { moment < $0.at } ?? false }
         // He comes after all: he eats wherever his meal was cooked anyway, or can still be ordered.
-        let back = stored.filter { away[$0.day] == nil && (!$0.isInTime || rules.isOpen($0.day, at: now, in: zone)) }.map(\.day)
+        let back = stored.filter { away[$0.day] == nil && (!$0.isInTime || isOpen($0.day, at: now)) }.map(\.day)
         let new = away.filter { !known.contains($0.key) }.sorted { $0.key < $1.key }
         // Days that the note has given up pass to another note that covers them.
         let passed = stored.compactMap { row -> (day: Day, note: UUID)? in
@@ -88,17 +93,29 @@ enum WhenChildIsAway {
             """
             insert into absence (person_id, day, note_id, is_in_time)
             select \(note.personID), * from unnest(\(new.map(\.key)), \(new.map(\.value)),
-                \(new.map { rules.isOpen($0.key, at: note.at, in: zone) }))
+                \(new.map { isOpen($0.key, at: sentAt) }))
             on conflict (person_id, day) do nothing
             """)
         // Also the notes that took over days, or that had kept a day cancelled which is free now.
         let changed = [note.noteID] + passed.map(\.note) + stored.filter { back.contains($0.day) }.map(\.note)
-        for (id, version, at) in try transaction.rows(
-            "select id, version, told_at from absence_note where id = any(\(changed)) order by id", as: UUID.self, Int64.self, Date.self)
-        {
-            try outbox.publish(told(id, version, at: at, about: note, in: zone, transaction), in: transaction)
+        for one in try NotedMeals.of(notes: changed, in: transaction) {
+            try one.publish(isRetold: one.note != note.noteID, at: note.schoolID, in: transaction, outbox)
         }
-        CanteenNews.ordersChanged.note([note.schoolID])
+        CanteenNews.ordersChanged.note([note.schoolID] + Set(deadlines.values.map(\.school)))
+    }
+
+    /// Returns when ordering closes for each of these days, at the school where the child eats on it.
+    private static func deadlines(
+        of child: UUID, on days: [Day], otherwiseAt usual: UUID, in tx: borrowing Transaction
+    ) throws -> [Day: (school: UUID, at: Date)] {
+        let places: [Day: DiningPlace] = try DiningPlace.of([child], on: days, in: tx)[child] ?? [:]
+        var deadlines: [Day: (school: UUID, at: Date)] = [:]
+        for (school, own) in Dictionary(grouping: days, by: { places[$0]?.school ?? usual }) {
+            let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+            let rules: OrderRules = try OrderRules.of(school, in: tx)
+            for day in own { deadlines[day] = (school, rules.deadline(for: day, in: zone)) }
+        }
+        return deadlines
     }
 
     /// Stores a note; returns false if this version or a later one is already stored.
@@ -126,35 +143,5 @@ enum WhenChildIsAway {
         return Dictionary(
             notes.flatMap { id, from, until in from <= until ? (from...until).map { ($0, id) } : [] },
             uniquingKeysWith: { first, _ in first })
-    }
-
-    /// Builds the event listing the meals that a note cancelled and those it was too late for, on days with a menu.
-    ///
-    /// - Parameter note: used only for the child and the school.
-    private static func told(
-        _ id: UUID, _ version: Int64, at: Date, about note: ToldAbsence, in zone: SchoolZone, _ transaction: borrowing Transaction
-    ) throws -> MealsCancelled {
-        var saved: [CancelledMeal] = []
-        var late: [CancelledMeal] = []
-        if let child = try Directory.child(note.personID, in: transaction) {
-            let days = try transaction.rows(
-                """
-                select a.day, a.is_in_time from absence a join menu m on m.day = a.day and m.school_id = \(note.schoolID)
-                where a.person_id = \(note.personID) and a.note_id = \(id) order by a.day
-                """, as: Day.self, Bool.self)
-            for (day, isInTime) in days {
-                let places: [Place] = try Places(of: [child], school: note.schoolID, on: day, in: transaction).all
-                let coverage: Coverage? = try Coverage.of(child.id, at: note.schoolID, on: day, in: transaction)
-                let isSubsidised: Bool = try KnownSubsidy.holds(for: child.id, on: day, in: transaction)
-                let meals: [CancelledMeal] = places.filter(\.order.isWanted).map { place in
-                    let share: Money = isSubsidised ? .zero : place.familyShare(among: places, coverage)
-                    return CancelledMeal(day: day, meal: place.meal.rawValue, price: share)
-                }
-                if isInTime { saved += meals } else { late += meals }
-            }
-        }
-        return MealsCancelled(
-            noteID: id, version: version, personID: note.personID, schoolID: note.schoolID, at: at, day: zone.day(of: at),
-            saved: saved, late: late, ended: saved.isEmpty && late.isEmpty)
     }
 }

@@ -47,6 +47,8 @@ struct MonthChecks: Sendable {
         let isByGrade: Bool
         /// Whether the category and the document still hold on the day after `until`.
         let outlastsStay: Bool
+        /// Whether it is for one day, which the pupil began in the class before an order moved him.
+        let isOfBegunDay: Bool
         let rates: [(from: Day, amount: Money)]
 
         /// The rate that the pupil keeps on the day on which he moved or left, as in `Coverage.ofLeaver`.
@@ -76,10 +78,13 @@ struct MonthChecks: Sendable {
         let ofPupils = Dictionary(grouping: holdings, by: \.person)
         let covered = fed.filter { ofPupils[$0.person] != nil || !$0.parts.isEmpty }
         let sales = try MealSales(of: Array(Set(covered.map(\.person))), at: school, in: month, transaction)
+        let begun: [(UUID, Day)] = try transaction.rows(
+            "select person_id, day from \(Directory.begunDays) b where \(Self.begun(at: school, in: month))", as: UUID.self, Day.self)
         for day in covered {
+            let isBegun: Bool = begun.contains { $0 == (day.person, day.day) }
             let isHere: Bool = roster.isInClass(day.person, on: day.day)
-            let held = (ofPupils[day.person] ?? []).compactMap { one in
-                (isHere ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
+            let held = (ofPupils[day.person] ?? []).filter { $0.isOfBegunDay == isBegun }.compactMap { one in
+                (isHere || isBegun ? one.rate(on: day.day) : one.rate(leavingOn: day.day))
                     .map { BudgetDay.Category(id: one.category, meals: one.meals, rate: $0, isByGrade: one.isByGrade) }
             }
             let differences = sales.differences(of: day, held)
@@ -103,6 +108,10 @@ struct MonthChecks: Sendable {
         findings = found.sorted { $0.day < $1.day }
     }
 
+    private static func begun(at school: UUID, in month: SheetMonth) -> SQL {
+        "b.school_id = \(school) and b.day between \(month.first) and \(month.last)"
+    }
+
     private static func holdings(at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction) throws -> [Holding] {
         try transaction.records(
             """
@@ -112,12 +121,15 @@ struct MonthChecks: Sendable {
                     array(select amount_kopecks from meal_rate where category_id = c.id order by from_on) as rates
                 from meal_category c where c.school_id = \(school) and c.kind <> 'home'
             ), held as materialized (
-                select person_id, class_id, category_id, entitlement_id, from_on, until_on from entitled
+                select person_id, class_id, category_id, entitlement_id, from_on, until_on, false as is_of_begun_day from entitled
                 where school_id = \(school) and kind <> 'home' and from_on <= \(month.last)
                     and until_on >= \(month.first - 1)
+                union all
+                select person_id, class_id, category_id, entitlement_id, from_on, until_on, true
+                from (\(EntitledAtMeals.ofBegunDays(where: begun(at: school, in: month)))) begun
             )
             select e.person_id, e.class_id, e.category_id, e.from_on, least(e.until_on, \(month.last)) as until_on, c.meals, c.rate_days, c.rates,
-                c.kind = 'grade' as is_by_grade,
+                c.kind = 'grade' as is_by_grade, e.is_of_begun_day,
                 coalesce(least(c.valid_until, (select valid_until from meal_entitlement where id = e.entitlement_id))
                     > e.until_on, true) as outlasts_stay
             from held e join category c on c.id = e.category_id
@@ -127,6 +139,7 @@ struct MonthChecks: Sendable {
                 person: row["person_id"], classID: row["class_id"], category: row["category_id"], from: row["from_on"],
                 until: row["until_on"],
                 meals: row["meals"], isByGrade: row["is_by_grade"], outlastsStay: row["outlasts_stay"],
+                isOfBegunDay: row["is_of_begun_day"],
                 rates: zip(row["rate_days", as: [Day].self], row["rates", as: [Money].self]).map { ($0, $1) })
         }
     }

@@ -107,12 +107,21 @@ extension MonthRoster {
         let ofNamed = try Directory.stays(ofPupils: Array(named), in: transaction).filter { $0.schoolID == school }
         let classes = Array(Set(try Directory.classes(ofSchool: school, in: transaction).map(\.id) + ofNamed.map(\.classID)))
         let stays = Dictionary(grouping: try Directory.stays(inClasses: classes, in: transaction), by: \.personID)
+        let begun: [(UUID, Day, UUID)] = try transaction.rows(
+            """
+            select person_id, day, class_id from \(Directory.begunDays) b
+            where school_id = \(school) and day between \(booked.month.first) and \(booked.month.last) order by day
+            """, as: UUID.self, Day.self, UUID.self)
         var pupils: [UUID: [Seat]] = [:]
         for child in try Directory.children(Array(named.union(stays.keys)), in: transaction) {
             let name = child.name?.listed(with: child.distinction) ?? ""
             let bare = Seat(person: child.id, name: name, account: child.accountNumber)
-            let seats = (stays[child.id] ?? []).map {
+            var seats = (stays[child.id] ?? []).map {
                 Seat(person: child.id, classID: $0.classID, from: $0.from, until: $0.until, name: bare.name, account: bare.account)
+            }
+            for (pupil, day, schoolClass) in begun where pupil == child.id {
+                let seat = Seat(person: pupil, classID: schoolClass, from: day, until: day, name: bare.name, account: bare.account)
+                seats = seat.set(among: seats, on: day)
             }
             if named.contains(child.id) || seats.contains(where: { $0.overlaps(booked.month) }) {
                 pupils[child.id] = seats.isEmpty ? [bare] : seats
@@ -140,5 +149,21 @@ extension MonthRoster {
 }
 
 extension MonthRoster.Seat {
+    /// Returns a pupil's seats, oldest first, with this one in their place on its only day.
+    fileprivate func set(among seats: [Self], on day: Day) -> [Self] {
+        var before: [Self] = seats.filter { ($0.from ?? day - 1) < day }
+        var after: [Self] = seats.filter { ($0.until ?? day + 1) > day }
+        var own: Self = self
+        if var last = before.popLast() {
+            last.until = min(last.until ?? day, day - 1)
+            if last.classID == classID, last.until == day - 1 { own.from = last.from } else { before.append(last) }
+        }
+        if let next = after.first {
+            after[0].from = max(next.from ?? day, day + 1)
+            if next.classID == classID, after[0].from == day + 1 { own.until = after.removeFirst().until }
+        }
+        return before + [own] + after
+    }
+
     fileprivate func overlaps(_ month: SheetMonth) -> Bool { (from ?? month.first) <= month.last && (until ?? month.last) >= month.first }
 }

@@ -38,10 +38,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
         let day = visit.today
         let (records, places) = try await database.read { tx in
             guard try Directory.school(school, in: tx)?.has(module: "canteen") != false else { throw Problem.notFound }
-            let records = try Directory.classes(ofSchool: school, in: tx)
-            let known: Set<UUID?> = Set(records.map(\.id))
-            let classless = try Directory.pupils(ofSchool: school, in: tx).filter { !known.contains($0.classID) }
-            return (records, try Places(ofClasses: records, and: classless, school: school, on: day, in: tx))
+            let roll: MealRoll = try MealRoll(ofSchool: school, on: day, in: tx)
+            return (roll.classes, try Places(of: roll, in: tx))
         }
         let kinds = places.meals
         func counts(_ some: [Place]) -> [Count] {

@@ -63,10 +63,9 @@ struct OfflineCash {
         } catch let refused as Basket.Refused {
             throw SellGoods.Refused.basket(refused)
         }
+        let soldAt: Date = min(max(sold.soldAt, since), visit.now)
         var buyer: UUID?
-        if let named = sold.buyer, case .one = try FindBuyer.person(named, school: school.id, in: tx) { buyer = named }
-        _ = try sale.store(
-            priced, buyer: buyer, soldAt: min(max(sold.soldAt, since), visit.now), isOffline: true, now: visit.now,
-            in: tx, outbox: outbox)
+        if let named = sold.buyer, case .one = try FindBuyer.person(named, school: school.id, at: soldAt, in: tx) { buyer = named }
+        _ = try sale.store(priced, buyer: buyer, soldAt: soldAt, isOffline: true, now: visit.now, in: tx, outbox: outbox)
     }
 }

@@ -39,7 +39,7 @@ struct SettleSale {
         // The till's time within what can be: after its prices were given out, and not ahead of ours.
         let soldAt = min(max(sale.soldAt ?? now, since), now)
         let day = try Directory.zone(of: sale.school, in: transaction).day(of: soldAt)
-        let person = try buyer(on: day, in: transaction)
+        let person = try buyer(at: soldAt, on: day, in: transaction)
         let meal = priced.meal?.rawValue ?? "buffet"
         let (had, meals) = try sale.servings(priced, of: person, on: day, isLate: true, in: transaction)
         let state: Sale.State = undoneBecause == nil ? .pending : .undone
@@ -89,9 +89,9 @@ struct SettleSale {
     }
 
     /// Returns the buyer, who learns or works at the school now, or did when he ate.
-    private func buyer(on day: Day, in transaction: borrowing Transaction) throws -> UUID {
+    private func buyer(at soldAt: Date, on day: Day, in transaction: borrowing Transaction) throws -> UUID {
         do {
-            return try sale.buyerID(in: transaction)
+            return try sale.buyerID(at: soldAt, in: transaction)
         } catch SellGoods.Refused.noPupilHere {
             guard case .person(let person) = sale.buyer else { throw SellGoods.Refused.noPupilHere }
             let wasHere = try Directory.stays(ofPupils: [person], in: transaction).contains { stay in

@@ -77,7 +77,7 @@ struct TillSupply: Encodable, Sendable {
         let served: [[MenuOfDay.Served]] = lists.map { menus[$0.day] ?? [] }
         let days: [OnDay] = lists.map { OnDay(day: $0.day, prices: $0.id, items: $0.items) }
         let children =
-            try Directory.pupils(ofSchool: school.id, in: tx).filter { !$0.hasLeft }
+            try FindBuyer.pupils(of: school.id, at: visit.now, in: tx)
             + StaffAccount.buyers(at: school.id, in: tx)
         let ids = children.map(\.id)
         let cards = try KnownCard.numbers(of: ids, in: tx)
@@ -91,7 +91,7 @@ struct TillSupply: Encodable, Sendable {
         var own: [[UUID: [UUID]]] = []
         var coverage: [[UUID: Coverage]] = []
         for (day, meals) in zip(days.map(\.day), served) {
-            let eaters = try Eater.of(children, on: day, in: tx)
+            let eaters = try Eater.of(children, on: day, in: tx).filter { day == today || !$0.value.isAway }
             // A school has many children and few ways to eat.
             var mealsOf: [Eater: [UUID]] = [:]
             for eater in Set(eaters.values) { mealsOf[eater] = eater.meals(of: meals).map(\.id) }

@@ -16,11 +16,11 @@ enum ScannedMeal: Sendable {
     case noCard
 
     static func of(
-        card: String, _ meal: MealKind, at school: UUID, on day: Day, in tx: borrowing Transaction
+        card: String, _ meal: MealKind, at school: UUID, on day: Day, now: Date, in tx: borrowing Transaction
     ) throws -> ScannedMeal {
         // The second look-up finds out whether the same digits are somebody else's account.
-        guard case .one(let buyer) = try FindBuyer.card(card, school: school, in: tx), !buyer.hasLeft,
-            case .one = try FindBuyer.find(card, school: school, in: tx)
+        guard case .one(let buyer) = try FindBuyer.card(card, school: school, at: now, in: tx), !buyer.hasLeft,
+            case .one = try FindBuyer.find(card, school: school, at: now, in: tx)
         else { return .noCard }
         let had: [Serving] = try Serving.of([buyer.id], on: day, in: tx)[buyer.id] ?? []
         if let serving = had.first(where: { $0.meal == meal }) { return .hasHad(person: buyer.id, serving) }

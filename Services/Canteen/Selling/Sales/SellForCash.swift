@@ -40,7 +40,7 @@ struct SellForCash {
             throw SellGoods.Refused.basket(refused)
         }
         if let person {
-            guard case .one = try FindBuyer.person(person, school: school.id, in: tx) else {
+            guard case .one = try FindBuyer.person(person, school: school.id, at: now, in: tx) else {
                 throw SellGoods.Refused.noPupilHere
             }
             let bans: Bans = try priced.goods.isEmpty ? Bans.none : Bans.holding(for: person, in: tx)

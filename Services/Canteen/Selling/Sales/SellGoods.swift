@@ -48,7 +48,7 @@ struct SellGoods {
     /// Gives the sale as it stands now: pending when it is new, ended when it has been repeated.
     func run(now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Sale {
         let usual: UsualBuyer? = try UsualBuyer.find(buyer, school: school, in: transaction)
-        let person = try usual?.person ?? buyerID(in: transaction)
+        let person = try usual?.person ?? buyerID(at: now, in: transaction)
         let zone = try usual?.zone ?? Directory.zone(of: school, in: transaction)
         let time = soldAt.map { $0 <= now && $0 > now.addingTimeInterval(-86_400) ? $0 : now } ?? now
         let day = zone.day(of: time)
@@ -176,19 +176,19 @@ struct SellGoods {
         }
     }
 
-    func buyerID(in transaction: borrowing Transaction) throws -> UUID {
+    func buyerID(at now: Date, in transaction: borrowing Transaction) throws -> UUID {
         let person: UUID
         switch buyer {
         case .person(let id): person = id
         case .card(let text):
-            switch try FindBuyer.card(text, school: school, in: transaction) {
+            switch try FindBuyer.card(text, school: school, at: now, in: transaction) {
             case .one(let child): return child.id
             case .blocked(let child): throw Refused.blockedCard(child)
             case .several, .nobody: throw Refused.unknownCard
             }
         }
         // A card of another school opens no purse here.
-        guard try FindBuyer.buyer(person, school: school, in: transaction) != nil else {
+        guard try FindBuyer.buyer(person, school: school, at: now, in: transaction) != nil else {
             throw Refused.noPupilHere
         }
         return person

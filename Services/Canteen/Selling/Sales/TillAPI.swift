@@ -93,14 +93,14 @@ struct TillAPI {
     /// By `card`, by `person`, or, to `find` him, by surname, account number or pupil code.
     func buyer(_ visit: Visit) async throws -> Answer {
         let till = try self.till(visit)
-        if let text = visit.query(BuyerInputs.search) { return try await find(text, at: till) }
+        if let text = visit.query(BuyerInputs.search) { return try await find(text, at: till, now: visit.now) }
         let chosen = visit.query(BuyerInputs.person)
         let card = visit.query(BuyerInputs.card) ?? ""
         guard chosen != nil || CardHolder.isNumber(card) else { throw Problem(.unprocessableContent, "This is no card number") }
         let found = try await database.read { tx -> Buyer? in
             let found =
-                try chosen.map { try FindBuyer.person($0, school: till.schoolID, in: tx) }
-                ?? FindBuyer.card(card, school: till.schoolID, in: tx)
+                try chosen.map { try FindBuyer.person($0, school: till.schoolID, at: visit.now, in: tx) }
+                ?? FindBuyer.card(card, school: till.schoolID, at: visit.now, in: tx)
             if case .blocked(let child) = found { throw Self.problem(.blockedCard(child)) }
             guard case .one(let child) = found, !child.hasLeft else { return nil }
             let person = child.id
@@ -128,9 +128,9 @@ struct TillAPI {
         return .json(found)
     }
 
-    private func find(_ text: String, at till: Till) async throws -> Answer {
+    private func find(_ text: String, at till: Till, now: Date) async throws -> Answer {
         let found = try await database.read { tx -> [ChildRecord] in
-            switch try FindBuyer.find(text.trimmingCharacters(in: .whitespaces), school: till.schoolID, in: tx) {
+            switch try FindBuyer.find(text.trimmingCharacters(in: .whitespaces), school: till.schoolID, at: now, in: tx) {
             case .one(let child): [child]
             case .several(let children): children
             case .blocked, .nobody: []

@@ -49,7 +49,7 @@ struct TillForm {
         guard let sale = form[Self.sale], let meal = form[Self.meal] else { throw Problem.badRequest }
         let scanned: ScannedMeal = try await database.read { tx in
             let school: SchoolRecord = try Self.place(of: visit, in: tx).school
-            return try ScannedMeal.of(card: card, meal, at: school.id, on: school.zone.day(of: visit.now), in: tx)
+            return try ScannedMeal.of(card: card, meal, at: school.id, on: school.zone.day(of: visit.now), now: visit.now, in: tx)
         }
         var shown = TillPage.Shown(card: card)
         switch scanned {

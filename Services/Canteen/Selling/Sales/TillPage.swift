@@ -220,8 +220,8 @@ extension TillPage {
         var servings: [Serving] = []
         var blocked: ChildRecord?
         let served = try MenuOfDay.served(school: school.id, day: day, in: tx)
-        switch try chosen.map({ try FindBuyer.person($0, school: school.id, in: tx) })
-            ?? (code.isEmpty ? .nobody : FindBuyer.find(code, school: school.id, in: tx))
+        switch try chosen.map({ try FindBuyer.person($0, school: school.id, at: visit.now, in: tx) })
+            ?? (code.isEmpty ? .nobody : FindBuyer.find(code, school: school.id, at: visit.now, in: tx))
         {
         case .one(let found):
             child = found

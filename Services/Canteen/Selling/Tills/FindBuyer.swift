@@ -17,13 +17,14 @@ enum FindBuyer {
     /// How many matching pupils the cashier is shown.
     static let maximumMatches = 12
 
-    static func find(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
+    static func find(_ text: String, school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Found {
         let digits = text.groupedDigits
-        switch try typedCard(text, school: school, in: transaction) {
+        switch try typedCard(text, school: school, at: now, in: transaction) {
         case .one(let holder):
             // Ten digits may be one pupil's card and another's account.
             let owner = try digits.flatMap { try Directory.child(accountNumber: $0, in: transaction) }
-            guard let owner, owner.id != holder.id, owner.schoolID == school, !owner.hasLeft else { return .one(holder) }
+                .flatMap { try buyer($0.id, school: school, at: now, in: transaction) }
+            guard let owner, owner.id != holder.id, !owner.hasLeft else { return .one(holder) }
             return .several([holder, owner])
         case .blocked(let holder): return .blocked(holder)
         case .several(let holders): return .several(holders)
@@ -32,7 +33,7 @@ enum FindBuyer {
         let words = text.folded.split { $0.isWhitespace || $0 == "." || $0 == "," }
         guard let first = words.first, first.count > 1 || digits != nil else { return .nobody }
         let codes = RussianTyping.latinSpellings(of: text)
-        let found = try Directory.pupils(ofSchool: school, in: transaction).filter { child in
+        let found = try pupils(of: school, at: now, in: transaction).filter { child in
             if child.accountNumber == digits || child.pupilCode.lowercased() == first || codes.contains(child.pupilCode) { return true }
             guard let name = child.name else { return false }
             let parts = [name.surname, name.given].map(\.folded)
@@ -45,24 +46,40 @@ enum FindBuyer {
         }
     }
 
+    /// Returns the pupils to whom a school's tills sell: its own, and until night those whom an order took from it that day.
+    static func pupils(of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        let present: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
+        let day: Day = try Directory.zone(of: school, in: tx).day(of: now)
+        let begun: [UUID] = try tx.rows(
+            "select person_id from \(Directory.begunDays) b where school_id = \(school) and day = \(day)", as: UUID.self)
+        let moved: [UUID] = Set(begun).subtracting(present.map(\.id)).sorted()
+        return try present + Directory.attending(school, among: moved, on: day, in: tx)
+    }
+
     /// Returns the school's pupil, even one who has left, or the member of its staff with this id.
-    static func buyer(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> ChildRecord? {
-        if let child = try Directory.child(id, in: transaction) { return child.schoolID == school ? child : nil }
+    ///
+    /// A pupil who began the day at the school is its pupil until night.
+    static func buyer(_ id: UUID, school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> ChildRecord? {
+        if let child = try Directory.child(id, in: transaction) {
+            if child.schoolID == school, !child.hasLeft { return child }
+            let day: Day = try Directory.zone(of: school, in: transaction).day(of: now)
+            return try Directory.attending(school, among: [id], on: day, in: transaction).first ?? (child.schoolID == school ? child : nil)
+        }
         return try Directory.staffAsBuyers(ofSchool: school, among: [id], in: transaction).first
     }
 
     /// Finds the buyer who owns a card; a card from another school gives `.nobody`, blocked or not.
-    static func card(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
+    static func card(_ text: String, school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Found {
         guard let holder = try CardHolder.of(text, in: transaction),
-            let child = try buyer(holder.person, school: school, in: transaction)
+            let child = try buyer(holder.person, school: school, at: now, in: transaction)
         else { return .nobody }
         return holder.isBlocked ? .blocked(child) : .one(child)
     }
 
-    /// As ``card(_:school:in:)``, but a number that fits the cards of two pupils gives both.
-    private static func typedCard(_ text: String, school: UUID, in transaction: borrowing Transaction) throws -> Found {
+    /// As ``card(_:school:at:in:)``, but a number that fits the cards of two pupils gives both.
+    private static func typedCard(_ text: String, school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Found {
         let found = try CardHolder.all(typed: text, in: transaction).compactMap { holder in
-            try buyer(holder.person, school: school, in: transaction).map { (child: $0, isBlocked: holder.isBlocked) }
+            try buyer(holder.person, school: school, at: now, in: transaction).map { (child: $0, isBlocked: holder.isBlocked) }
         }
         guard found.count < 2 else { return .several(found.map(\.child)) }
         guard let one = found.first else { return .nobody }
@@ -75,8 +92,8 @@ enum FindBuyer {
     }
 
     /// Finds the buyer whom the cashier chose from a list, by id, labelled as in that list.
-    static func person(_ id: UUID, school: UUID, in transaction: borrowing Transaction) throws -> Found {
-        guard let child = try buyer(id, school: school, in: transaction), !child.hasLeft else { return .nobody }
+    static func person(_ id: UUID, school: UUID, at now: Date, in transaction: borrowing Transaction) throws -> Found {
+        guard let child = try buyer(id, school: school, at: now, in: transaction), !child.hasLeft else { return .nobody }
         let classmates = try child.classID.map { try Directory.pupils(of: $0, in: transaction) } ?? []
         return .one(classmates.first { $0.id == id } ?? child)
     }

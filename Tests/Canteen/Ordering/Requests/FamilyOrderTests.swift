@@ -115,7 +115,7 @@ import Web
             let menu = ImportMenu(try NamedRows(text: "ration,shift,date,meal,dish,yield_g,price_rub" + lines), school: other)
             try await canteen.database.transaction { tx in
                 try Directory.apply([Told(school)], in: tx)
-                try Directory.apply([Told(moved)], in: tx)
+                try Directory.apply([Told(moved, at: canteen.now - 14 * 86_400)], in: tx)
                 try Directory.apply([Told(rights)], in: tx)
                 _ = try menu.run(in: tx, outbox: canteen.outbox)
             }

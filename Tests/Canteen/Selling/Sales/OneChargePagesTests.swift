@@ -210,7 +210,7 @@ import Testing
                     try KnownCard.remember([Received(card)], in: tx)
                 }
                 var offered: Set<UUID> = []
-                if case .several(let pupils) = try FindBuyer.find("654321", school: canteen.school, in: tx) {
+                if case .several(let pupils) = try FindBuyer.find("654321", school: canteen.school, at: canteen.now, in: tx) {
                     offered = Set(pupils.map(\.id))
                 }
                 let held = try CardHolder.of("654321", in: tx)

@@ -27,7 +27,7 @@ import Testing
                 try Directory.apply([Told(pupil)], in: tx)
             }
             return try twins.map { id in
-                guard case .one(let child) = try FindBuyer.person(id, school: canteen.school, in: tx) else { return "" }
+                guard case .one(let child) = try FindBuyer.person(id, school: canteen.school, at: canteen.now, in: tx) else { return "" }
                 return child.listedName
             }
         }

@@ -35,7 +35,7 @@ import Testing
 
     private func found(_ text: String, at school: UUID) async throws -> UUID? {
         try await canteen.database.read { tx in
-            guard case .one(let buyer) = try FindBuyer.find(text, school: school, in: tx) else { return nil }
+            guard case .one(let buyer) = try FindBuyer.find(text, school: school, at: CanteenOfTests.noon, in: tx) else { return nil }
             return buyer.id
         }
     }

@@ -1,0 +1,44 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// The rows of the view `entitled` by which meals are served: a day that has begun keeps the categories of the class where it began.
+enum EntitledAtMeals {
+    /// Returns a subquery with the columns of `entitled` and one row for each category that holds for these children on a day.
+    static func rows(of children: [UUID], on day: Day) -> SQL {
+        """
+        (select * from entitled e where e.person_id = any(\(children)) and \(day) between e.from_on and e.until_on and not exists (
+            select from \(Directory.begunDays) b where b.person_id = e.person_id and b.day = \(day) and b.school_id = e.school_id offset 0)
+        union all \(ofBegunDays(where: "b.person_id = any(\(children)) and b.day = \(day)")))
+        """
+    }
+
+    /// Returns a query with the columns of `entitled`, whose rows each hold on one begun day.
+    ///
+    /// It applies the view's rules to begun days, which the view cannot read.
+    ///
+    /// - Parameter condition: This chooses the begun days `b`, by person or by school and day.
+    static func ofBegunDays(where condition: SQL) -> SQL {
+        """
+        select b.person_id, b.school_id, b.class_id, home.grade, category.id as category_id, category.kind, held.id as entitlement_id,
+            b.day as from_on, b.day as until_on, category.title as category_title, category.meals as category_meals
+        from \(Directory.begunDays) b
+        cross join lateral (select grade from stay_with_grade where class_id = b.class_id limit 1) home
+        cross join lateral (
+            select c.id, c.kind, c.title, c.meals from meal_category c
+            where c.school_id = b.school_id and not c.ended and home.grade between c.grade_from and c.grade_to
+                and coalesce(c.valid_until >= b.day, true)
+                and coalesce((select min(r.from_on) from meal_rate r where r.category_id = c.id) <= b.day, true) offset 0
+        ) category
+        cross join lateral (
+            select null::uuid as id where category.kind = 'grade'
+            union all
+            select d.id from meal_entitlement d
+            where category.kind <> 'grade' and d.person_id = b.person_id and d.category_id = category.id and not d.ended
+                and d.valid_from <= b.day and coalesce(d.valid_until >= b.day, true)
+        ) held
+        where \(condition)
+        """
+    }
+}
