@@ -86,7 +86,7 @@ import Web
             NoticeSilentDevices(context: context), SweepWaitingCards(context: context), NoteUptime(context: context),
             ReviewDeviceMessages(context: context), RemindOfBooks(context: context), EndTemporaryCards(context: context),
             SendLists(context: context, post: GatePost(parts)), ModeReplies(context: context, owed: owedReplies, post: GatePost(parts)),
-            EraseVisitors(context: context), SweepGateRecords(parts), MeasureDevices(context: context),
+            EraseVisitors(context: context), SweepGateRecords(parts), MeasureDevices(context: context), EndLeaversCards(context: context),
         ]
         if let users = brokerUsers(parts) { work.append(users) }
         // The last to start is the first to stop: no new calls of controllers.

@@ -10,6 +10,9 @@ enum WhatIsKept {
         traces: { person, tx in
             try DeviceMessage.forget(person, in: tx)
             try EraseReadings.of(person, in: tx)
+            // Later nobody could say at which schools his cards opened.
+            try tx.execute(
+                "insert into list_change (school_id) select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = \(person)")
             try tx.execute("delete from waiting_card where \(try waitsFor(person, in: tx))")
         })
 

@@ -23,7 +23,7 @@ struct LeaversCards {
         let rows = try tx.records(
             """
             select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost,
-                left_as is not null as has_left
+                left_as is not null and kind <> 'temporary' as has_left
             from card where status = 'ended' and low16 = any(\(Array(Set(numbers.map(\.low16)))))
             order by given_at desc, id
             """

@@ -7,7 +7,8 @@ import Postgres
 
 /// Ends the cards of a pupil who leaves the school, so that they may go to others.
 ///
-/// A pupil who comes back, as after a wrong import, gets them back unless somebody else has them by then.
+/// A pupil who has begun the day at school keeps them until night (``EndLeaversCards``). One who comes back, as after a wrong order,
+/// gets them back as they were, unless somebody else has them by then.
 enum WhenPupilsLeave {
     /// Returns the people among these who have left as pupils and are not on the staff either.
     static func gone(among people: [UUID], in tx: borrowing Transaction) throws -> Set<UUID> {
@@ -15,37 +16,56 @@ enum WhenPupilsLeave {
     }
 
     /// Ends the cards of the given pupils who have left, and restores the cards of those who have come back.
-    static func react(_ pupils: [UUID], in tx: borrowing Transaction, outbox: Outbox) throws {
+    static func react(_ pupils: [UUID], at now: Date = Date(), in tx: borrowing Transaction, outbox: Outbox) throws {
         guard !pupils.isEmpty else { return }
-        let gone = try Self.gone(among: pupils, in: tx)
+        // Mostly nothing is to be done, and nobody has to wait. With a begun day he waits for the night's job, which may be at his cards.
+        let isConcerned = try tx.first(
+            """
+            select exists (select from \(Directory.leavers) gone where person_id = any(\(pupils)))
+                or exists (select from card where person_id = any(\(pupils)) and left_as is not null)
+                or exists (select from \(Directory.begunDays) b where b.person_id = any(\(pupils)))
+            """, as: Bool.self)
+        guard isConcerned == true else { return }
+        try CardHands.wait(in: tx)
+        let gone = try Self.gone(among: pupils, in: tx).subtracting(finishingDay(among: pupils, at: now, in: tx))
         let here = pupils.filter { !gone.contains($0) }
         let returning = try tx.rows(
             "select id from card where person_id = any(\(here)) and left_as is not null order by changed_at desc, id", as: UUID.self)
-        // Mostly nothing is to be done, and nobody has to wait.
-        guard !gone.isEmpty || !returning.isEmpty else { return }
-        try CardHands.wait(in: tx)
         let ended = try tx.rows(
             """
-            update card set status = 'ended', version = version + 1, changed_at = now(),
-                left_as = case when kind = 'temporary' then null when status = 'blocked' then 'blocked' else 'active' end
+            update card set status = 'ended', version = version + 1, changed_at = now(), \(keepingOwnBlock),
+                left_as = case when status = 'blocked' then 'blocked' else 'active' end
             where person_id = any(\(Array(gone))) and status <> 'ended' returning id
             """, as: UUID.self)
-        let back = try giveBack(returning, in: tx)
+        let back = try giveBack(returning, at: now, in: tx)
         let changed = try Card.these(ended + back, in: tx)
         try outbox.publish(changed.map(\.changed), in: tx)
         try CardHands.settle(Array(Set(changed.map(\.personID))), in: tx, outbox: outbox)
     }
 
+    /// Returns those of these pupils who began their school's present day there, before an order moved them.
+    static func finishingDay(among pupils: [UUID], at now: Date, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let begun = try tx.rows(
+            """
+            select b.person_id, b.school_id, b.day from \(Directory.begunDays) b
+            where b.person_id = any(\(pupils)) and b.day >= \(SchoolZone.moscow.day(of: now) - 1)
+            """, as: UUID.self, UUID.self, Day.self)
+        var todays: [UUID: Day] = [:]
+        for school in Set(begun.map(\.1)) { todays[school] = try Directory.zone(of: school, in: tx).day(of: now) }
+        return Set(begun.filter { _, school, day in day >= todays[school] ?? day }.map(\.0))
+    }
+
+    /// The assignment by which a block that the holder has made himself stays his own in the card's next version.
+    private static let keepingOwnBlock: SQL = "blocked_by_holder_in = case when blocked_by_holder_in = version then version + 1 end"
+
     /// Restores the ended cards whose numbers are still free, and returns their IDs.
-    private static func giveBack(_ cards: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
+    private static func giveBack(_ cards: [UUID], at now: Date, in tx: borrowing Transaction) throws -> [UUID] {
         var back: [UUID] = []
         for card in try Card.these(cards, in: tx) {
-            let others = try Card.alike(card.number, in: tx)
-            let spare = try SpareCard.alike(card.number, in: tx)
-            if others.isEmpty, spare == nil, try !hasLeftWithAnother(card, in: tx) {
+            if try isStillHis(card, at: now, in: tx) {
                 let changed = try tx.execute(
                     """
-                    update card set status = left_as, left_as = null, version = version + 1, changed_at = now()
+                    update card set status = left_as, left_as = null, version = version + 1, changed_at = now(), \(keepingOwnBlock)
                     where id = \(card.id) and left_as is not null
                     """)
                 if changed == 1 { back.append(card.id) }
@@ -54,6 +74,17 @@ enum WhenPupilsLeave {
             }
         }
         return back
+    }
+
+    /// Whether nobody else has got an ended card. A temporary one must also be with its holder still, and within its days.
+    private static func isStillHis(_ card: Card, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+        guard try Card.alike(card.number, in: tx).isEmpty else { return false }
+        guard card.kind == .temporary else {
+            return try SpareCard.alike(card.number, in: tx) == nil && !hasLeftWithAnother(card, in: tx)
+        }
+        guard let spare = try SpareCard.held(by: card.personID, in: tx).first(where: { $0.cardID == card.id }) else { return false }
+        let today = try Directory.zone(of: spare.schoolID, in: tx).day(of: now)
+        return today <= card.validUntil ?? today
     }
 
     /// Whether the card was later given to somebody else who left with it,
@@ -65,7 +96,7 @@ enum WhenPupilsLeave {
             """
             select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
             where status = 'ended' and low16 = \(card.number.low16) and left_as is not null and person_id <> \(card.personID)
-                and given_at > (select own.given_at from card own where own.id = \(card.id))
+                and kind <> 'temporary' and given_at > (select own.given_at from card own where own.id = \(card.id))
             """, as: Card.self
         ).contains { $0.number.matches(card.number) }
     }

@@ -5,6 +5,11 @@ select put_directory();
 select put('card', 'number', left(own()::text, 8), 'kind', 'temporary', 'status', 'active', 'valid_until', '2020-01-15');
 select put('spare_card', 'card_id', own()::text);
 
+-- round EndLeaversCards fails in card
+-- served: status = 'ended' and version = 2 from card where id = own()
+update directory_pupil set ended = true where id = own();
+select put('directory_begun_day'), put('card', 'number', left(own()::text, 8), 'kind', 'serviceCard', 'status', 'active');
+
 -- round NoticeSilentDevices fails in device_silence
 -- served: version = 1 from device_silence where device_id = own()
 select put('device', 'last_seen_at', '2020-01-15', 'settings', '{"sendsSignsOfLife": true}');

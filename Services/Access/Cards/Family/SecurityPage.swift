@@ -60,7 +60,7 @@ extension SecurityPage {
             let cards: [UUID: [Card]] = try Card.open(of: children.map(\.id), in: tx)
             let lost: [Card] = own.flatMap { cards[$0.id] ?? [] }.filter { $0.status == .blocked && $0.isLost }
             return (
-                children: children.filter { !$0.hasLeft }, mayBlock: Set((own + theirs).map(\.id)), cards: cards,
+                children: children.filter { !$0.hasLeft || cards[$0.id] != nil }, mayBlock: Set((own + theirs).map(\.id)), cards: cards,
                 ofParents: try Set(lost.map(\.id)).subtracting(Card.blockedByHolder(among: lost, in: tx))
             )
         }

@@ -125,7 +125,7 @@ struct GateLog: Sendable {
     }
 
     func lines(of entries: [Entry], for visit: Visit, in tx: borrowing Transaction) throws -> [Line] {
-        let people = try Reader.these(Array(Set(entries.compactMap(\.person))), at: school, in: tx)
+        let people = try Reader.these(Array(Set(entries.compactMap(\.person))), at: school, on: visit.today, in: tx)
         let isGuard = try Directory.decide(visit.viewer, .watchGate, about: .school(school), on: visit.today, in: tx) == .allowed
         return entries.map { entry in
             let person = entry.person.flatMap { people[$0] }
@@ -133,7 +133,8 @@ struct GateLog: Sendable {
             let direction: String? = entry.direction == .entered ? visit.tr("way in") : entry.direction == .left ? visit.tr("way out") : nil
             var address: String? = Routes.address("/access/schools/{school}/passages/{passage}", school, entry.id)
             if entry.reason != nil {
-                address = person.flatMap { $0.isPupil && !$0.hasLeft ? Routes.address("/access/children/{child}/cards", $0.id) : nil }
+                let own = person.flatMap { $0.isPupil && !$0.hasLeft && !$0.isFinishingDay ? $0.id : nil }
+                address = own.map { Routes.address("/access/children/{child}/cards", $0) }
             }
             return Line(
                 id: entry.id.text, time: visit.format.time(entry.occurredAt),

@@ -32,7 +32,7 @@ struct GateSearch: Sendable {
         let ids =
             all.map(\.id).filter { holders.contains($0) || named.contains($0) }
             + leavers.filter { !named.contains($0) }
-        let found = try Reader.these(ids, at: school, in: tx)
+        let found = try Reader.these(ids, at: school, on: day, in: tx)
         people = ids.compactMap { found[$0] }
     }
 
@@ -42,7 +42,7 @@ struct GateSearch: Sendable {
     private static func candidates(
         at school: UUID, on day: Day, withFormerPupils: Bool, in tx: borrowing Transaction
     ) throws -> [Candidate] {
-        var own = try Directory.pupils(ofSchool: school, in: tx).map { Candidate(id: $0.id, name: $0.name, className: $0.className) }
+        var own = try Attending.pupils(at: school, on: day, in: tx).map { Candidate(id: $0.id, name: $0.name, className: $0.className) }
         own += try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: tx).map { Candidate(id: $0.id, name: $0.name) }
         var seen = try tx.rows(
             "select distinct person_id from passage where school_id = \(school) and day between \(day - 1) and \(day)", as: UUID.self)

@@ -45,7 +45,8 @@ extension InsideList {
                 keepsCards: try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: today, in: tx) == .allowed,
                 byHand: try Presence.letInByHand(school: school, on: today, in: tx),
                 visitors: try Visitor.inside(school: school, on: today, in: tx),
-                pupils: try Directory.pupils(ofSchool: school, in: tx),
+                pupils: try Attending.pupils(at: school, on: today, in: tx),
+                gone: try Directory.children(Attending.moved(from: school, on: today, in: tx), in: tx).filter { $0.isGone(from: school) },
                 unknown: try tx.rows(
                     """
                     select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
@@ -85,7 +86,8 @@ extension InsideList {
                 read.inside[pupil.id].map {
                     Somebody(
                         name: pupil.listedName, since: since($0, pupil.id),
-                        address: read.keepsCards ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
+                        address: read.keepsCards && !read.gone.contains { $0.id == pupil.id }
+                            ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
                 }
             }
             return Group(
@@ -100,7 +102,7 @@ extension InsideList {
             return Group(id: id, name: name, count: inside.count, of: "", people: inside, hasPeople: !inside.isEmpty)
         }
         let ofStaff = group("staff", visit.tr("Staff"), of: others.values.filter { !$0.isPupil })
-        // Members of the school's clubs, and whoever has moved since he came in.
+        // Members of the school's clubs, and whoever came in before the day on which he was moved.
         let ofOthers = group("other-pupils", visit.tr("Not of this school"), of: others.values.filter(\.isPupil))
         let guests = read.visitors.map { visitor -> Somebody in
             var name = visitor.facts.name

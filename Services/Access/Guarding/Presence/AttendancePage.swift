@@ -131,7 +131,7 @@ extension AttendancePage {
             } else {
                 records = try Directory.children(of: visit.viewer, .seeAttendance, at: visit.now, in: tx)
             }
-            records.removeAll(where: \.hasLeft)
+            records = try Attending.asBegun(records, on: today, in: tx).filter { !$0.hasLeft }
             let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
             let lessonDays = try AttendanceMonth.lessonDays(of: records, among: month, in: tx)
             return (records, passages, lessonDays, try EarlyLeaveLink.of(records, for: visit, in: tx))

@@ -24,6 +24,7 @@ struct ByHandForm {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
         let now = visit.now
+        let today = visit.today
         let outbox = outbox
         // All three are the page's own: nobody types them.
         guard let (person, way, earlier) = try? reader.read(Self.inputs.person, Self.inputs.way, Self.inputs.at) else {
@@ -34,7 +35,7 @@ struct ByHandForm {
             person: person, school: school, direction: way, place: visit.tr("the guard's desk, written down by hand"))
         let outcome = try await database.transaction { tx -> EnterByHand.Outcome in
             // Whoever has left with books is a reader of the library still, and has no business behind the gate.
-            guard let known = try Reader.reader(person, at: school, in: tx), !known.hasLeft else { throw Problem.notFound }
+            guard let known = try Reader.reader(person, at: school, on: today, in: tx), !known.hasLeft else { throw Problem.notFound }
             return try entry.run(at: time, writtenAt: now, in: tx, outbox: outbox)
         }
         await GateNews.tell(school, database)

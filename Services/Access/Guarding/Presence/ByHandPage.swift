@@ -54,8 +54,8 @@ extension ByHandPage {
         let last = visit.query(Self.query.person)
         let read = try await database.read { tx in
             (
-                found: asked.isEmpty ? nil : try Reader.find(asked, at: school, in: tx),
-                last: try last.flatMap { try Reader.these([$0], at: school, in: tx)[$0] },
+                found: asked.isEmpty ? nil : try Reader.find(asked, at: school, on: today, in: tx),
+                last: try last.flatMap { try Reader.these([$0], at: school, on: today, in: tx)[$0] },
                 inside: try Presence.inside(school: school, on: today, in: tx)
             )
         }
@@ -88,7 +88,7 @@ extension ByHandPage {
             return Somebody(
                 id: person.id.text, name: visit.name(person),
                 state: since.map { visit.tr("at school since %@", visit.format.time($0)) }, ways: ways,
-                cards: person.isPupil ? Routes.address("/access/children/{child}/cards", person.id) : nil)
+                cards: person.isPupil && !person.isFinishingDay ? Routes.address("/access/children/{child}/cards", person.id) : nil)
         }
         hasFound = !found.isEmpty
     }

@@ -37,7 +37,7 @@ struct Roll: Sendable {
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, in: tx)
         // A newcomer before his first day is named only if he has come in.
-        var pupils = try Directory.pupils(ofSchool: school.id, in: tx).filter { $0.classID != nil }
+        var pupils = try Attending.pupils(at: school.id, on: days.upperBound, in: tx).filter { $0.classID != nil }
         var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
         let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
         let formerPupils = try Directory.children(Array(others), in: tx)
@@ -77,14 +77,11 @@ struct Roll: Sendable {
         people.sortedByName { NameOrder(text: $0.name, id: $0.id) }
     }
 
-    /// The class in which each pupil was on a day.
+    /// The class in which each pupil began a day.
     private static func classes(
         of pupils: [ChildRecord], at school: UUID, on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: ClassName] {
-        let stays = try Directory.stays(ofPupils: pupils.map(\.id), in: tx).filter { $0.schoolID == school && $0.includes(day) }
-        let classes = try Directory.classes(Array(Set(stays.map(\.classID))), in: tx)
-        let names = Dictionary(classes.map { ($0.id, $0.name) }, uniquingKeysWith: { first, _ in first })
-        return stays.reduce(into: [:]) { $0[$1.personID] = names[$1.classID] }
+        try Directory.attending(school, among: pupils.map(\.id), on: day, in: tx).reduce(into: [:]) { $0[$1.id] = $1.className }
     }
 
     private static func visitors(

@@ -74,7 +74,7 @@ extension RollCallList {
         own = try Directory.classes(classes, in: tx).filter { !$0.hasEnded }.map(\.name).min().map(Roll.id(of:))
         let last = try RollCall.all(at: school.id, in: tx).last
         let isAlarm = try FireMode.isOn(school: school.id, in: tx) || last?.isRunning(at: visit.now) == true
-        let sight = try RollSight(of: visit.viewer, at: school.id, isAlarm: isAlarm, in: tx)
+        let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)
         groups = try Roll(of: school, for: visit, in: tx).groups.compactMap { group in
             let people = group.people.compactMap { one -> Somebody? in
                 guard sight.includes(one.id) else {

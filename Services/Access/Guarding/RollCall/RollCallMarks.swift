@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -108,7 +109,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
             """)
     }
 
-    /// Returns the people among these who study or work at the school, visit it or have passed its gates.
+    /// Returns the people among these who study or work at the school, visit it, have passed its gates or finished a day there.
     private static func known(_ people: Set<UUID>, at school: UUID, in tx: borrowing Transaction) throws -> Set<UUID> {
         let own = try Reader.these(Array(people), at: school, in: tx).values.filter { !$0.hasLeft }.map(\.id)
         let others = Array(people.subtracting(own))
@@ -117,6 +118,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
             """
             select id from visitor where id = any(\(others)) and school_id = \(school)
             union select person_id from passage where person_id = any(\(others)) and school_id = \(school)
+            union select b.person_id from \(Directory.begunDays) b where b.person_id = any(\(others)) and b.school_id = \(school)
             """, as: UUID.self)
         return Set(own + guests)
     }

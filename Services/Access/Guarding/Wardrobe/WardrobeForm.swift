@@ -15,13 +15,14 @@ struct WardrobeForm {
         let school = try visit.uuid("school")
         let typed = try await visit.formReader().read(Self.who)
         let now = visit.now
+        let today = visit.today
         let nobody = FieldErrors(Self.who, visit.tr("Nobody here has this card or name."))
         let several = FieldErrors(
             Self.who, visit.tr("Several people are called so: write the full name, or use the card."))
         let full = FieldErrors(Self.who, visit.tr("All hooks are taken."))
         let (person, touched) = try await database.transaction { tx -> (UUID, Wardrobe.Touched) in
             let wardrobe = Wardrobe(school: school)
-            switch try Reader.find(typed, at: school, in: tx) {
+            switch try Reader.find(typed, at: school, on: today, in: tx) {
             case .reader(let reader): return (reader.id, try wardrobe.touch(reader.id, at: now, in: tx))
             case .several(let holders) where typed.contains(where: \.isNumber):
                 throw FieldErrors(Self.who, visit.question(aboutCardsOf: holders))

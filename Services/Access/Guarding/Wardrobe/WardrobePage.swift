@@ -49,7 +49,7 @@ extension WardrobePage {
             let coats = try wardrobe.coats(in: tx)
             // Whom the address names is read only where he is of this school.
             let named = try last.flatMap { try Reader.isOrWas($0, at: school, in: tx) ? [$0] : nil } ?? []
-            let people = try Reader.these(coats.map(\.person) + named, at: school, in: tx)
+            let people = try Reader.these(coats.map(\.person) + named, at: school, on: visit.today, in: tx)
             return (coats: coats, hooks: try wardrobe.hooks(in: tx), people: people)
         }
         title = visit.tr("Wardrobe")

@@ -6,8 +6,8 @@ import Postgres
 
 extension Reader {
     /// Returns a school's reader by ID. A person who has left is found only while they still have books.
-    static func reader(_ id: UUID, at school: UUID, in tx: borrowing Transaction) throws -> Reader? {
-        guard let reader = try these([id], at: school, in: tx)[id] else { return nil }
+    static func reader(_ id: UUID, at school: UUID, on day: Day? = nil, in tx: borrowing Transaction) throws -> Reader? {
+        guard let reader = try these([id], at: school, on: day, in: tx)[id] else { return nil }
         guard reader.hasLeft else { return reader }
         return try Loan.open(of: [id], at: school, in: tx).isEmpty ? nil : reader
     }
@@ -27,12 +27,12 @@ extension Reader {
     private static let maximumMatches = 30
 
     /// The holder of the card that a text names, or several if it fits their cards; nil if it names no card of this school's readers.
-    static func find(card typed: String, at school: UUID, in tx: borrowing Transaction) throws -> Found? {
+    static func find(card typed: String, at school: UUID, on day: Day? = nil, in tx: borrowing Transaction) throws -> Found? {
         let found = Dictionary(grouping: try CardNumber.lookUp(typed: typed) { try Card.alike($0, in: tx) }, by: \.personID)
         if found.isEmpty, let gone = try LeaversCards.holders(typed: typed, at: school, in: tx).first {
             return try these([gone], at: school, in: tx)[gone].map { .stoppedCard($0, .ended) }
         }
-        let holders = try found.keys.sorted().compactMap { try reader($0, at: school, in: tx) }
+        let holders = try found.keys.sorted().compactMap { try reader($0, at: school, on: day, in: tx) }
         guard holders.count < 2 else { return .several(holders) }
         guard let reader = holders.first, let cards = found[reader.id], let card = cards.first else { return nil }
         return cards.contains { $0.status == .active } ? .reader(reader) : .stoppedCard(reader, card.status)
@@ -42,12 +42,17 @@ extension Reader {
     ///
     /// - Parameter byBook: whether the inventory number of a book also finds whoever has it, and a name whoever has left with books.
     ///   Only the library asks so.
-    static func find(_ typed: String, at school: UUID, byBook: Bool = false, in tx: borrowing Transaction) throws -> Found {
+    /// - Parameter day: for the gate and the wardrobe, which also find a pupil who began this day at the school and was moved since.
+    static func find(
+        _ typed: String, at school: UUID, byBook: Bool = false, on day: Day? = nil, in tx: borrowing Transaction
+    ) throws -> Found {
         let typed = typed.trimmingCharacters(in: .whitespacesAndNewlines)
-        if let id = UUID(uuidString: typed) { return try reader(id, at: school, in: tx).map(Found.reader) ?? .nobody }
-        if let holder = try find(card: typed, at: school, in: tx) { return holder }
+        if let id = UUID(uuidString: typed) { return try reader(id, at: school, on: day, in: tx).map(Found.reader) ?? .nobody }
+        if let holder = try find(card: typed, at: school, on: day, in: tx) { return holder }
         if let name = ClassName(typed), let found = try Directory.schoolClass(name, school: school, in: tx) {
-            return .schoolClass(found.id, try Directory.pupils(of: found.id, in: tx).map { Reader($0, at: school) })
+            let pupils = try Directory.pupils(of: found.id, in: tx).map { Reader($0, at: school) }
+            let moved = try Self.moved(from: school, on: day, besides: pupils, in: tx) { $0.classID == found.id }
+            return .schoolClass(found.id, pupils + moved)
         }
         if byBook, let loan = try Loan.open(number: typed, at: school, in: tx), let reader = try reader(loan.personID, at: school, in: tx) {
             return .reader(reader)
@@ -64,8 +69,21 @@ extension Reader {
             .map { Reader($0, hasLeft: false) }
         // A graduate who brings his books has no card any more.
         let gone = try byBook ? Leavers.all(of: school, in: tx).filter { $0.hasLeft && isCalledSo($0.name) } : []
-        let all = pupils + staff + gone
+        let moved = try Self.moved(from: school, on: day, besides: pupils, in: tx) { isCalledSo($0.name) }
+        let all = pupils + moved + staff + gone
         return all.count == 1 ? .reader(all[0]) : all.isEmpty ? .nobody : .several(Array(all.prefix(maximumMatches)))
+    }
+
+    /// Returns the pupils who began a day at the school before an order moved them, and who fit a search that has not found them.
+    private static func moved(
+        from school: UUID, on day: Day?, besides found: [Reader], in tx: borrowing Transaction, fitting: (ChildRecord) -> Bool
+    ) throws -> [Reader] {
+        guard let day else { return [] }
+        let others: [UUID] = try Attending.moved(from: school, on: day, in: tx).filter { id in !found.contains { $0.id == id } }
+        let ids: [UUID] = try Directory.attending(school, among: others, on: day, in: tx).filter(fitting).map(\.id)
+        guard !ids.isEmpty else { return [] }
+        let readers: [UUID: Reader] = try these(ids, at: school, on: day, in: tx)
+        return ids.compactMap { readers[$0] }
     }
 }
 

@@ -16,6 +16,8 @@ struct Reader: Sendable, Equatable {
     let hasLeft: Bool
     /// Whether he is a pupil who has left, and this school was his last.
     let isLeaver: Bool
+    /// Whether he only finishes his day at this school, so that its staff open his own pages no more.
+    var isFinishingDay: Bool = false
 
     init(_ child: ChildRecord, at school: UUID) {
         id = child.id
@@ -40,7 +42,9 @@ struct Reader: Sendable, Equatable {
     }
 
     /// These people, by identifier, wherever they are now.
-    static func these(_ ids: [UUID], at school: UUID, in tx: borrowing Transaction) throws -> [UUID: Reader] {
+    ///
+    /// - Parameter day: for the gate and the wardrobe, where a pupil who began this day at the school has not left it yet.
+    static func these(_ ids: [UUID], at school: UUID, on day: Day? = nil, in tx: borrowing Transaction) throws -> [UUID: Reader] {
         let records = try Directory.children(ids, in: tx)
         let classes = Set(records.filter { $0.schoolID == school && !$0.hasLeft }.compactMap(\.classID))
         let namesakes = try Directory.pupils(ofClasses: Array(classes), in: tx).values.joined()
@@ -51,7 +55,11 @@ struct Reader: Sendable, Equatable {
         let staff = try Directory.people(others, in: tx).values.map { person in
             Reader(person, hasLeft: !(roles[person.id] ?? []).contains { $0.schoolID == school })
         }
-        return Dictionary((children + staff).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
+        let gone = children.filter(\.hasLeft).map(\.id)
+        var finishing: [Reader] = []
+        if let day { finishing = try Directory.attending(school, among: gone, on: day, in: tx).map { Reader($0, at: school) } }
+        for index in finishing.indices { finishing[index].isFinishingDay = true }
+        return Dictionary((finishing + children + staff).map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
     }
 
     /// Whether somebody works at a school, or learns or has learned there.

@@ -84,18 +84,20 @@ enum Admission: Sendable, Equatable {
 
     /// Decides whether a number opens at a school on a day, with one SQL statement.
     static func of(_ seen: CardNumber, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> Admission {
-        try Candidates(for: [seen], in: tx).admission(of: seen, at: school, on: day)
+        try Candidates(for: [seen], on: day, in: tx).admission(of: seen, at: school, on: day)
     }
 
     /// The cards that may match some numbers, with their owners' schools, read with one statement.
     struct Candidates: Sendable {
         private let byLowBits: [Int: [(card: Card, schools: [UUID])]]
 
-        init(for numbers: [CardNumber], in tx: borrowing Transaction) throws {
+        /// - Parameter day: a pupil who began this day at a school counts there too.
+        init(for numbers: [CardNumber], on day: Day? = nil, in tx: borrowing Transaction) throws {
             let rows = try tx.records(
                 """
                 select c.id, c.person_id, c.written, c.value, c.mask, c.kind, c.status, c.valid_until, c.version, c.is_lost,
-                    array(select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = c.person_id) as schools
+                    array(select p.school_id from \(Directory.peopleOfSchools) p where p.person_id = c.person_id
+                        union select b.school_id from \(Directory.begunDays) b where b.person_id = c.person_id and b.day = \(day)) as schools
                 from card c where c.status <> 'ended' and c.low16 = any(\(Array(Set(numbers.map(\.low16)))))
                 """
             ) { row in try (card: Card(row: row), schools: row["schools", as: [UUID].self]) }
@@ -117,6 +119,18 @@ enum Admission: Sendable, Equatable {
             select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
             where status <> 'ended'
                 and person_id = any(array(select p.person_id from \(Directory.peopleOfSchools) p where p.school_id = \(school)))
+            """, as: Card.self)
+    }
+
+    /// Returns the cards of the pupils who finish a day at a school that they have left on it. For that school they expire with the day.
+    static func cards(finishing day: Day, at school: UUID, in tx: borrowing Transaction) throws -> [Card] {
+        try tx.records(
+            """
+            select id, person_id, written, value, mask, kind, status, least(valid_until, \(day)) as valid_until, version, is_lost from card
+            where status <> 'ended' and person_id = any(array(
+                select b.person_id from \(Directory.begunDays) b
+                where b.school_id = \(school) and b.day = \(day) and not exists (
+                    select from \(Directory.peopleOfSchools) p where p.person_id = b.person_id and p.school_id = \(school))))
             """, as: Card.self)
     }
 }

@@ -105,7 +105,8 @@ extension PassagePage {
             }
             people = try Directory.people([found.personID] + corrections.map(\.madeBy), in: tx)
             // Where he has gone since is not this school's business.
-            className = try Directory.child(found.personID, in: tx).flatMap { $0.schoolID == school ? $0.className : nil }
+            let present = try Directory.child(found.personID, in: tx).flatMap { $0.schoolID == school ? $0.className : nil }
+            className = try Directory.attending(school, among: [found.personID], on: found.day, in: tx).first?.className ?? present
         }
     }
 }

@@ -38,7 +38,7 @@ struct PastCards {
 
     /// Returns the `Admission` of each number as of its own time.
     ///
-    /// It takes one statement, and three more if a card's owner is not at the school now.
+    /// It takes one statement, and four more if a card's owner is not at the school now.
     static func admissions(of questions: [Question], in tx: borrowing Transaction) throws -> [Admission] {
         guard !questions.isEmpty else { return [] }
         let past = try PastCards(lowBits: Set(questions.map(\.number.low16)), in: tx)
@@ -98,23 +98,34 @@ struct PastCards {
         private var stays: [UUID: [ClassStay]] = [:]
         private var belonging: [UUID: Set<UUID>] = [:]
         private var records: [UUID: PersonRecord] = [:]
+        /// The person, the school and the day of each day that was begun before an order moved its pupil.
+        private var begun: [(UUID, UUID, Day)] = []
 
         init(_ people: Set<UUID>, since day: Day?, in tx: borrowing Transaction) throws {
             guard let day else { return }
             stays = Dictionary(grouping: try Directory.stays(ofPupils: Array(people), in: tx), by: \.personID)
             belonging = try Directory.belonging(of: people, on: day, in: tx)
             records = try Directory.people(Array(people), in: tx)
+            begun = try tx.rows(
+                """
+                select b.person_id, b.school_id, b.day from \(Directory.begunDays) b
+                where b.person_id = any(\(Array(people))) and b.day >= \(day)
+                """, as: UUID.self, UUID.self, Day.self)
         }
 
         /// Whether a person who is not at the school now counts there for this reading.
         ///
-        /// A pupil of that day counts. If the gate let the person through, so does a member of one of the school's
-        /// clubs, and somebody whom no other school claims: their enrolment may not have arrived yet, and they are in
+        /// A pupil of that day counts, and one who began it there. If the gate let the person through, so does a pupil whom
+        /// a later order has moved from an earlier day, a member of one of the school's clubs,
+        /// and somebody whom no other school claims: their enrolment may not have arrived yet, and they are in
         /// the building.
         func includes(_ person: UUID, _ schools: [UUID], _ question: Question) -> Bool {
             let school = question.schoolID
             if stays[person]?.contains(where: { $0.schoolID == school && $0.includes(question.day) }) == true { return true }
+            let begunDays = begun.filter { $0.0 == person && $0.1 == school }.map(\.2)
+            if begunDays.contains(question.day) { return true }
             guard question.hasPassed else { return false }
+            if begunDays.contains(where: { question.day < $0 }) { return true }
             return belonging[person]?.contains(school) == true || schools.isEmpty && (records[person]?.schoolID ?? school) == school
         }
     }

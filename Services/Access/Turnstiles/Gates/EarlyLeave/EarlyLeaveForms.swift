@@ -36,12 +36,17 @@ struct EarlyLeaveForms {
         let (day, from) = try await visit.formReader().read(Self.when.day, Self.when.from)
         try await database.transaction { tx in
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
-            let schoolClass = try Self.classUnderRule(child.hasLeft ? nil : child.classID, for: visit, in: tx)
             let isParent = try Directory.children(of: visit.viewer, .permitEarlyLeave, at: visit.now, in: tx).contains { $0.id == id }
-            try PermitEarlyLeave(
-                pupils: [id], schoolClass: schoolClass, day: day, from: from, isByTeacher: !isParent, giver: visit.viewer.personID
-            )
-            .run(at: visit.now, in: tx)
+            // A parent permits for the class of that day, and a teacher only for her own.
+            let placed = try isParent ? Attending.asBegun(Directory.children([id], on: day, in: tx), on: day, in: tx).first ?? child : child
+            guard !placed.hasLeft || child.hasLeft else { throw Self.notOnThatDay(visit) }
+            let schoolClass = try Self.classUnderRule(placed.hasLeft ? nil : placed.classID, for: visit, in: tx)
+            let permit = PermitEarlyLeave(
+                pupils: [id], schoolClass: schoolClass, day: day, from: from, isByTeacher: !isParent, giver: visit.viewer.personID)
+            guard try !permit.covered(in: tx).isEmpty else {
+                throw isParent ? FieldErrors(Self.when.day, visit.tr("Your access ends before this day.")) : Self.notOnThatDay(visit)
+            }
+            try permit.run(at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/access/children/{child}/early-leave", id, query: ["saved": "1"]))
     }
@@ -51,12 +56,13 @@ struct EarlyLeaveForms {
         let (who, day, from) = try await visit.formReader().read(Self.who, Self.when.day, Self.when.from)
         try await database.transaction { tx in
             let schoolClass = try Self.classUnderRule(id, for: visit, in: tx)
-            let pupils = try Directory.pupils(of: id, in: tx).map(\.id).filter { who == id || who == $0 }
+            let pupils = try PermissionsPage.pupils(of: schoolClass, on: visit.today, in: tx).map(\.id).filter { who == id || who == $0 }
             guard !pupils.isEmpty else { throw FieldErrors(Self.who, visit.tr("Choose who may leave.")) }
-            try PermitEarlyLeave(
-                pupils: pupils, schoolClass: schoolClass, day: day, from: from, isByTeacher: true, giver: visit.viewer.personID
-            )
-            .run(at: visit.now, in: tx)
+            var permit = PermitEarlyLeave(
+                pupils: pupils, schoolClass: schoolClass, day: day, from: from, isByTeacher: true, giver: visit.viewer.personID)
+            permit.pupils = try permit.covered(in: tx)
+            guard !permit.pupils.isEmpty else { throw Self.notOnThatDay(visit) }
+            try permit.run(at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/access/classes/{class}/early-leave", id, query: ["saved": "1"]))
     }
@@ -69,7 +75,10 @@ struct EarlyLeaveForms {
 
     func withdrawInClass(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("class")
-        try await withdraw(visit) { try Directory.pupils(of: id, in: $0).map(\.id) }
+        try await withdraw(visit) { tx in
+            guard let schoolClass = try Directory.schoolClass(id, in: tx) else { return [] }
+            return try PermissionsPage.pupils(of: schoolClass, on: visit.today, in: tx).map(\.id)
+        }
         return .seeOther(Routes.address("/access/classes/{class}/early-leave", id, query: ["withdrawn": "1"]))
     }
 
@@ -83,6 +92,10 @@ struct EarlyLeaveForms {
                 throw FieldErrors(Self.permission, visit.tr("This permission has been withdrawn or replaced already. These hold now."))
             }
         }
+    }
+
+    private static func notOnThatDay(_ visit: Visit) -> FieldErrors {
+        FieldErrors(when.day, visit.tr("By an order, the pupil is not in this class on that day."))
     }
 
     private static func classUnderRule(_ id: UUID?, for visit: Visit, in tx: borrowing Transaction) throws -> ClassRecord {

@@ -15,9 +15,33 @@ struct LeavePermission: Sendable, Equatable {
     let isByTeacher: Bool
     let givenBy: UUID
 
+    /// The condition that the pupil's stay and the giver's rights both hold on the day of permission `l`.
+    ///
+    /// The pupil must begin or spend that day in the class for which it was given, or in the one to which a change of year will carry it.
+    static let holds: SQL = """
+        ((l.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) or exists (
+                select from \(Directory.allStays) own where own.person_id = l.person_id and own.class_id = l.class_id
+                    and l.day between coalesce(own.from_on, '-infinity') and coalesce(own.until_on, 'infinity') offset 0) or exists (
+                select from \(Directory.comingPlaces) coming join \(Directory.pupilsInClasses) present using (person_id)
+                where coming.person_id = l.person_id and coming.day <= l.day and present.class_id = l.class_id
+                    and coming.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) offset 0))
+            and \(Directory.giverHasRights("l.given_by", about: "l.person_id", on: "l.day")))
+        """
+
     /// Returns the pupils' valid permissions from a day on.
     static func of(pupils: [UUID], from day: Day, in tx: borrowing Transaction) throws -> [LeavePermission] {
         pupils.isEmpty ? [] : try holding("l.person_id = any(\(pupils)) and l.day >= \(day)", in: tx)
+    }
+
+    /// Returns those of them that a class's teacher sees: the ones given in her class, and all of its pupils' at its school.
+    static func of(pupils: [UUID], inClass schoolClass: UUID, from day: Day, in tx: borrowing Transaction) throws -> [LeavePermission] {
+        guard !pupils.isEmpty else { return [] }
+        let isOwn: SQL = """
+            (l.class_id = \(schoolClass) or exists (
+                select from \(Directory.allStays) own where own.person_id = l.person_id and own.class_id = \(schoolClass)
+                    and own.school_id = l.school_id and not own.is_coming and coalesce(own.until_on, 'infinity') >= \(day)))
+            """
+        return try holding("l.person_id = any(\(pupils)) and l.day >= \(day) and \(isOwn)", in: tx)
     }
 
     /// Returns a school's valid permissions for a day.
@@ -35,21 +59,19 @@ struct LeavePermission: Sendable, Equatable {
             select * from (
                 select distinct on (l.person_id, l.day, l.is_by_teacher)
                     l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by, l.withdrawn_by
-                from leave_permission l join \(Directory.pupilsInClasses) p on p.person_id = l.person_id and p.class_id = l.class_id
-                where l.person_id = any(\(pupils)) and l.day >= \(day)
+                from leave_permission l where l.person_id = any(\(pupils)) and l.day >= \(day) and \(holds)
                 order by l.person_id, l.day, l.is_by_teacher, l.withdrawn_at desc nulls first, l.given_at desc
             ) latest where withdrawn_by <> given_by order by day, from_time, id, person_id
             """
         ) { row in (try LeavePermission(row: row), try row["withdrawn_by", as: UUID.self]) }
     }
 
-    /// Returns the permissions that match a condition, are not withdrawn, and whose pupil is still in the same class.
+    /// Returns the permissions that match a condition, are not withdrawn, and hold on their day.
     private static func holding(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
         try tx.records(
             """
             select l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by from leave_permission l
-            join \(Directory.pupilsInClasses) p on p.person_id = l.person_id and p.class_id = l.class_id
-            where \(condition) and l.withdrawn_at is null order by l.day, l.from_time, l.id, l.person_id
+            where \(condition) and l.withdrawn_at is null and \(holds) order by l.day, l.from_time, l.id, l.person_id
             """, as: LeavePermission.self)
     }
 
@@ -76,12 +98,24 @@ extension LeavePermission: Record {
 
 /// Gives pupils of one class a permission, in place of the one that the same side gave them for that day.
 struct PermitEarlyLeave {
-    let pupils: [UUID]
+    var pupils: [UUID]
     let schoolClass: ClassRecord
     let day: Day
     let from: TimeOfDay
     let isByTeacher: Bool
     let giver: UUID
+
+    /// Returns those of the pupils for whom the permission would hold on its day.
+    func covered(in tx: borrowing Transaction) throws -> [UUID] {
+        try tx.rows(
+            """
+            select l.person_id from (
+                select pupil as person_id, \(schoolClass.schoolID)::uuid as school_id, \(schoolClass.id)::uuid as class_id,
+                    \(day)::date as day, \(giver)::uuid as given_by
+                from unnest(\(pupils)) as pupil) l
+            where \(LeavePermission.holds)
+            """, as: UUID.self)
+    }
 
     func run(at now: Date, in tx: borrowing Transaction) throws {
         // Two parents at once would each find nothing to replace.

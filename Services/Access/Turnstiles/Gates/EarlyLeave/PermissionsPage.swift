@@ -44,7 +44,9 @@ extension PermissionsPage {
         let form = try await FormRenderer(for: visit, errors: errors)
         return try await database.read { tx in
             let mayGive = try Directory.decide(visit.viewer, .permitEarlyLeave, about: .child(id), on: visit.today, in: tx) == .allowed
-            guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
+            guard let child = try Attending.asBegun(Directory.children([id], in: tx), on: visit.today, in: tx).first else {
+                throw Problem.notFound
+            }
             let lastGrade = try EarlyLeaveRule.lastGrade(at: child.schoolID, in: tx)
             let applies = !child.hasLeft && EarlyLeaveRule.covers(child, lastGrade: lastGrade)
             let rows = try PermissionRow.rows(
@@ -69,9 +71,9 @@ extension PermissionsPage {
             guard let schoolClass = own.first(where: { $0.id == id }) else { throw Problem.notFound }
             let school = schoolClass.schoolID
             let applies = EarlyLeaveRule.covers(grade: schoolClass.name.grade, lastGrade: try EarlyLeaveRule.lastGrade(at: school, in: tx))
-            let pupils = applies ? try Directory.pupils(of: id, in: tx) : []
+            let pupils = applies ? try Self.pupils(of: schoolClass, on: visit.today, in: tx) : []
             let rows = try PermissionRow.rows(
-                LeavePermission.of(pupils: pupils.map(\.id), from: visit.today, in: tx), of: pupils,
+                LeavePermission.of(pupils: pupils.map(\.id), inClass: id, from: visit.today, in: tx), of: pupils,
                 withdrawal: Routes.address("/access/classes/{class}/early-leave/withdrawal", id), for: visit, in: tx)
             let choices = pupils.map { (value: $0.id, title: PermissionRow.name($0)) } + [(value: id, title: visit.tr("The whole class"))]
             let who = form.field(EarlyLeaveForms.who, among: choices, blank: "—")
@@ -86,6 +88,13 @@ extension PermissionsPage {
             if own.count > 1 { page.classes = links(to: own, current: id, for: visit) }
             return page
         }
+    }
+
+    /// Returns a class's pupils, and after them those who began the day in it before an order moved them.
+    static func pupils(of schoolClass: ClassRecord, on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        let own: [ChildRecord] = try Directory.pupils(of: schoolClass.id, in: tx)
+        let moved: [UUID] = try Attending.moved(from: schoolClass.schoolID, on: day, in: tx).filter { id in !own.contains { $0.id == id } }
+        return try own + Directory.attending(schoolClass.schoolID, among: moved, on: day, in: tx).filter { $0.classID == schoolClass.id }
     }
 
     /// The classes whose class teacher the viewer is.

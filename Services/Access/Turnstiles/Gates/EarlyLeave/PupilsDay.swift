@@ -59,14 +59,18 @@ struct PupilsDay: Sendable, Equatable {
     }
 
     /// Reads a pupil's day with one statement, and a second where the class is divided for a lesson.
+    /// The day is that of the class in which he began it.
     ///
     /// - Returns: nil when the rule does not apply to this person, or the class's lesson times are not known.
     static func of(_ person: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> PupilsDay? {
+        let classID = Attending.classID(of: "\(person)", at: "\(school)", on: "\(day)::date")
         let found = try tx.records(
             """
-            select h.lessons,
+            select h.lessons, h.class_id, r.last_grade,
+                (select c.grade from \(Directory.pupilsInClasses) c where c.person_id = p.person_id and c.class_id = h.class_id) as grade,
                 (select min(l.from_time) from leave_permission l
-                where l.person_id = p.person_id and l.day = h.day and l.class_id = p.class_id and l.withdrawn_at is null) as permitted_from,
+                where l.person_id = p.person_id and l.day = h.day and l.school_id = h.school_id and l.withdrawn_at is null
+                    and \(LeavePermission.holds)) as permitted_from,
                 (select jsonb_agg(jsonb_build_object('first', n.first_lesson, 'last', n.last_lesson)) from noted_absence n
                 where n.person_id = p.person_id and n.school_id = h.school_id and h.day between n.from_on and n.until_on
                     and not n.ended) as absences,
@@ -76,17 +80,20 @@ struct PupilsDay: Sendable, Equatable {
                 from trip_place t
                 where t.person_id = p.person_id and t.school_id = h.school_id and h.day between t.from_on and t.until_on
                     and not t.ended) as trips
-            from \(Directory.pupilsInClasses) p
-            join early_leave_rule r on r.school_id = \(school) and p.grade <= r.last_grade
+            from (select \(person)::uuid as person_id, \(classID) as class_id) p
+            join early_leave_rule r on r.school_id = \(school)
             join class_hours h on h.class_id = p.class_id and h.day = \(day) and h.school_id = r.school_id
-            where p.person_id = \(person)
             """
-        ) { row in
-            try PupilsDay(
+        ) { row -> (own: PupilsDay, classID: UUID, grade: Int?, lastGrade: Int) in
+            let own = try PupilsDay(
                 lessons: row["lessons", as: JSON<[Lesson]>.self].value, absences: row["absences", as: JSON<[Absence]>?.self]?.value ?? [],
                 permittedFrom: row["permitted_from"], trips: row["trips", as: JSON<[Trip]>?.self]?.value ?? [])
+            return try (own, row["class_id"], row["grade"], row["last_grade"])
         }
-        guard var own = found.first else { return nil }
+        guard let read = found.first else { return nil }
+        let grade = try read.grade ?? Directory.schoolClass(read.classID, in: tx)?.name.grade
+        guard EarlyLeaveRule.covers(grade: grade, lastGrade: read.lastGrade) else { return nil }
+        var own = read.own
         if own.lessons.contains(where: { $0.groupID != nil }) {
             let groups = try Directory.groups(beside: [person], on: day, in: tx)[person] ?? [:]
             own.lessons.removeAll { lesson in lesson.groupID.map { groups[$0] == nil } ?? false }

@@ -68,7 +68,7 @@ extension SchoolLeavePage {
     ) throws -> Today? {
         let trips: [TripPlace] = try TripPlace.of(school: school, on: visit.today, in: tx)
         guard lastGrade != nil || !trips.isEmpty else { return nil }
-        let all: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
+        let all: [ChildRecord] = try Attending.pupils(at: school, on: visit.today, in: tx)
         let pupils = all.filter { EarlyLeaveRule.covers($0, lastGrade: lastGrade) }
         let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
         return Today(

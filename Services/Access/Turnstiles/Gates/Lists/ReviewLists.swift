@@ -24,7 +24,7 @@ struct ReviewLists {
         if !gates.isEmpty {
             let zone = try Directory.zone(of: school, in: tx)
             let today = zone.day(of: now)
-            let cards = try Admission.cards(of: school, in: tx)
+            let cards = try Admission.cards(of: school, in: tx) + Admission.cards(finishing: today, at: school, in: tx)
             let users = try userNumbers(of: cards, in: tx)
             for (key, own) in formats.sorted(by: { $0.key < $1.key }) {
                 let settings = own[0].settings

@@ -1,4 +1,4 @@
--- revision 1
+-- revision 2
 -- Notes in list_change whatever may change an allow-list, whoever writes it: also a command, or an older copy of the service.
 
 -- For a row that names its school.
@@ -14,15 +14,10 @@ begin
 end $$;
 
 -- A card's schools are looked up when the note is taken: its owner may be moving to another in a transaction that this one cannot see.
+-- A deleted card finds its schools by `list_user`, and an erasure notes them too (`WhatIsKept`).
 create or replace function note_card_change() returns trigger language plpgsql set search_path from current as $$
 begin
     insert into list_change (card_id) values (coalesce(new.id, old.id));
-    -- Later nobody could say whose it was.
-    if tg_op = 'DELETE' then
-        insert into list_change (school_id)
-        select school_id from directory_pupil where id = old.person_id
-        union select school_id from directory_role where person_id = old.person_id;
-    end if;
     return null;
 end $$;
 
