@@ -22,6 +22,7 @@ enum WhenChildIsForgotten {
         // Journal may delete his contracts before it hears that he has left.
         try Funding.endWithMonth(where: "person_id = \(person)", in: transaction, at: now)
         let stored = try StoredCertificate.locked(person, in: transaction)
+        try ReviewAutoTopUps.requestEnd(forChild: person, in: transaction)
         guard !stored.isErased else { return }
         let numbers = stored.number.map { [$0] } ?? []
         try CertificateNumbers.lock(numbers, in: transaction)

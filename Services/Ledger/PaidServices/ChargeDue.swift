@@ -105,8 +105,8 @@ extension Transaction {
     /// - Returns: its id, also when it was noted before.
     func owe(_ period: ServicePeriod, of service: PaidService, by subscription: Subscription, at now: Date) throws -> UUID? {
         var name = "due.\(period.key)"
-        // An unpaid month lapses when its subscription ends, and is owed anew if that goes on.
-        if service.rhythm == .month, subscription.version > 1 { name += ".\(subscription.version)" }
+        // An unpaid period lapses when its subscription ends, and is owed anew if that goes on.
+        if service.rhythm != .visit, subscription.version > 1 { name += ".\(subscription.version)" }
         try execute(
             """
             insert into service_due (id, subscription_id, service_id, account_id, period, first_on, last_on, amount, what, made_at)

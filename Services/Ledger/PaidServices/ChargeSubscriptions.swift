@@ -44,9 +44,9 @@ struct ChargeSubscriptions: ScheduledJob {
     enum Step: CaseIterable {
         /// Unpaid when the period was over.
         case lapse
-        /// The pupil's leaving was taken back.
+        /// The pupil's leaving, or the end of the subscriber's rights, was taken back.
         case resume
-        /// The pupil has left, the service is over.
+        /// The pupil has left, the subscriber has lost his rights, the service is over.
         case end
         /// A period has begun.
         case begin
@@ -57,16 +57,23 @@ struct ChargeSubscriptions: ScheduledJob {
     }
 }
 
+/// The condition that the pupil's stay or the giver's rights no longer hold for a subscription `u` to a service `s`.
+private func hasLapsed(at now: Date) -> SQL {
+    let giverHasRights = Directory.giverHasRights("u.subscribed_by", about: "m.person_id", on: "(\(now) at time zone m.time_zone)::date")
+    return "(not m.is_open or m.school_id <> s.school_id or not \(giverHasRights))"
+}
+
 /// Running subscriptions `u` that are over, with their accounts `m`.
 private func subscriptionsOver(at now: Date) -> SQL {
     """
     subscription u join paid_service s on s.id = u.service_id
     join school_books b on b.school_id = s.school_id join meals_account m on m.id = u.account_id
-    where u.ends_on is null and (not m.is_open or m.school_id <> s.school_id or s.closed_at is not null
+    where u.ends_on is null and (\(hasLapsed(at: now)) or s.closed_at is not null
         or s.offered_until < (\(now) at time zone b.time_zone)::date
         or s.rhythm = 'once' and exists (
             select from service_due d where d.subscription_id = u.id
-                and (d.state = 'lapsed' or d.last_on < (\(now) at time zone b.time_zone)::date)))
+                and (d.state = 'lapsed' and d.made_at >= coalesce(u.resumed_at, '-infinity')
+                    or d.last_on < (\(now) at time zone b.time_zone)::date)))
     """
 }
 
@@ -116,7 +123,7 @@ extension Transaction {
                             and d.period = case s.rhythm when 'month' then to_char(today.day, 'YYYY-MM') else 'once' end)
                     and (\(now) at time zone b.time_zone)::time >= '00:30' and not \(Self.waitsForYearChange)
                     and (s.rhythm <> 'month' or s.school_id <> all(\(resting)) or s.holidays_paid_from <= today.day)
-                    and coalesce(u.resumed_at < \(now - Double(ResumeSubscription.daysOfGrace) * 86_400), true)
+                    and not \(ResumeSubscription.isInGrace(at: now))
                     and (\(last)::uuid is null or u.id > \(last)) order by u.id limit 200
                 """
             case .trip:
@@ -148,9 +155,9 @@ extension Transaction {
         case .end:
             guard let subscription = try subscriptions(.one(id)).first else { return false }
             _ = try lock(accounts: [subscription.accountID])
-            guard let isOpen = try first("select m.is_open from \(subscriptionsOver(at: now)) and u.id = \(id)", as: Bool.self)
-            else { return false }
-            return try EndSubscription(id: id, child: subscription.child, by: nil, mayResume: !isOpen).run(in: self, outbox, at: now)
+            let over: SQL = "select \(hasLapsed(at: now)) from \(subscriptionsOver(at: now)) and u.id = \(id)"
+            guard let mayResume = try first(over, as: Bool.self) else { return false }
+            return try EndSubscription(id: id, child: subscription.child, by: nil, mayResume: mayResume).run(in: self, outbox, at: now)
         case .begin:
             guard let child = try subscriptions(.one(id)).first?.child else { return false }
             _ = try lock(accounts: [Account.id(of: child)])
@@ -158,7 +165,8 @@ extension Transaction {
             guard let subscription = try subscriptions(.one(id)).first, subscription.endsOn == nil,
                 let account = try account(of: child, at: now), account.isOpen,
                 let service = try paidService(subscription.serviceID, on: account.today), !service.isClosed,
-                service.schoolID == account.schoolID,
+                service.schoolID == account.schoolID, account.today <= subscription.giverUntil ?? account.today,
+                try !Departure.isAway(account, on: account.today, in: self),
                 let period = service.period(holding: account.today, startsOn: subscription.startsOn),
                 let due = try owe(period, of: service, by: subscription, at: now)
             else { return false }

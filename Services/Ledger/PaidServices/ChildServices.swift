@@ -14,8 +14,16 @@ struct ServicesReading: Sendable {
     let dues: [ServiceDue]
     /// The ids of those that are offered to him by grade and class.
     let offered: Set<UUID>
-    /// What a scheduled change of year will end.
-    let comingEnd: ComingEnd?
+    /// What orders and a scheduled change of year will end.
+    let comingEnd: ComingEnd
+
+    /// Whether he is at a service's school on a day that is today or later.
+    func attends(_ service: PaidService, on day: Day) -> Bool {
+        account.isOpen && account.schoolID == service.schoolID && comingEnd.awayFrom.map { day < $0 } ?? true
+    }
+
+    /// Whether he is a pupil of any school on a day that is today or later, as a contract requires.
+    func isPupil(on day: Day) -> Bool { account.isOpen && comingEnd.goneFrom.map { day < $0 } ?? true }
 
     func service(_ id: UUID) -> PaidService? { services.first { $0.id == id } }
 
@@ -32,7 +40,8 @@ struct ServicesReading: Sendable {
 
     /// Whether he can be subscribed now, but for places and money.
     func isOpen(_ service: PaidService) -> Bool {
-        account.isOpen && service.isOffered(on: account.today) && offered.contains(service.id)
+        attends(service, on: max(account.today, service.terms.from)) && service.isOffered(on: account.today)
+            && offered.contains(service.id)
             && subscription(to: service.id).map { $0.endsOn != nil } ?? true
             && !(service.rhythm == .once && paidUntil(service.id) != nil)
     }
@@ -52,7 +61,7 @@ extension Transaction {
         let subscriptions = try subscriptions(.accounts(accounts.map(\.id)))
         let dues = try serviceDues(.accounts(accounts.map(\.id)))
         let pupils = try Directory.children(children, in: self)
-        let ends: [UUID: ComingEnd] = try subscriptions.isEmpty ? [:] : ComingEnd.of(accounts, in: self)
+        let ends: [UUID: ComingEnd] = try ComingEnd.of(accounts, in: self)
         // Two days only where the children's schools stand on both sides of midnight.
         var services: [Day: [PaidService]] = [:]
         for day in Set(accounts.map(\.today)) {
@@ -68,7 +77,7 @@ extension Transaction {
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
             return ServicesReading(
                 account: account, services: ofSchool + elsewhere, subscriptions: own, dues: dues.filter { $0.accountID == account.id },
-                offered: Set(offered.map(\.id)), comingEnd: ends[account.personID])
+                offered: Set(offered.map(\.id)), comingEnd: ends[account.personID] ?? ComingEnd())
         }
     }
 }
@@ -154,8 +163,10 @@ extension Visit {
     /// What is charged next, and when.
     func next(of subscription: Subscription, _ service: PaidService, _ owed: ServiceDue?, _ reading: ServicesReading) -> String? {
         let today = reading.account.today
+        if subscription.endsOn == nil, let lapse = lapse(of: subscription, service, by: today, reading) { return lapse }
         if let owed, service.rhythm != .visit {
-            return tr("It is charged as soon as the money is there, until %@; after that nothing is owed.", date(owed.last))
+            let last: Day = [owed.last, reading.comingEnd.awayFrom.map { $0 - 1 }, subscription.giverUntil].compactMap(\.self).min() ?? today
+            return tr("It is charged as soon as the money is there, until %@; after that nothing is owed.", date(last))
         }
         guard subscription.endsOn == nil else { return nil }
         if service.rhythm == .visit { return tr("Charged when the teacher notes a lesson.") }
@@ -164,11 +175,23 @@ extension Visit {
         let isAwaited: Bool = service.rhythm == .month && !isBegun && service.isOffered(on: today)
         let running: ServicePeriod? = isAwaited ? service.period(holding: today, startsOn: subscription.startsOn) : nil
         guard let period = running ?? service.next(after: today, startsOn: subscription.startsOn) else { return nil }
-        if let end = reading.comingEnd, end.day <= period.first, end.ends(service) {
+        if reading.comingEnd.changeEnds(service, by: period.first) {
             return tr("It ends with the change of year; nothing more is charged.")
         }
+        if let lapse = lapse(of: subscription, service, by: period.first, reading) { return lapse }
         guard running == nil else { return tr("%@ for this month will be charged soon", money(period.amount)) }
         return tr("%@ is charged on %@", money(period.amount), date(period.first))
+    }
+
+    /// Says that the pupil's stay or the subscriber's rights have ended by a day; nil while both hold.
+    private func lapse(of subscription: Subscription, _ service: PaidService, by day: Day, _ reading: ServicesReading) -> String? {
+        guard reading.attends(service, on: day) else {
+            return reading.comingEnd.changeEnds(service, by: day)
+                ? tr("It ends with the change of year; nothing more is charged.")
+                : tr("It ends with the pupil's leaving the school; nothing more is charged.")
+        }
+        guard let last = subscription.giverUntil, last < day else { return nil }
+        return tr("It ends with the access of the adult who subscribed; nothing more is charged.")
     }
 }
 

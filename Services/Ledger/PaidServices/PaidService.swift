@@ -123,6 +123,8 @@ struct Subscription: Equatable {
     let version: Int64
     let accountNumber: String
     let pupilCode: String
+    /// The last day of the rights of the guardian who subscribed; nil while they have no end.
+    var giverUntil: Day?
 
     /// Whether the service is his on a day.
     func holds(on day: Day) -> Bool { startsOn <= day && (endsOn.map { day <= $0 } ?? true) }
@@ -136,7 +138,8 @@ extension Subscription: Record {
         try self.init(
             id: row["id"], serviceID: row["service_id"], accountID: row["account_id"], child: row["person_id"], schoolID: row["school_id"],
             startsOn: row["starts_on"], endsOn: row["ends_on"], subscribedBy: row["subscribed_by"], endedBy: row["ended_by"],
-            changedAt: row["changed_at"], version: row["version"], accountNumber: row["number"], pupilCode: row["pupil_code"])
+            changedAt: row["changed_at"], version: row["version"], accountNumber: row["number"], pupilCode: row["pupil_code"],
+            giverUntil: row["giver_until"])
     }
 }
 
@@ -263,7 +266,9 @@ extension Transaction {
         return try records(
             """
             select b.id, b.service_id, b.account_id, m.person_id, b.school_id, b.starts_on, b.ends_on, b.subscribed_by, b.ended_by,
-                coalesce(b.ended_at, greatest(b.subscribed_at, b.resumed_at)) as changed_at, b.version, m.number, m.pupil_code
+                coalesce(b.ended_at, greatest(b.subscribed_at, b.resumed_at)) as changed_at, b.version, m.number, m.pupil_code,
+                (select min(e.until_on) from \(Directory.endsOfGuardianships) e
+                where e.guardian_id = b.subscribed_by and e.child_id = m.person_id) as giver_until
             from subscription b join meals_account m on m.id = b.account_id
             where \(condition) limit \(most)
             """, as: Subscription.self)

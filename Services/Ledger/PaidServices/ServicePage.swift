@@ -114,7 +114,7 @@ extension ServicePage {
             lines.append(visit.tr("Nothing is charged now. %@ is charged on %@.", visit.money(first.amount), visit.date(first.first)))
         }
         if service.rhythm == .month, startsOn <= today, period != nil || isPaid,
-            let next = service.next(after: today, startsOn: startsOn)
+            let next = service.next(after: today, startsOn: startsOn), reading.attends(service, on: next.first)
         {
             lines.append(visit.tr("Then %@ on %@, and so on every month until you unsubscribe.", visit.money(next.amount), visit.date(next.first)))
         }

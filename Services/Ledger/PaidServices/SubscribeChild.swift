@@ -34,6 +34,9 @@ struct SubscribeChild {
         guard account.isOpen else { throw SubscriptionRefused.noAccount }
         guard !known.contains(where: { $0.endsOn == nil }) else { throw SubscriptionRefused.subscribedAlready }
         guard offer.isOffered(on: account.today), try transaction.isOffered(offer, to: child) else { throw SubscriptionRefused.noService }
+        guard try !Departure.isAway(account, on: max(account.today, offer.terms.from), in: transaction) else {
+            throw SubscriptionRefused.noService
+        }
         // Whoever left and is still there until the end of what he has paid, stays.
         if let leaving = known.first(where: { $0.isAlive(on: account.today) }) {
             try transaction.execute(
@@ -79,7 +82,7 @@ struct EndSubscription {
     let child: UUID
     /// Nil when it ends by itself.
     let by: UUID?
-    /// The pupil has left, and that may be taken back (``ResumeSubscription``).
+    /// The pupil has left the school or the subscriber has lost his rights, and that may be taken back (``ResumeSubscription``).
     var mayResume = false
     /// The change of year that ends it.
     var change: UUID?

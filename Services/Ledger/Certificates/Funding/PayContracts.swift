@@ -34,9 +34,10 @@ struct PayContracts: ScheduledJob {
 
     private static func pay(_ contract: UUID, in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> Bool {
         try Funding.lock(contract, in: transaction)
-        guard let funding = try Funding.of(contract, in: transaction), let register = funding.registerID, let day = funding.nextOn,
-            day <= (try Directory.zone(of: register, in: transaction).day(of: now))
+        guard let funding = try Funding.of(contract, in: transaction), let register = funding.registerID, let day = funding.nextOn
         else { return false }
+        let today = try Directory.zone(of: register, in: transaction).day(of: now)
+        guard day <= today, try !funding.isWaiting(on: today, in: transaction) else { return false }
         try SettleFunding(contract: contract).run(in: transaction, outbox, at: now)
         return true
     }

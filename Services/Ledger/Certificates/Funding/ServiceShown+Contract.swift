@@ -25,7 +25,11 @@ extension ServiceShown {
         let next =
             owed > .zero
             ? visit.tr("It is owed by the contract, and is charged as soon as the money is there.")
-            : coming.map { visit.tr("%@ is charged on %@", visit.money($0.price), visit.date($0.from)) }
+            : coming.map {
+                reading.isPupil(on: $0.from)
+                    ? visit.tr("%@ is charged on %@", visit.money($0.price), visit.date($0.from))
+                    : visit.tr("It ends with the pupil's leaving the school; nothing more is charged.")
+            }
         self.init(
             id: service.id, title: service.title, about: nil, provider: service.provider, rhythm: service.rhythm.rawValue, price: price,
             priceText: priceText, term: visit.term(service.terms, today: today), places: nil, state: state,

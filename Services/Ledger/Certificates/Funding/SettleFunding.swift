@@ -27,12 +27,12 @@ struct SettleFunding {
         try CertificateAccount.lock(before.child, in: transaction)
         let today = try Directory.zone(of: register, in: transaction).day(of: now)
         let unpaid = before.standingMonths.filter { !$0.isPaid }
-        let due = unpaid.filter { $0.firstDay <= today }.map(\.month)
+        let due = try before.dueMonths(on: today, in: transaction).map(\.month)
         let movements = before.months.flatMap { FundingMovement.settling($0, isDue: due.contains($0.month)) }
         try FundingMovement.post(movements, of: contract, register: register, year: before.split.year, on: today, at: now, in: transaction)
         try transaction.execute("update funding_month set is_paid = true where contract_id = \(contract) and month = any(\(due))")
         try transaction.execute(
-            "update funding set next_on = \(unpaid.first { $0.firstDay > today }?.firstDay) where contract_id = \(contract)")
+            "update funding set next_on = \(unpaid.first { !due.contains($0.month) }?.firstDay) where contract_id = \(contract)")
         guard let after = try Funding.of(contract, in: transaction) else { return }
         try terms.review(in: transaction, outbox)
         try CertificateAccount.tell(after.child, in: transaction, outbox, at: now)

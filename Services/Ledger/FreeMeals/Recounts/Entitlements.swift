@@ -56,6 +56,8 @@ struct Entitlements: Sendable {
 
     private let categories: [KnownCategory]
     private let stays: [UUID: [ClassStay]]
+    /// By child and day, the class in which he began a day at the school before an order moved him.
+    private let begun: [UUID: [Day: UUID]]
     private let grades: [UUID: Int]
     private let documents: [UUID: [Document]]
 
@@ -67,7 +69,13 @@ struct Entitlements: Sendable {
                 as: UUID.self))
         let all: [ClassStay] = try Directory.stays(ofPupils: children.filter { !erased.contains($0) }, in: transaction)
         stays = Dictionary(grouping: all, by: \.personID).mapValues { $0.filter { $0.schoolID == school } }
-        let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID))), in: transaction)
+        let begunDays: [(UUID, Day, UUID)] = try transaction.rows(
+            """
+            select b.person_id, b.day, b.class_id from \(Directory.begunDays) b
+            where b.person_id = any(\(children.filter { !erased.contains($0) })) and b.school_id = \(school)
+            """, as: UUID.self, Day.self, UUID.self)
+        begun = begunDays.reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = $1.2 }
+        let classes: [ClassRecord] = try Directory.classes(Array(Set(all.map(\.classID) + begunDays.map(\.2))), in: transaction)
         grades = Dictionary(classes.map { ($0.id, $0.name.grade) }, uniquingKeysWith: { $1 })
         let held: [(UUID, [Document])] = try transaction.rows(
             """
@@ -84,7 +92,9 @@ struct Entitlements: Sendable {
     /// Nil on a day on which he was in no class of the school.
     ///
     /// The day on which he moved or left counts too: he may have eaten there before the order was entered.
+    /// So does the day on which an order that is dated back was entered.
     func grade(of child: UUID, on day: Day) -> Int? {
+        if let home = begun[child]?[day] { return grades[home] }
         let own: [ClassStay] = stays[child] ?? []
         let stay: ClassStay? = own.last { $0.includes(day) } ?? own.last { $0.until == day - 1 }
         return stay.flatMap { grades[$0.classID] }

@@ -42,6 +42,8 @@ struct AutoTopUp: Equatable, Sendable {
     /// Debits since then may be missing from the database.
     let lostFrom: Date?
     let cause: AutoTopUpCause?
+    /// When it ends, while an order about the pupil or the payer keeps it from holding.
+    var suspendedUntil: Date?
 
     /// Whether it is agreed and has a saved method.
     var stands: Bool { state == .active || state == .paused }
@@ -56,7 +58,8 @@ extension AutoTopUp: Record {
             terms: row["terms"], agreedAt: row["agreed_at"], receiptEmail: row["receipt_email"],
             state: State(rawValue: row["state"]) ?? .ended, isBySBP: row["by_sbp"], method: row["method"],
             card: row["card"], linkAt: row["link_at"], refusals: row["refusals"], lostFrom: row["lost_from"],
-            cause: row["cause", as: String?.self].flatMap(AutoTopUpCause.init))
+            cause: row["cause", as: String?.self].flatMap(AutoTopUpCause.init),
+            suspendedUntil: row["suspended_until"])
     }
 }
 
@@ -65,7 +68,7 @@ extension AutoTopUp {
         try tx.records(
             """
             select id, account_id, person_id, by_id, school_id, shop, below, amount, cap, fee, terms, agreed_at,
-                receipt_email, state, by_sbp, method, card, link_at, refusals, lost_from, cause
+                receipt_email, state, by_sbp, method, card, link_at, refusals, lost_from, cause, suspended_until
             from auto_top_up where \(condition) order by agreed_at, id
             """, as: AutoTopUp.self)
     }
@@ -118,13 +121,25 @@ extension AutoTopUp {
                 receipt_email = null, link_at = null, method = case when lost_from is not null then method end
             where id = \(id)
             """)
+        try dropUnsentDebit(cause, in: tx)
+        guard stands, cause != .replaced else { return }
+        try outbox.publish(news(.ended, id: .derived(from: id, "ended"), of: account, cause: cause, at: now), in: tx)
+    }
+
+    /// Drops its unsent debit and tells the payer, once, that it does not hold. Its terms and the saved method stay.
+    func suspend(_ cause: AutoTopUpCause, of account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        try dropUnsentDebit(cause, in: tx)
+        guard suspendedUntil == nil else { return }
+        try tx.execute("update auto_top_up set suspended_until = \(now + AutoTopUpRules.suspension) where id = \(id)")
+        try outbox.publish(news(.paused, id: .v7(at: now), of: account, cause: cause, at: now), in: tx)
+    }
+
+    private func dropUnsentDebit(_ cause: AutoTopUpCause, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
             update auto_debit set state = 'dropped', reason = \(cause.rawValue), next_at = null
             where account_id = \(accountID) and top_up_id = \(id) and state in ('announced', 'warned')
             """)
-        guard stands, cause != .replaced else { return }
-        try outbox.publish(news(.ended, id: .derived(from: id, "ended"), of: account, cause: cause, at: now), in: tx)
     }
 
     /// A step for the payer to read. Without `amount` it names what a debit takes at most.

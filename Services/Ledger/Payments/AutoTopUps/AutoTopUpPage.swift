@@ -10,6 +10,8 @@ struct AutoTopUpPage: Page {
     /// A consent that is in force or paused.
     struct Standing: Encodable, Sendable {
         let isPaused: Bool
+        /// Whether an order about the pupil keeps it from holding.
+        let isSuspended: Bool
         let rule: String
         let source: String
         let month: String
@@ -70,6 +72,8 @@ extension AutoTopUpPage {
         let topUps: [AutoTopUp]
         let debits: [AutoDebit]
         let taken: Money
+        /// Whether an order ends the pupil's stay or the reader's rights before the debit that he was warned of.
+        let isDebitOff: Bool
 
         init?(_ child: UUID, _ payer: UUID, _ shops: CardShops?, in tx: borrowing Transaction, at now: Date) throws {
             guard let account = try tx.account(of: child, at: now), !account.isStaff else { return nil }
@@ -86,6 +90,11 @@ extension AutoTopUpPage {
             debits = try AutoDebit.all(
                 where: "account_id = \(account.id) and by_id = \(payer) and state <> 'dropped'", limit: 5, in: tx)
             taken = try AutoDebit.taken(from: payer, for: account, in: tx)
+            if let warned = debits.first(where: { $0.state == .warned }), let own = topUps.first(where: { $0.id == warned.topUpID }) {
+                isDebitOff = try ReviewAutoTopUps.lapses(own, of: account, by: account.zone.day(of: warned.dueAt), in: tx)
+            } else {
+                isDebitOff = false
+            }
         }
     }
 
@@ -111,7 +120,7 @@ extension AutoTopUpPage {
         ended = own.first { $0.state == .ended }?.cause.flatMap(words.sentence)
         isTaken = read.shop?.takesPayments == true && read.terms.isOpen && read.account.isOpen
         trial = isTaken && read.shop?.isPlay == true ? visit.trialWords : nil
-        isShared = read.topUps.contains { $0.payer != payer && $0.stands }
+        isShared = read.topUps.contains { $0.payer != payer && $0.stands && $0.suspendedUntil == nil }
         standing = current.map { Self.standing($0, read, words) }
 
         let inputs = AutoTopUpInputs()
@@ -134,7 +143,7 @@ extension AutoTopUpPage {
             form.field(inputs.cap, shown.cap),
         ]
         fields = asksSums ? sumFields : []
-        isFolded = current != nil && !isChosen
+        isFolded = current != nil && current?.suspendedUntil == nil && !isChosen
         debits = read.debits.compactMap { words.line($0, in: read.account.zone) }
     }
 
@@ -144,7 +153,13 @@ extension AutoTopUpPage {
         let coming: AutoDebit? = read.debits.first { $0.state == .announced || $0.state == .warned }
         let next: Money = topUp.sums.amount + CardRules.fee(of: topUp.sums.amount, at: read.terms.fee)
         var trouble: String?
-        if let coming, coming.state == .announced, visit.now > coming.announcedAt + 600 {
+        let isSuspended: Bool = topUp.suspendedUntil != nil || !read.account.isOpen
+        if isSuspended {
+            trouble =
+                read.account.isOpen
+                ? visit.tr("It does not hold at the child's new school, and nothing is debited. Set it up again.")
+                : visit.tr("The pupil has left the school, and nothing is debited. If the order is cancelled, it works again.")
+        } else if let coming, coming.state == .announced, visit.now > coming.announcedAt + 600 {
             trouble = visit.tr(
                 "We could not warn you, so nothing is debited. Confirm your e-mail, or turn on notifications.")
         } else if read.taken + next > topUp.sums.cap, coming == nil {
@@ -157,13 +172,13 @@ extension AutoTopUpPage {
             trouble = words.sentence(cause).map { coming == nil ? "\($0) \(again)" : $0 }
         }
         return Standing(
-            isPaused: topUp.state == .paused,
+            isPaused: topUp.state == .paused && !isSuspended, isSuspended: isSuspended,
             rule: visit.tr(
                 "Add %@ when the balance is below %@", visit.money(topUp.sums.amount), visit.money(topUp.sums.below)),
             source: words.source(of: topUp),
             month: visit.tr("This month: %@ of %@", visit.money(read.taken), visit.money(topUp.sums.cap)),
             coming: coming.flatMap { debit in
-                debit.state == .warned
+                debit.state == .warned && !isSuspended && !read.isDebitOff
                     ? visit.tr("We will take %@: %@.", visit.money(debit.total), words.moment(debit.dueAt, in: zone))
                     : nil
             },

@@ -14,6 +14,8 @@ enum AutoTopUpRules {
     static let skew: TimeInterval = 3600
     /// How long the payer has to save his card at the bank.
     static let linking: TimeInterval = 3600
+    /// How long a consent waits for the order that has suspended it to be undone. Five months outlast every undo.
+    static let suspension: TimeInterval = 153 * 86_400
     static let maximumCap = Money(roubles: 100_000)
 
     /// When a debit that is announced now is made. The notice of one between 21:00 and 7:00 runs from 7:00.

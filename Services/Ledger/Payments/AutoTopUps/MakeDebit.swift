@@ -69,10 +69,7 @@ struct MakeDebit: Sendable {
         let topUp: AutoTopUp = held.topUp
         let account: Account = held.account
         let review = ReviewAutoTopUps(shops: settle.shops, outbox: settle.outbox)
-        if topUp.stands, let cause = try review.causeToEnd(topUp, of: account, in: tx) {
-            try topUp.end(cause, of: account, in: tx, settle.outbox, at: now)
-            return nil
-        }
+        if topUp.stands, try !review.settle(topUp, of: account, in: tx, at: now) { return nil }
         let terms: CardTerms = try tx.cardTerms(of: account.schoolID)
         let fee: Money = min(debit.fee, CardRules.fee(of: debit.amount, at: terms.fee))
         let obstacle: String? = try obstacle(to: held, total: debit.amount + fee, in: tx, at: now)
@@ -100,6 +97,7 @@ struct MakeDebit: Sendable {
         guard held.debit.state == .warned else { return "not_warned" }
         guard now <= held.debit.dueAt + AutoTopUpRules.warningLasts else { return "late" }
         guard held.account.free < held.topUp.sums.below else { return "not_low" }
+        guard try !Departure.isAway(held.account, on: held.account.today, in: tx) else { return "away" }
         let taken: Money = try AutoDebit.taken(from: held.topUp.payer, for: held.account, in: tx)
         return taken + total > held.topUp.sums.cap ? "cap" : nil
     }
@@ -177,8 +175,12 @@ struct MakeDebit: Sendable {
             """)
         guard state == .credited else {
             // The money did not reach the account, and that of a further debit would not either.
-            let cause: AutoTopUpCause = state == .disputed ? .shopRefused : .accountClosed
-            return try held.topUp.end(cause, of: held.account, in: tx, settle.outbox, at: now)
+            guard state == .disputed else {
+                // The account was closed. The next review finds out whether it still is.
+                try tx.execute("update auto_top_up set check_at = agreed_at where id = \(held.topUp.id) and state in ('active', 'paused')")
+                return
+            }
+            return try held.topUp.end(.shopRefused, of: held.account, in: tx, settle.outbox, at: now)
         }
         try tx.execute("update auto_top_up set refusals = 0 where id = \(held.topUp.id)")
         let news: AutoTopUpStepped = held.topUp.news(
@@ -205,7 +207,7 @@ struct MakeDebit: Sendable {
                 refusals = \(topUp.refusals + (counted == nil ? 0 : 1))
             where id = \(topUp.id)
             """)
-        guard topUp.state == .active else { return }
+        guard topUp.state == .active, topUp.suspendedUntil == nil else { return }
         let news: AutoTopUpStepped = topUp.news(
             .refused, id: .derived(from: held.debit.id, "refused"), of: held.account, amount: held.debit.total,
             cause: counted, at: now)

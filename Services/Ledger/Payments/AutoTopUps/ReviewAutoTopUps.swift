@@ -5,7 +5,7 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Ends the automatic top-ups of an account that no longer hold, and announces a debit if its balance is low.
+/// Suspends, resumes or ends the automatic top-ups of an account by what holds today, and announces a debit if its balance is low.
 struct ReviewAutoTopUps: Sendable {
     let shops: CardShops
     let outbox: Outbox
@@ -19,13 +19,22 @@ struct ReviewAutoTopUps: Sendable {
             """)
     }
 
+    /// Has the top-ups of a child who is erased ended in the next round, without waiting for an order to be undone.
+    static func requestEnd(forChild child: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update auto_top_up set check_at = agreed_at, suspended_until = agreed_at
+            where person_id = \(child) and state in ('active', 'paused')
+            """)
+    }
+
     /// The condition that the top-up `a` should announce a debit for the account `m`.
     ///
     /// An account has one debit at a time and one paid a day, and nobody pays for a balance that another payer's debit
     /// has left.
     private static func wantsDebit(at now: Date) -> SQL {
         """
-        a.state = 'active' and m.is_open and m.balance - m.held < a.below
+        a.state = 'active' and a.suspended_until is null and m.is_open and m.balance - m.held < a.below
         and m.balance - \(Holds.cashOutsOfAccount) - \(Holds.cardReturnsOfAccount) < a.below
         and (a.not_before is null or a.not_before <= \(now))
         and a.capped_in is distinct from date_trunc('month', \(now) at time zone m.time_zone)::date
@@ -46,14 +55,15 @@ struct ReviewAutoTopUps: Sendable {
             from auto_top_up a join meals_account m on m.id = a.account_id
                 left join school_shop s on s.school_id = m.school_id
             where a.state in ('active', 'paused') and (
-                a.check_at <= \(now) or not m.is_open or a.shop <> coalesce(s.shop, \(shops.installation?.number))
+                a.check_at <= \(now)
+                or a.suspended_until is null and (not m.is_open or a.shop <> coalesce(s.shop, \(shops.installation?.number)))
                 or \(Self.wantsDebit(at: now)))
             order by m.id
             """, as: UUID.self, UUID.self
         ).map { (account: $0.0, child: $0.1) }
     }
 
-    /// Returns how many top-ups it has ended and debits it has announced.
+    /// Returns how many top-ups it has ended or suspended, and debits it has announced.
     func run(for child: UUID, in tx: borrowing Transaction, at now: Date) throws -> Int {
         guard let account = try tx.lockedAccount(.child(child), at: now) else { return 0 }
         // Before the rights are read: a change of them that comes later asks for another review.
@@ -64,9 +74,7 @@ struct ReviewAutoTopUps: Sendable {
             """)
         var changed = 0
         for topUp in try AutoTopUp.all(where: "account_id = \(account.id) and state in ('active', 'paused')", in: tx) {
-            guard let cause = try causeToEnd(topUp, of: account, in: tx) else { continue }
-            try topUp.end(cause, of: account, in: tx, outbox, at: now)
-            changed += 1
+            if try !settle(topUp, of: account, in: tx, at: now), topUp.suspendedUntil == nil { changed += 1 }
         }
         // Payers take turns.
         let willing: [UUID] = try tx.rows(
@@ -83,26 +91,59 @@ struct ReviewAutoTopUps: Sendable {
         return changed
     }
 
-    /// Why a consent no longer holds; nil while it does. A shop that takes no payments just now ends nothing.
-    func causeToEnd(_ topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction) throws -> AutoTopUpCause? {
-        guard account.isOpen else { return .accountClosed }
+    /// Ends, suspends or resumes a consent that stands, and returns whether it holds. Its account must be locked.
+    func settle(_ topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction, at now: Date) throws -> Bool {
+        let found: Obstacle? = try obstacle(to: topUp, of: account, in: tx)
+        if found?.mayBeUndone == false || topUp.suspendedUntil.map({ $0 <= now }) == true {
+            try topUp.end(found?.cause ?? .accountClosed, of: account, in: tx, outbox, at: now)
+            return false
+        }
+        if let found {
+            try topUp.suspend(found.cause, of: account, in: tx, outbox, at: now)
+            return false
+        }
+        if topUp.suspendedUntil != nil { try tx.execute("update auto_top_up set suspended_until = null where id = \(topUp.id)") }
+        return true
+    }
+
+    /// Whether an order for a later day ends the pupil's stay at his school, or the payer's rights, by that day.
+    static func lapses(_ topUp: AutoTopUp, of account: Account, by day: Day, in tx: borrowing Transaction) throws -> Bool {
+        try Departure.isAway(account, on: day, in: tx)
+            || !Directory.rights(ofGivers: [topUp.payer], in: tx).hold(of: topUp.payer, about: topUp.child, on: day)
+    }
+
+    /// Why a consent does not hold.
+    private struct Obstacle {
+        let cause: AutoTopUpCause
+        /// Whether it comes from an order about the pupil or the payer, which the office can cancel.
+        let mayBeUndone: Bool
+    }
+
+    /// Nil while the consent holds. A shop that takes no payments just now is no obstacle.
+    private func obstacle(to topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction) throws -> Obstacle? {
         let grants = try Directory.grants(of: [topUp.payer], on: account.today, in: tx)
         guard grants.contains(where: { $0.childID == topUp.child && $0.topics.contains(.money) }) else {
-            return .guardianshipEnded
+            let rights: GiverRights = try Directory.rights(ofGivers: [topUp.payer], in: tx)
+            return Obstacle(cause: .guardianshipEnded, mayBeUndone: !rights.hold(of: topUp.payer, about: topUp.child, on: account.today))
         }
+        guard account.isOpen else { return Obstacle(cause: .accountClosed, mayBeUndone: true) }
+        let isMoved: Bool = account.schoolID != topUp.schoolID
         let terms: CardTerms = try tx.cardTerms(of: account.schoolID)
         let shop: String? = try tx.ownShop(of: account.schoolID)?.number ?? shops.installation?.number
-        guard terms.isOpen, shop == nil || shop == topUp.shop else { return .shopChanged }
+        guard terms.isOpen, shop == nil || shop == topUp.shop else { return Obstacle(cause: .shopChanged, mayBeUndone: isMoved) }
         guard CardRules.fee(of: topUp.sums.amount, at: terms.fee) <= topUp.fee,
             !terms.receipts || topUp.receiptEmail != nil
-        else { return .termsChanged }
+        else { return Obstacle(cause: .termsChanged, mayBeUndone: isMoved) }
         return nil
     }
 
     private func announce(_ topUp: AutoTopUp, of account: Account, in tx: borrowing Transaction, at now: Date) throws
         -> Bool
     {
-        guard try tx.schoolShop(of: account.schoolID, among: shops)?.takesPayments == true else {
+        let due: Date = AutoTopUpRules.due(announcedAt: now, in: account.zone)
+        guard try tx.schoolShop(of: account.schoolID, among: shops)?.takesPayments == true,
+            try !Self.lapses(topUp, of: account, by: account.zone.day(of: due), in: tx)
+        else {
             try tx.execute("update auto_top_up set not_before = \(now + 600) where id = \(topUp.id)")
             return false
         }
@@ -116,7 +157,6 @@ struct ReviewAutoTopUps: Sendable {
             return false
         }
         let id: UUID = .v7(at: now)
-        let due: Date = AutoTopUpRules.due(announcedAt: now, in: account.zone)
         try tx.execute(
             """
             insert into auto_debit (id, top_up_id, account_id, by_id, amount, fee, state, announced_at, due_at, next_at)

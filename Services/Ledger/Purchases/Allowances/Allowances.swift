@@ -40,6 +40,7 @@ struct GrantAllowances {
         guard amount > .zero else { return 0 }
         try transaction.execute(
             "select 1 from meals_account where school_id = \(schoolID) and is_open order by id for update")
+        let away = Departure.firstDay(of: "m.person_id", from: "m.school_id", today: "\(day)::date")
         let able = try transaction.rows(
             """
             select m.id from meals_account m
@@ -47,6 +48,7 @@ struct GrantAllowances {
                 and (m.daily_limit is null
                     or m.daily_limit - case when m.spent_on = \(day) then m.spent else 0 end >= \(amount))
                 and not exists (select from allowance a where a.account_id = m.id and a.day = \(day))
+                and coalesce(\(away) > \(day), true)
             order by m.id
             """, as: UUID.self)
         guard !able.isEmpty else { return 0 }

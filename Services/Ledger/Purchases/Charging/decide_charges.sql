@@ -1,4 +1,4 @@
--- revision 6
+-- revision 7
 -- Deciding charges: many commands in one round trip and one transaction (design §5, §7).
 --
 -- The accounts are locked first, in the order of their ids, so that two copies that share accounts wait for each
@@ -139,7 +139,10 @@ begin
             from (
                 select w.*,
                     charge_refusal(
-                        w.expires_at < at, w.account_id is not null, w.offline_day is not null, w.is_open or w.amount = w.budget_total,
+                        w.expires_at < at, w.account_id is not null, w.offline_day is not null,
+                        -- A day that has begun ends as usual, also for a pupil whose account an order has closed during it.
+                        w.is_open or w.amount = w.budget_total
+                            or coalesce((select f.finishes_on from meals_account f where f.id = w.account_id) = w.meal_on, false),
                         w.amount - w.budget_total, greatest(w.can_spend, 0), w.purchase, w.may_spend) as reason
                 from (
                     select s.*,
@@ -221,7 +224,7 @@ begin
         select d.place, 'new', case when d.reason is null then 'posted' else 'declined' end, d.reason, d.can_spend, d.may_spend,
             d.business_on, at, d.used_allowance, d.account_id, d.new_version, d.school_id, d.number, d.new_balance, d.daily_limit,
             case when d.new_spent_on = d.today then d.new_spent else 0 end, d.today, d.is_open,
-            case when d.reason is null and d.balance >= d.low_below and d.new_balance < d.low_below then d.low_below end,
+            case when d.reason is null and d.is_open and d.balance >= d.low_below and d.new_balance < d.low_below then d.low_below end,
             d.month, d.subsidy_total, case when d.reason is null and d.budget_total > 0 then to_jsonb(d.budget_shares) end
         from unnest(decided) d;
         answered := answered + cardinality(decided);

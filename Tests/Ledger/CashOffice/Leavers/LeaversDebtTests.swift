@@ -114,7 +114,8 @@ import Testing
             guard let account = try tx.lockedAccount(.child(child), at: now) else { return }
             try WriteOff(of: account, in: tx).post(reason: "Приказ 6", by: .v7(), in: tx, town.outbox, at: now)
         }
-        try await town.round(on: "2026-10-01")
+        // A month that begins after the pupil has left waits two weeks for the end of his contract.
+        try await town.round(on: "2026-10-15")
         try await expectEqual(dues(), ["2026-09 lapsed", "2026-10 due"])
         try await expectEqual(town.balance(of: child), 0)
         try await expect(town.firstDifference() == nil)

@@ -216,7 +216,7 @@ private struct ChangingSchool: Sendable {
             try $0.servicesReadings(of: [school.egor, school.timur], at: first - 3_600 * 20)
         }
         let ending: [[String]] = readings.map { reading in
-            reading.services.filter { reading.comingEnd?.ends($0) == true }.map(\.title)
+            reading.services.filter { reading.comingEnd.changeEnds($0, by: SchoolZone.moscow.day(of: first)) }.map(\.title)
         }
         #expect(ending == [["Услуга 1"], []])
         try await year.turn(version: 3, .applied, times: 1, at: first)

@@ -65,7 +65,8 @@ import Testing
         }
         try await family.round(at: cause == "late" ? 24 : 3)
         await expectEqual(family.debits, 0)
-        let next: [String] = cause == "paid" ? [] : cause == "late" ? ["warning"] : ["ended \(cause)"]
+        let step: String = cause == "accountClosed" ? "paused" : "ended"
+        let next: [String] = cause == "paid" ? [] : cause == "late" ? ["warning"] : ["\(step) \(cause)"]
         try await expectEqual(family.told(), ["warning"] + next)
         let methods: [String] = try await school.database.rows(
             "select method from auto_top_up where state = 'ended' and method is not null", as: String.self)

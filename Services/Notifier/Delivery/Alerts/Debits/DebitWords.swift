@@ -40,6 +40,11 @@ struct DebitWords: Sendable {
                 words.tr("Top up the account yourself, or raise the limit."),
             ]
             button = words.tr("Open in the cabinet")
+        case .paused where news.cause != nil:
+            // An order about the pupil or the payer has suspended it.
+            headline = words.tr("Automatic top-up is suspended")
+            paragraphs = cause + [words.tr("Nothing is taken. If the school cancels its order, it works again, and we warn you first.")]
+            button = words.tr("Open in the cabinet")
         case .paused:
             headline = words.tr("Automatic top-up waits for your yes")
             paragraphs = [

@@ -1,0 +1,31 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// When a pupil will be away, by the orders and the change of year that Directory knows, whether they are carried out yet or not.
+enum Departure {
+    /// Returns the SQL value of a pupil's first day away, which may have come already; it is null while he stays.
+    ///
+    /// A change of class is no departure, and neither is one from which he has come back by `today`.
+    ///
+    /// - Parameter school: the school that he leaves; nil asks when he is at no school at all.
+    static func firstDay(of person: SQL, from school: SQL?, today: SQL) -> SQL {
+        let isThere: SQL = school.map { "ended.school_id = \($0)" } ?? "true"
+        let goesOnThere: SQL = school == nil ? "true" : "later.school_id = ended.school_id"
+        return """
+            (select min(ended.until_on) + 1 from \(Directory.allStays) ended
+            where ended.person_id = \(person) and \(isThere) and not exists (
+                select from \(Directory.allStays) later
+                where later.person_id = ended.person_id and \(goesOnThere) and coalesce(later.until_on, 'infinity') > ended.until_on
+                    and coalesce(later.from_on, '-infinity') <= greatest(ended.until_on + 1, \(today))))
+            """
+    }
+
+    /// Whether the holder of an account will have left its school by a day.
+    static func isAway(_ account: Account, on day: Day, in tx: borrowing Transaction) throws -> Bool {
+        guard !account.isStaff else { return false }
+        let first: SQL = firstDay(of: "\(account.personID)", from: "\(account.schoolID)", today: "\(account.today)::date")
+        return try tx.first("select coalesce(\(first) <= \(day), false)", as: Bool.self) ?? false
+    }
+}
