@@ -29,6 +29,6 @@ extension IdentityService {
             """,
             .records: "audit look merging rights_ending",
             .settings: "school school_wording bank_details terminal post_role",
-            .working: "forgotten_number consent_lapse",
+            .working: "forgotten_number consent_lapse begun_day",
         ])
 }

@@ -103,9 +103,8 @@ def take_in(page, name):
     """The receiving side finds the request and confirms it."""
     page.goto("/identity/transfers")
     page.get_by_role("region", name="Ждут вашего решения").get_by_role("link", name=name).first.click()
-    page.locator("summary", has_text="Подтвердить").click()
-    with page.expect_navigation():
-        page.locator(".confirm form .btn--main").click()
+    page.get_by_label("Первый день").fill("")  # No day means today.
+    submit(page, "Принять")
     expect(page.get_by_text("Ученик принят")).to_be_visible()
 
 

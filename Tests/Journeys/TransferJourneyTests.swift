@@ -82,7 +82,7 @@ import Testing
 
         func confirm(_ transfer: UUID, by curator: String) async throws {
             let command = ConfirmTransfer(id: transfer, by: try await id(curator), now: Date())
-            try await identity.database.transaction { [identity] in try command.run(in: $0, identity.outbox) }
+            _ = try await identity.database.transaction { [identity] in try command.run(in: $0, identity.outbox) }
         }
 
         /// Everything about the pupil and his transfer is said again, as often as one likes.

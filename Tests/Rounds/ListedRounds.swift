@@ -45,6 +45,7 @@ enum ListedRounds {
     /// The jobs whose seeds are written for ``now``; the other seeds follow the clock.
     private static let seededForNow: Set<String> = [
         "RemindOfBooks", "RemindOfMenu", "WarnOfEndingDocuments", "DueOrders", "DueYearChanges", "ContractRound", "CourseRound",
+        "DueTransfers",
         "ExportRound", "PublishYearResults", "AccrueSubsidies", "ChargeSubscriptions", "PayContracts", "PublishBookedDays",
         "PublishMealMonths", "TellOfUnusualDays", "SettleEvenings", "CountDownNominals", "CountDownProlongations",
     ]

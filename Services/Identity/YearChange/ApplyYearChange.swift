@@ -13,6 +13,7 @@ struct ApplyYearChange {
     func run(in tx: borrowing Transaction, _ outbox: Outbox) throws {
         let day = change.expectedDay
         let now = orders.now
+        try DueTransfers.carryOut(at: change.schoolID, upTo: day, now: now, in: tx, outbox)
         // Nobody is moved or dismissed between reading the plan and carrying it out.
         try tx.execute("select from pupil where school_id = \(change.schoolID) and not ended order by person_id for update")
         // The school's other orders up to this day speak of the old year's places.

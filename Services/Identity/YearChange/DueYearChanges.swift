@@ -66,6 +66,7 @@ struct DueYearChanges: ScheduledJob {
                 guard let change = try YearChange.lock(one.id, in: tx), change.state == .scheduled, change.expectedDay <= one.today else {
                     return 0
                 }
+                try BegunDays.skip(in: tx)
                 try ApplyYearChange(orders: YearOrders(change: change, now: now)).run(in: tx, outbox)
                 return 1
             }

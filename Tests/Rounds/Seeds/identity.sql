@@ -7,6 +7,12 @@ select put('pupil', 'class_id', own()::text, 'account_number', left(own()::text,
 -- served: state = 'done' from order_line where id = own()
 select put('order_line', 'kind', 'leaving', 'state', 'ahead', 'from_class_id', own()::text, 'effective_on', '2026-11-27');
 
+-- round DueTransfers fails in transfer
+-- served: state = 'confirmed' and version = 2 from transfer where id = own()
+select put('class', 'id', own(2)::text, 'grade', '5', 'letter', 'Б');
+select put('transfer', 'from_class_id', own()::text, 'to_class_id', own(2)::text,
+    'accepted_from', '2026-11-27', 'accepted_by', own(2)::text, 'accepted_at', '2026-11-20');
+
 -- round DueYearChanges fails in year_change
 -- served: times_applied = 1 from year_change where school_id = own()
 select put('year_change', 'id', derived('change of year 2025'),

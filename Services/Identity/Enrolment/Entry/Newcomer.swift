@@ -5,8 +5,7 @@ import Postgres
 
 /// A child whom an order will enrol.
 ///
-/// Until the order takes effect the child is stored as a departed pupil without a class, and no event about the child
-/// is published.
+/// Until the order takes effect the child is stored as a departed pupil without a class.
 struct Newcomer: Sendable {
     let schoolID: UUID
     let name: PersonName

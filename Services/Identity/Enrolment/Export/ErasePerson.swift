@@ -51,6 +51,9 @@ struct ErasePerson: Sendable {
         let pupils = try transaction.execute(
             "update pupil set ended = true, version = version + 1 where person_id = \(personID)")
         try Orders.forget(personID, outbox, in: transaction)
+        if let open = try OpenTransfer.lock(where: "t.child_id = \(personID) and t.accepted_from is not null", in: transaction) {
+            try open.lapse(in: transaction, outbox)
+        }
         try transaction.execute("update transfer set reason = '—' where child_id = \(personID) and reason is not null")
         try transaction.execute("update role_held set ended = true, subject = null where person_id = \(personID)")
         try transaction.execute(

@@ -84,6 +84,10 @@ struct PersonalRecord: Sendable {
             columns: [.init(schoolName, "School"), .init(className, "Class"), .init("t.from_on", "First day"), .init("t.until_on", "Last day")],
             order: "t.until_on", end: .kept("The days in classes stay without a name: the school's reports count who came and who left.")),
         PersonalRecord(
+            table: "begun_day", about: ["person_id"], title: "Days begun in a former class",
+            columns: [.init(schoolName, "School"), .init(className, "Class"), .init("t.day", "Last day")],
+            order: "t.day", end: .kept("The days in classes stay without a name: the school's reports count who came and who left.")),
+        PersonalRecord(
             table: "role_held", about: ["person_id"], title: "Roles",
             columns: [
                 .init(schoolName, "School"), .init("t.role", "Role"), .init(className, "Class"), .init("t.subject", "Subject"),
@@ -172,11 +176,13 @@ struct PersonalRecord: Sendable {
     /// Transfers between classes and schools, orders and the alphabetical book.
     private static let moved: [PersonalRecord] = [
         PersonalRecord(
-            table: "transfer", about: ["child_id"], merely: ["asked_by", "decided_by", "asked_again_by"], title: "Transfers",
+            table: "transfer", about: ["child_id"], merely: ["asked_by", "decided_by", "asked_again_by", "accepted_by"],
+            title: "Transfers",
             columns: [
                 .init("(select x.name from school x where x.id = t.from_school_id)", "From school"),
                 .init("(select x.name from school x where x.id = t.to_school_id)", "To school"), .init("t.state", "State"),
                 .init("t.asked_at", "Asked for"), .init("t.decided_at", "Decided"), .init("t.reason", "Reason"), .init("t.moved_on", "Moved"),
+                .init("t.accepted_from", "First day"),
             ], order: "t.asked_at", end: .blanked),
         PersonalRecord(
             table: "order_line", about: ["person_id"], title: "Orders about pupils",

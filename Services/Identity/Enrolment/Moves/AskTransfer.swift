@@ -52,20 +52,24 @@ struct WithdrawTransfer: Sendable {
     /// - Throws: ``TransferRefused``.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         guard try TransferSide.answers(by, for: childID, in: transaction) else { throw TransferRefused.notYours }
+        guard try lock(in: transaction).hasBegun(at: now) == false else { throw TransferRefused.hasBegun }
         try close(in: transaction, outbox)
+    }
+
+    private func lock(in transaction: borrowing Transaction) throws -> OpenTransfer {
+        guard let open = try OpenTransfer.lock(where: "t.child_id = \(childID)", in: transaction) else { throw TransferRefused.isDecided }
+        return open
     }
 
     /// Withdraws the request whoever `by` is, as the office does when it ends the rights of the parent who asked.
     func close(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
-        let found = try transaction.first(
-            "select id, state from transfer where child_id = \(childID) and state = 'asked' for update",
-            as: UUID.self, String.self)
-        guard let (id, state) = found, let known = TransferState(rawValue: state),
-            let next = TransferRule.state(after: .withdraw, from: known)
-        else { throw TransferRefused.isDecided }
+        let open = try lock(in: transaction)
+        let id = open.id
+        let next = try open.state(after: .withdraw)
+        try open.takeAcceptanceBack(in: transaction, outbox)
         try transaction.execute(
             """
-            update transfer set state = \(next.rawValue), decided_by = \(by), decided_at = \(now), version = version + 1
+            update transfer set state = \(next), decided_by = \(by), decided_at = \(now), version = version + 1
             where id = \(id)
             """)
         try Audit.note(.transferWithdrawn, by: by, about: childID, at: now, in: transaction)

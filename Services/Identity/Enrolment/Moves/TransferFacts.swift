@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -18,7 +19,8 @@ enum TransferFacts {
         try transaction.records(
             """
             select id, version, child_id, from_school_id, from_class_id, to_school_id, to_class_id, state, moved_on, place_version,
-                coalesce(done_at, decided_at, asked_at) as changed_at
+                coalesce(done_at, decided_at, accepted_at, asked_at) as changed_at,
+                case when state not in ('refused', 'withdrawn') then accepted_from end as accepted_from
             from transfer where \(which) order by id limit \(limit)
             """
         ) { row in
@@ -26,8 +28,8 @@ enum TransferFacts {
                 transferID: row["id"], version: row["version"], personID: row["child_id"], fromSchoolID: row["from_school_id"],
                 fromClassID: row["from_class_id"], toSchoolID: row["to_school_id"], toClassID: row["to_class_id"],
                 // The table's checks allow only these words.
-                state: TransferState(rawValue: row["state"]) ?? .asked, movedOn: row["moved_on"], placeVersion: row["place_version"],
-                at: row["changed_at"])
+                state: TransferState(rawValue: row["state"]) ?? .asked, movedOn: row["moved_on"], acceptedFrom: row["accepted_from"],
+                placeVersion: row["place_version"], at: row["changed_at"])
         }
     }
 }
@@ -60,9 +62,20 @@ struct TransferRecord: Sendable, Equatable {
     let decidedBy: PersonName?
     let reason: String?
     let movedOn: Day?
+    /// The later day from which the receiving side has accepted the pupil; nil unless the transfer waits for that day.
+    let acceptedFrom: Day?
+    /// When it was accepted for a later day, also once that day has come.
+    let acceptedAt: Date?
+    /// Whether it is accepted for a day on which it will not bring the pupil into its class, as things are ordered now.
+    let isOvertaken: Bool
+    /// The zone of the receiving school.
+    let zone: SchoolZone
     /// When the services that are missing were asked once more.
     let askedAgainAt: Date?
     let parts: [Part]
+
+    /// Whether the receiving side has still to decide.
+    var isUndecided: Bool { state == .asked && acceptedFrom == nil }
 
     /// Since when the services are waited for.
     var waitingSince: Date { TransferRule.hasMoved(state) ? decidedAt ?? askedAt : askedAt }
@@ -117,11 +130,17 @@ struct TransferRecord: Sendable, Equatable {
                 t.asked_again_at, t.from_school_id, f.name as from_school, fc.grade as from_grade, fc.letter as from_letter,
                 t.to_school_id, s.name as to_school, tc.grade as to_grade, tc.letter as to_letter,
                 a.surname as asker_surname, a.given_name as asker_given, a.patronymic as asker_patronymic,
-                d.surname as decider_surname, d.given_name as decider_given, d.patronymic as decider_patronymic
+                d.surname as decider_surname, d.given_name as decider_given, d.patronymic as decider_patronymic,
+                case when t.state = 'asked' then t.accepted_from end as accepted_from, t.accepted_at, s.time_zone,
+                t.state = 'asked' and t.accepted_from is not null and not exists (
+                    select from \(Directory.allStays) k
+                    where k.person_id = t.child_id and k.class_id = t.to_class_id
+                        and t.accepted_from between coalesce(k.from_on, '-infinity') and coalesce(k.until_on, 'infinity')
+                ) as is_overtaken
             from transfer t join person p on p.id = t.child_id
             join school f on f.id = t.from_school_id left join class fc on fc.id = t.from_class_id
             join school s on s.id = t.to_school_id join class tc on tc.id = t.to_class_id
-            join person a on a.id = t.asked_by left join person d on d.id = t.decided_by
+            join person a on a.id = t.asked_by left join person d on d.id = coalesce(t.decided_by, t.accepted_by)
             where t.id = any(\(ids)) order by t.asked_at desc, t.id
             """
         ) { row in
@@ -135,7 +154,8 @@ struct TransferRecord: Sendable, Equatable {
                 state: TransferState(rawValue: row["state"]) ?? .asked, askedAt: row["asked_at"],
                 askedBy: row.name("asker_surname", "asker_given", "asker_patronymic"), decidedAt: row["decided_at"],
                 decidedBy: row.optionalName("decider_surname", "decider_given", "decider_patronymic"), reason: row["reason"],
-                movedOn: row["moved_on"], askedAgainAt: row["asked_again_at"], parts: all)
+                movedOn: row["moved_on"], acceptedFrom: row["accepted_from"], acceptedAt: row["accepted_at"],
+                isOvertaken: row["is_overtaken"], zone: row.zone(), askedAgainAt: row["asked_again_at"], parts: all)
         }
     }
 }

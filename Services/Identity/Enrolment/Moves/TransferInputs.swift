@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Web
 
 /// The fields of the forms about transfers, and the parameters of their pages.
@@ -10,6 +11,8 @@ enum TransferInputs {
     }
 
     static let request = Request()
+    /// A request without it means today.
+    static let firstDay = Input<Day>.day("from", .tr("First day")).optional
     static let reason = Input.text(
         "reason", .tr("Reason for a refusal"), maximumLength: TransferRule.maximumReasonLength, hint: .tr("The family reads it.")
     ).ifEmpty(.tr(TransferRefused.noReason.text))

@@ -143,7 +143,8 @@ struct TransfersPage: Page {
         let comes = records.filter { mine.contains($0.to.schoolID) }
         let goes = records.filter { mine.contains($0.from.schoolID) && !mine.contains($0.to.schoolID) }
         let groups = [
-            Group(key: "waiting", heading: visit.tr("Wait for your decision"), rows: comes.filter { $0.state == .asked }.map(row)),
+            Group(key: "waiting", heading: visit.tr("Wait for your decision"), rows: comes.filter(\.isUndecided).map(row)),
+            Group(key: "accepted", heading: visit.tr("Wait for their first day"), rows: comes.filter { $0.acceptedFrom != nil }.map(row)),
             Group(key: "leaving", heading: visit.tr("Leave your school"), rows: goes.map(row)),
             Group(key: "decided", heading: visit.tr("Decided in the last two months"), rows: comes.filter { $0.state != .asked }.map(row)),
         ]
@@ -164,6 +165,7 @@ struct TransferPage: Page {
     /// Why the last step was not taken.
     let refused: String?
     let confirmation: Confirmation?
+    let firstDay: Field?
     let refusal: Field?
     /// Where the services that are missing are asked once more; nil while none is, or while they have just been asked.
     let reminder: String?
@@ -181,9 +183,12 @@ struct TransferPage: Page {
             waits
             ? Confirmation(
                 id: "confirmation", button: visit.tr("Confirm"), heading: visit.tr("Take the pupil in?"),
-                sentence: visit.tr("%@ learns in %@ from now on. The school he leaves does not see him any more.", record.childName.full, card.to),
-                action: Routes.address("/identity/transfers/{transfer}/confirmation", record.id), decision: visit.tr("Take in"))
+                sentence: visit.tr("Until the first day the pupil stays where he is. With today's date he moves at once, and that is final."),
+                action: Routes.address("/identity/transfers/{transfer}/confirmation", record.id),
+                decision: record.isUndecided ? visit.tr("Take in") : visit.tr("Change the day"))
             : nil
+        let proposed: Day = record.acceptedFrom ?? record.zone.day(of: visit.now) + 1
+        firstDay = waits ? form.field(TransferInputs.firstDay, proposed) : nil
         refusal = waits || form.errors[TransferInputs.reason] != nil ? form.field(TransferInputs.reason) : nil
     }
 }

@@ -57,15 +57,22 @@ struct TransferRoutes: Sendable {
         book.page("/identity/transfers/{transfer}", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.done) { visit in
             try await transferPage(visit, done: visit.query(TransferInputs.done).map { visit.tr($0) })
         }
-        book.post("/identity/transfers/{transfer}/confirmation", .confirmTransfers, about: Self.receiver) { visit in
+        book.form(
+            "/identity/transfers/{transfer}/confirmation", .confirmTransfers, about: Self.receiver, inputs: TransferInputs.firstDay,
+            again: { try await transferPage($0, errors: $1) }
+        ) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
-            let command = ConfirmTransfer(id: id, by: visit.viewer.personID, now: visit.now)
+            let firstDay = try await visit.formReader().read(TransferInputs.firstDay)
+            let command = ConfirmTransfer(id: id, by: visit.viewer.personID, now: visit.now, firstDay: firstDay)
+            let hasMoved: Bool
             do {
-                try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+                hasMoved = try await cabinet.database.transaction { try command.run(in: $0, outbox) }
+            } catch let refused as TransferRefused where [.dayIsOver, .dayIsFar, .movesEarlier].contains(refused) {
+                throw FieldErrors(TransferInputs.firstDay, visit.tr(refused.text))
             } catch let refused as TransferRefused {
                 return .page(try await transferPage(visit, refused: visit.tr(refused.text)), .conflict)
             }
-            return .seeOther(Routes.address("/identity/transfers/{transfer}", id, query: ["done": "confirmed"]))
+            return .seeOther(Routes.address("/identity/transfers/{transfer}", id, query: ["done": hasMoved ? "confirmed" : "accepted"]))
         }
         book.post("/identity/transfers/{transfer}/reminder", .confirmTransfers, about: Self.receiver) { visit in
             let (id, outbox) = (try visit.uuid("transfer"), cabinet.outbox)
@@ -99,6 +106,7 @@ struct TransferRoutes: Sendable {
     static let done = [
         "asked": "Your request is with the receiving school. Until it confirms nothing changes.",
         "withdrawn": "The request is withdrawn.", "confirmed": "The pupil is taken in. The family reads it at once.",
+        "accepted": "The pupil is accepted and moves on the first day. Until then you can change the day or refuse.",
         "refused": "The request is refused. The family reads the reason.",
         "reminded": "The services that have not answered are asked again.",
     ]

@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import Kernel
 
 /// What may become of a pupil's transfer (SC-01, SC-02, D-09): the guardian asks and withdraws, the receiving side
 /// confirms or refuses, and it is done when every service has said so.
@@ -59,6 +60,14 @@ enum TransferRule {
         return from.classID == target.classID ? .isThere : nil
     }
 
+    /// How many days ahead a first day may lie: enough to agree in spring on 1 September.
+    static let mostDaysAhead = 183
+
+    /// Why a day cannot be a transfer's first, when it is `today` at the receiving school.
+    static func refusal(ofFirstDay day: Day, today: Day) -> TransferRefused? {
+        day < today ? .dayIsOver : day > today + mostDaysAhead ? .dayIsFar : nil
+    }
+
     static let maximumReasonLength = 500
 
     /// A reason says something: a family reads it.
@@ -76,6 +85,12 @@ enum TransferRefused: Error, Sendable, Equatable, CaseIterable {
     case isDecided
     /// The school has moved the pupil itself since it was asked.
     case placeChanged
+    case dayIsOver
+    case dayIsFar
+    /// The first day of an accepted transfer has come, and the job has not moved the pupil yet.
+    case hasBegun
+    /// A transfer within the school would find the pupil in another class on its first day.
+    case movesEarlier
     /// Every service has answered.
     case nobodyMissing
     /// They were asked a moment ago.
@@ -88,11 +103,15 @@ enum TransferRefused: Error, Sendable, Equatable, CaseIterable {
         switch self {
         case .noSuchClass: "Choose a class."
         case .isThere: "The pupil is in this class already."
-        case .isOpen: "A transfer waits for its decision. Withdraw it, or wait until the school has decided."
+        case .isOpen: "A transfer waits for its decision or its first day. Withdraw it to ask for another."
         case .hasLeft: "The pupil has left the school."
         case .noReason: "Write the reason: the family reads it."
         case .isDecided: "This transfer has been decided or withdrawn meanwhile."
         case .placeChanged: "The school has moved the pupil since this was asked. Refuse it, and the family can ask again."
+        case .dayIsOver: "This day is over. Take the pupil in from today, and then correct the first day on his page."
+        case .dayIsFar: "Write a day at most half a year ahead."
+        case .hasBegun: "The first day of this transfer has come, so it cannot be changed any more."
+        case .movesEarlier: "An order or the change of year moves the pupil by that day. Write an earlier day."
         case .nobodyMissing: "Everybody has answered already."
         case .tooSoon: "They were asked a moment ago. Wait a minute."
         case .notYours: "Only the parents ask for a transfer, only the receiving school decides on it."

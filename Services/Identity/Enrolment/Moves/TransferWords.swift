@@ -22,6 +22,10 @@ struct TransferCard: Encodable, Sendable {
     let tag: Tag
     let asked: String
     let decided: String?
+    /// The first day in the new class, once it is agreed.
+    let firstDay: String?
+    /// Why the pupil will not move on that day.
+    let warning: String?
     let reason: String?
     let parts: [Part]
     let hasParts: Bool
@@ -39,9 +43,18 @@ struct TransferCard: Encodable, Sendable {
         from = visit.words(record.from)
         to = visit.words(record.to)
         state = record.state.rawValue
-        tag = decides && record.state == .asked ? .wait(visit.tr("waits for your decision")) : visit.tag(record.state)
+        if let day = record.acceptedFrom {
+            tag = record.isOvertaken ? .alarm(visit.tr("will not take place")) : .wait(visit.tr("accepted from %@", visit.fullDate(day)))
+        } else {
+            tag = decides && record.state == .asked ? .wait(visit.tr("waits for your decision")) : visit.tag(record.state)
+        }
+        firstDay = (record.acceptedFrom ?? record.movedOn).map(visit.fullDate)
+        warning =
+            record.isOvertaken
+            ? visit.tr("The pupil's place changes in another way by that day, so this transfer will not be carried out.") : nil
         asked = visit.tr("Requested by %@, %@", record.askedBy.full, visit.format.moment(record.askedAt, now: visit.now))
-        decided = record.decidedAt.map { at in
+        let isOver = record.state == .refused || record.state == .withdrawn
+        decided = (isOver ? record.decidedAt : record.acceptedAt ?? record.decidedAt).map { at in
             let name = record.decidedBy?.full ?? ""
             let moment = visit.format.moment(at, now: visit.now)
             return switch record.state {
@@ -51,7 +64,6 @@ struct TransferCard: Encodable, Sendable {
             }
         }
         reason = record.reason
-        let isOver = record.state == .refused || record.state == .withdrawn
         parts = isOver ? [] : record.parts.map { visit.line($0, hasMoved: TransferRule.hasMoved(record.state), seesMoney: seesMoney) }
         hasParts = !parts.isEmpty
         let names = record.missing.map { visit.name(of: $0) }

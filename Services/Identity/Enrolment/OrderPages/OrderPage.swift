@@ -36,9 +36,16 @@ struct StoredOrder: Sendable {
 /// What cancelling some lines would do to their pupils, for the partial `orders/cancel`.
 struct Cancelling: Encodable, Sendable {
     let effects: [String]
+    /// What holds again for the pupils who are put back; nil if nobody is.
+    let restored: String?
+    /// What may be lost, because a pupil who is put back was moved longer ago than ``held``.
+    let warning: String?
     /// The label of the tick that leaves the pupils where they are.
     let keeping: String
     let button: String
+
+    /// How long Journal and Notifier hold a pupil's seats and slots after they have heard of his move.
+    private static let held: TimeInterval = 7 * 86_400
 
     /// Nil where there is nothing to cancel here.
     init?(_ lines: [ListedLine], button: String, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -52,6 +59,19 @@ struct Cancelling: Encodable, Sendable {
             kept.formUnion((histories.changed[pupil]?.cancel(ids, keepingPlace: false, open: open) ?? []).map(\.id))
         }
         effects = own.map { Self.effect(on: $0, stays: kept.contains($0.line.id), visit) }
+        let undone: [OrderLine] = own.map(\.line).filter {
+            $0.state == .done && $0.kind != .enrolment && $0.fromClassID != $0.toClassID && !kept.contains($0.id)
+        }
+        restored =
+            undone.isEmpty
+            ? nil
+            : visit.tr(
+                "Groups, clubs, bookings, contracts, meal orders and automatic top-up hold again. Slots at parents' evenings and seats in courses and programmes are held for seven days."
+            )
+        warning =
+            undone.contains { visit.now.timeIntervalSince($0.doneAt ?? visit.now) > Self.held }
+            ? visit.tr("More than seven days have passed, so slots and seats may have been released. They do not come back; the family is told what was lost.")
+            : nil
         keeping =
             own.contains { $0.line.orderID != nil }
             ? visit.tr("Only the paper is wrong: the movement stands, and waits for another number")
@@ -74,9 +94,7 @@ struct Cancelling: Encodable, Sendable {
             return visit.tr("%@: is taken off the class as if never admitted, and signs in no more.", name)
         }
         guard listed.from != listed.to else { return visit.tr("%@: stays in the same class.", name) }
-        return visit.tr(
-            "%@: is back in %@. Places in groups and meetings with teachers that the move ended do not come back.",
-            name, listed.from?.text ?? "—")
+        return visit.tr("%@: is back in %@.", name, listed.from?.text ?? "—")
     }
 }
 

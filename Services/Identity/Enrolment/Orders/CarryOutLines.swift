@@ -54,6 +54,8 @@ struct CancelLines: Sendable {
 }
 
 /// The scheduled job that carries out order lines whose day has come, except those of a change of year.
+///
+/// A line waits for an accepted transfer of its day or an earlier one, which may fulfil it.
 struct DueOrders: ScheduledJob {
     static let name = "due orders"
     let context: JobContext
@@ -78,7 +80,10 @@ struct DueOrders: ScheduledJob {
                     """
                     select l.id from order_line l join school s on s.id = l.school_id
                     where l.id = any(\(lines)) and l.effective_on <= (\(now)::timestamptz at time zone s.time_zone)::date
+                        and not exists (
+                            select from transfer t where t.child_id = l.person_id and t.state = 'asked' and t.accepted_from <= l.effective_on)
                     """, as: UUID.self)
+                try BegunDays.skip(in: tx)
                 var touched = TouchedPeople()
                 let done = try CarryOutLines(lines: still, now: now).run(&touched, outbox, in: tx)
                 try touched.publish(to: outbox, in: tx)

@@ -12,6 +12,11 @@ struct PupilHistory: Sendable, Equatable {
 
     var lastDone: Int? { lines.lastIndex { $0.state == .done } }
 
+    /// The days of the lines that travel as his coming moves, by line.
+    var daysAhead: [UUID: Day] {
+        Dictionary(lines.filter { $0.state == .ahead && $0.changeID == nil }.map { ($0.id, $0.effectiveOn) }) { $1 }
+    }
+
     /// Moves the pupil as a line that lies ahead says, or lets it lapse.
     ///
     /// - Parameter open: the classes that are not closed.
@@ -105,6 +110,15 @@ struct PupilHistories: Sendable {
         try PupilPlace.store(moved, now: now, &touched, outbox, in: tx)
         try Self.enterInBook(moved, in: tx)
         try Orders.write(changedLines, outbox, in: tx)
+        // A pupil who stays where he is may have other coming moves now.
+        let replanned: [PupilPlace] = changed.compactMap { id, history in
+            history.place == stored[id]?.place && history.daysAhead != stored[id]?.daysAhead ? history.place : nil
+        }
+        guard !replanned.isEmpty else { return }
+        try tx.execute("update pupil set version = version + 1 where person_id = any(\(replanned.map(\.personID)))")
+        touched.pupils.formUnion(replanned.map(\.personID))
+        // The lists of a later day need the name of a newcomer.
+        touched.people.formUnion(replanned.filter { $0.classID == nil }.map(\.personID))
     }
 
     /// Gives each present pupil a number in the school's alphabetical book, unless the pupil has one.

@@ -20,6 +20,9 @@ struct PupilPlace: Sendable, Equatable {
     /// The day of the pupil's last movement; no new movement can take effect before it.
     var lastMovement: Day? { [since, past.last.map { $0.until + 1 }].compactMap(\.self).max() }
 
+    /// The class in which he is now; nil while he is away.
+    var currentClassID: UUID? { hasLeft ? nil : classID }
+
     func isIn(_ schoolClass: UUID?) -> Bool { !hasLeft && classID == schoolClass }
 
     /// Returns the place after leaving, with `day` as the first day away. Leaving on the day of entry records no stay.
@@ -97,23 +100,12 @@ extension PupilPlace {
             where id = any(\(places.filter { !$0.hasLeft }.map(\.personID))) and ended returning id
             """, as: UUID.self)
         let classes: [UUID?] = places.map(\.classID)
-        let firstDays: [Day?] = places.map(\.since)
-        let owners = places.flatMap { place in place.past.map { _ in place.personID } }
-        let stays = places.flatMap(\.past)
-        let beginnings: [Day?] = stays.map(\.from)
-        try tx.pipeline([
+        let placing: SQL =
             """
             update pupil u set class_id = t.class, ended = t.ended, version = u.version + 1
             from unnest(\(ids)::uuid[], \(classes)::uuid[], \(places.map(\.hasLeft))::boolean[]) as t (id, class, ended) where u.person_id = t.id
-            """,
-            // The trigger has dated that today: the days are put in its place.
-            "update pupil u set since_on = t.since from unnest(\(ids)::uuid[], \(firstDays)::date[]) as t (id, since) where u.person_id = t.id",
-            "delete from past_class where person_id = any(\(ids))",
             """
-            insert into past_class (person_id, school_id, class_id, from_on, until_on)
-            select * from unnest(\(owners)::uuid[], \(stays.map(\.schoolID))::uuid[], \(stays.map(\.classID))::uuid[], \(beginnings)::date[],
-                \(stays.map(\.until))::date[])
-            """,
+        try tx.pipeline([placing] + writingDays(of: places) + [
             // His name travels with his place.
             "update person set version = version + 1, rights_number = rights_number + (id = any(\(left + returned)))::int where id = any(\(ids))",
             // Codes that wait for his family are the new class's business now.
@@ -126,5 +118,23 @@ extension PupilPlace {
         touched.people.formUnion(ids)
         touched.pupils.formUnion(ids)
         touched.rights.formUnion(returned)
+    }
+
+    /// Returns the statements that store the days of these places, after the trigger has dated their change today.
+    static func writingDays(of places: [PupilPlace]) -> [SQL] {
+        let ids = places.map(\.personID)
+        let firstDays: [Day?] = places.map(\.since)
+        let owners = places.flatMap { place in place.past.map { _ in place.personID } }
+        let stays = places.flatMap(\.past)
+        let beginnings: [Day?] = stays.map(\.from)
+        return [
+            "update pupil u set since_on = t.since from unnest(\(ids)::uuid[], \(firstDays)::date[]) as t (id, since) where u.person_id = t.id",
+            "delete from past_class where person_id = any(\(ids))",
+            """
+            insert into past_class (person_id, school_id, class_id, from_on, until_on)
+            select * from unnest(\(owners)::uuid[], \(stays.map(\.schoolID))::uuid[], \(stays.map(\.classID))::uuid[], \(beginnings)::date[],
+                \(stays.map(\.until))::date[])
+            """,
+        ]
     }
 }

@@ -53,6 +53,7 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
     case merged
     case mergeUndone = "merge-undone"
     case transferRequested = "transfer-requested"
+    case transferAccepted = "transfer-accepted"
     case transferConfirmed = "transfer-confirmed"
     case transferRefused = "transfer-refused"
     case transferWithdrawn = "transfer-withdrawn"
@@ -131,6 +132,7 @@ enum AuditAction: String, CaseIterable, Sendable, Codable {
         case .merged: "Two accounts were merged"
         case .mergeUndone: "A merge was undone"
         case .transferRequested: "A transfer was asked for"
+        case .transferAccepted: "A transfer was accepted for a later day"
         case .transferConfirmed: "A transfer was confirmed"
         case .transferRefused: "A transfer was refused"
         case .transferWithdrawn: "A transfer was withdrawn"

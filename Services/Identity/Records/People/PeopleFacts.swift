@@ -78,7 +78,7 @@ enum PeopleFacts {
         try transaction.records(
             """
             select u.person_id, u.version, u.school_id, u.class_id, u.account_number, u.pupil_code, p.roster_number,
-                   u.ended, u.since_on,
+                   u.ended, u.since_on, \(OrderedMove.ofPupil) as ordered, \(BegunDays.ofPupil) as begun_days,
                    coalesce((select jsonb_agg(jsonb_build_object(
                            'schoolID', c.school_id, 'classID', c.class_id, 'from', c.from_on, 'until', c.until_on) order by c.until_on)
                        from past_class c where c.person_id = u.person_id), '[]'::jsonb) as past_classes
@@ -86,10 +86,14 @@ enum PeopleFacts {
             where \(which.rows(by: "u.person_id"))
             """
         ) { row in
-            try PupilChanged(
+            let coming: [ComingMove] = try OrderedMove.coming(
+                row["ordered", as: JSON<[OrderedMove]>.self].value, fromSchool: row["school_id"],
+                inClass: row["ended", as: Bool.self] ? nil : row["class_id", as: UUID?.self])
+            return try PupilChanged(
                 personID: row["person_id"], version: row["version"], schoolID: row["school_id"], classID: row["class_id"],
                 accountNumber: row["account_number"], pupilCode: row["pupil_code"], rosterNumber: row["roster_number"],
-                since: row["since_on"], pastClasses: row["past_classes", as: JSON<[PastClass]>.self].value, ended: row["ended"])
+                since: row["since_on"], pastClasses: row["past_classes", as: JSON<[PastClass]>.self].value, comingMoves: coming,
+                begunDays: row["begun_days", as: JSON<[BegunDay]>.self].value, ended: row["ended"])
         }
     }
 

@@ -56,7 +56,7 @@ import Web
                 #expect(waiting.body.contains(text), "\(text)")
             }
             let twice = try await mother.post(path, ["class": target.text])
-            #expect(twice.status == .unprocessableContent && twice.body.contains("Перевод уже ждёт решения."))
+            #expect(twice.status == .unprocessableContent && twice.body.contains("Перевод уже ждёт решения"))
             let id = try #require(try await two.said().last?.transferID)
             try await two.answer(id, .access, .ready, count: 2)
             // The sending school reads that he wants to leave, and has no say.

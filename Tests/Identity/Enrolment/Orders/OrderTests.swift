@@ -39,7 +39,7 @@ import Testing
             try await expectEqual(school.rights("P1")?.ended, true)
             let page = try await browser.get(order).body
             #expect(
-                page.contains("&lt;школа&gt;") && page.contains("вернётся в") && page.contains("не восстановятся")
+                page.contains("&lt;школа&gt;") && page.contains("вернётся в") && page.contains("Снова действуют")
                     && page.contains("/journal/schools/\(office.id.text)/leavers/"))
             let printed = try await PrintedText.pages(of: try await browser.bytes(order + "/order.pdf")).joined()
             for text in ["114-у", "Отчислить из школы", "Ветрова", "В-2", "Тверь"] { #expect(printed.contains(text), "\(text)") }
@@ -75,7 +75,7 @@ import Testing
             #expect(slip.contains("другого вида") && slip.contains("name=\"joined\" value=\"1\""))
             try await expectEqual(office.order(.graduation, "P3", on: 9, ["order": "1", "joined": "1"]).status, .seeOther)
             try await expect(office.order(.repeating, "P1", on: 3, ["class": "3А"]).body.contains("id=\"class-wrong\""))
-            try await expectEqual(school.said(PupilChanged.name), 0)
+            try await expectEqual(school.said(PupilChanged.name), 3)
             try await expect(!office.browser.get("\(office.path)/leavers").body.contains("Кира"))
 
             let round = DueOrders(context: JobContext(school.database, school.outbox))
