@@ -159,18 +159,20 @@ package struct YearTables {
     private func absences(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {
         try tx.records(
             """
-            select l.subject, coalesce(g.title, '') as group_title, to_char(l.day, 'YYYY-MM-DD') as day, l.number, a.person_id,
-                case a.state when 'late' then 'опоздание' else 'пропуск' end as noted,
-                case when a.state = 'excused' then 'уважительная' when a.state = 'absent' and a.reason = 'notValid' then 'неуважительная'
+            select lesson.subject, coalesce(g.title, '') as group_title, to_char(lesson.day, 'YYYY-MM-DD') as day, lesson.number, person_id,
+                case state when 'late' then 'опоздание' else 'пропуск' end as noted,
+                case when state = 'excused' then 'уважительная' when state = 'absent' and reason = 'notValid' then 'неуважительная'
                     else '' end as why,
-                coalesce(a.late_minutes::text, '') as minutes
-            from lesson l join attendance a on a.lesson_id = l.id left join study_group g on g.id = l.group_id
-            where l.class_id = \(journal.id) and l.day between \(days.lowerBound) and \(days.upperBound) and a.state <> 'present'
-            order by l.day, l.number, l.id, a.person_id
+                coalesce(late_minutes::text, '') as minutes, \(AbsenceClass.expression(among: "g.class_ids")) as class_id
+            from lesson join attendance on attendance.lesson_id = lesson.id left join study_group g on g.id = lesson.group_id
+            where lesson.class_id = \(journal.id) and lesson.day between \(days.lowerBound) and \(days.upperBound) and state <> 'present'
+            order by lesson.day, lesson.number, lesson.id, person_id
             """
         ) { row in
+            let schoolClass: UUID = try row["class_id"]
+            let title: String = schoolClass == journal.id ? journal.title : journals.first { $0.id == schoolClass }?.title ?? journal.title
             let cells: [String] = try [
-                journal.title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["noted"],
+                title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["noted"],
                 row["why"], row["minutes"],
             ]
             return (pupil: try row["person_id"], cells: cells)

@@ -6,7 +6,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the pupils of a class have missed in a month, a term or the school year (AB-3, AB-4).
+/// What was missed in the lessons of a class in a month, a term or the school year (AB-3, AB-4).
 struct MissedPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
@@ -19,7 +19,7 @@ struct MissedPage: Page {
         let late: String
         /// The address of the form that gives a reason for the pupil's unexplained absences.
         let reason: String?
-        /// `выбыл 26.12`, for somebody who has left; his absences count until then.
+        /// `выбыл 26.12`, for somebody who has left; what he missed here still counts here.
         var gone: String?
     }
 
@@ -68,9 +68,9 @@ extension MissedPage {
             // Before the change of year the class had other pupils.
             let from = min(max(begin, timetable.calendar.lastTurn ?? begin), max(begin, today))
             let roll = try Roll(ofClass: schoolClass, in: tx)
-            let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today)), in: tx)
-            let lastDays: [UUID: Day] = pupils.reduce(into: [:]) { $0[$1.id] = roll.lastDay(of: $1.id) }
-            let missed = try AbsenceCount.of(pupils.map(\.id), school: record.schoolID, from: from, to: today, lastDays: lastDays, in: tx)
+            let missed = from <= today ? try AbsenceCount.byPupil(in: record, days: from...today, in: tx) : [:]
+            // The whole class is read, because namesakes are told apart within the list.
+            let pupils = try Directory.childrenBySurname(Array(roll.pupils(from: from, to: today).union(missed.keys)), in: tx)
             return (
                 record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed,

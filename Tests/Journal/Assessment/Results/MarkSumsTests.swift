@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Logging
@@ -119,14 +120,12 @@ struct MarkSumsTests {
                 let wrong: [Day] = (whole.starts...today).filter { found[$0] ?? [] != timetable.slots(of: id, on: $0) }
                 #expect(wrong.isEmpty && found.count > 30)
             }
-            let counted = CountedDays(whole, among: periods, today: today)
-            let absences = try ClassAbsences(
-                SchoolStays(school: school.school, classes: classes, in: tx),
-                [classes[0]: counted, classes[1]: counted], in: tx)
-            let pupils: [UUID] = Array(absences.pupils.values.joined())
-            let expected: [UUID: AbsenceCount] = try AbsenceCount.of(
-                pupils, school: school.school, from: whole.starts, to: today, in: tx)
-            for pupil in pupils { #expect(absences.count(of: pupil) == expected[pupil] ?? AbsenceCount()) }
+            let days: ClosedRange<Day> = whole.starts...today
+            let absences = try ClassAbsences(school: school.school, [classes[0]: days, classes[1]: days], in: tx)
+            for child in try Directory.children(Array(Set(absences.pupils.values.joined())), in: tx) {
+                let own: AbsenceCount = try MissedTopics.of(child, from: whole.starts, to: today, in: tx).count
+                #expect(absences.days(of: child.id, in: classes).values.reduce(AbsenceCount(), +) == own)
+            }
             let total: AbsenceCount = absences.count(ofClasses: classes)
             #expect(total.days > total.illDays && total.illDays > 0 && total.late > 0)
         }

@@ -101,7 +101,7 @@ struct BookEntries: Sendable {
 
     /// Returns the class whose book shows a pupil's entry in a lesson shared by several classes.
     ///
-    /// That is the pupil's class on that day, or else the one that he had left.
+    /// That is the pupil's class on that day, or else the one that he had left, as ``AbsenceClass`` has it for counts.
     private static func home(_ stays: [ClassStay], among classes: [UUID], on day: Day) -> UUID? {
         let own = stays.filter { classes.contains($0.classID) }
         return (own.first { $0.includes(day) } ?? own.last { $0.until ?? day < day } ?? own.first)?.classID ?? classes.first

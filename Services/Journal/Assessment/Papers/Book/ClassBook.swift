@@ -14,7 +14,7 @@ enum ClassBook {
         let entries = try BookEntries(subjects, shown, only: Set(stays.byPupil.keys), in: tx)
         let head = try PaperHead(shown, visit, in: tx)
         var parts = subjects.flatMap { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit).parts }
-        parts += try PupilSheets(subjects: subjects, entries: entries, stays: stays, shown: shown, head: head, visit: visit).parts(in: tx)
+        parts += try PupilSheets(entries: entries, shown: shown, head: head, visit: visit).parts(in: tx)
         parts += try SummaryReport.paperParts(ofClass: shown.record.id, year: shown.period.year, visit, in: tx)
         return head.paper(visit.tr("Class journal of %@", shown.record.name.text), binding: .book(certifiedBy: head.director), parts, visit)
     }

@@ -9,9 +9,7 @@ import Web
 
 /// The sheets of a class's book that follow its subjects and have a row for each pupil (AR-2).
 struct PupilSheets {
-    let subjects: [TaughtSubject]
     let entries: BookEntries
-    let stays: SchoolStays
     let shown: ClassPeriod
     let head: PaperHead
     let visit: Visit
@@ -76,22 +74,13 @@ struct PupilSheets {
 
     /// Returns the sheet that counts this book's absences; illness counts as a valid reason, unnamed (AR-4).
     private func missed(in tx: borrowing Transaction) throws -> Paper.Part {
-        var absences: [UUID: [AbsenceCount.Entry]] = [:]
-        for lesson in subjects.flatMap(\.written) {
-            for (pupil, cells) in entries.cells[lesson.id] ?? [:] {
-                guard let noted = cells.attendance, noted.state != .present else { continue }
-                absences[pupil, default: []].append(
-                    .init(classID: lesson.classID, day: lesson.day, number: lesson.number, state: noted.state, reason: noted.reason))
-            }
-        }
-        var due = try DueLessons(of: absences.keys.sorted(), stays, days: shown.period.starts...shown.period.ends, in: tx)
+        let first: Day = shown.plan.timetable.calendar.notBeforeHorizon(shown.period.starts)
+        let last: Day = min(shown.period.ends, shown.today)
+        let absences = try ClassAbsences(school: shown.record.schoolID, first <= last ? [shown.record.id: first...last] : [:], in: tx)
         let spans = shown.terms.count > 1 ? shown.terms + [shown.period] : shown.terms
-        let counts = entries.pupils.map { pupil in
-            spans.map { span in
-                AbsenceCount((absences[pupil.id] ?? []).filter { span.starts <= $0.day && $0.day <= span.ends }) { _, day in
-                    due.numbers(of: pupil.id, on: day)
-                }
-            }
+        let counts: [[AbsenceCount]] = entries.pupils.map { pupil in
+            let days: [Day: AbsenceCount] = absences.days(of: pupil.id, in: [shown.record.id])
+            return spans.map { span in days.filter { span.starts <= $0.key && $0.key <= span.ends }.values.reduce(AbsenceCount(), +) }
         }
         func cells(_ counts: [AbsenceCount]) -> [TableCell] {
             counts.flatMap { [$0.days, $0.lessons, $0.excused] }.map { $0 == 0 ? TableCell.empty : .number($0) }

@@ -29,14 +29,10 @@ struct MissedTopics: Sendable {
     }
 
     /// Returns the lessons that a pupil missed or was late for, in no order.
-    ///
-    /// - Parameter schoolClass: the pupil's class; a lesson shared with another class counts as this class's.
-    static func lessons(of child: UUID, schoolClass: UUID? = nil, from: Day, to: Day, in tx: borrowing Transaction) throws -> [Lesson] {
+    static func lessons(of child: UUID, from: Day, to: Day, in tx: borrowing Transaction) throws -> [Lesson] {
         try tx.records(
             """
-            select day, number, state, reason, subject, topic, homework, late_minutes, coalesce(
-                (select \(schoolClass)::uuid from study_group g where g.id = lesson.group_id and \(schoolClass)::uuid = any(g.class_ids)),
-                class_id) as class_id
+            select day, number, state, reason, subject, topic, homework, late_minutes, \(AbsenceClass.expression()) as class_id
             from \(PupilEntries.absences(of: [child], from: from, to: to))
             """
         ) { row in
@@ -47,7 +43,7 @@ struct MissedTopics: Sendable {
     }
 
     static func of(_ child: ChildRecord, from: Day, to: Day, in tx: borrowing Transaction) throws -> MissedTopics {
-        let lessons = try lessons(of: child.id, schoolClass: child.classID, from: from, to: to, in: tx)
+        let lessons = try lessons(of: child.id, from: from, to: to, in: tx)
         guard !lessons.isEmpty else { return MissedTopics([]) { _, _ in [] } }
         let groups = try OwnGroups.of([child.id], in: tx)
         var held: [UUID: [Day: Set<Int>]] = [:]

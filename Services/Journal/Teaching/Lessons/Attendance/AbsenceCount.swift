@@ -1,4 +1,3 @@
-import Directory
 import Events
 import Foundation
 import Kernel
@@ -39,8 +38,12 @@ package struct AbsenceCount: Sendable, Equatable {
         withoutReason = missed.count { $0.reason == .notValid }
         open = missed.count { $0.state == .absent && $0.reason == nil }
         for (day, entries) in Dictionary(grouping: missed, by: \.day) {
-            let all = held(entries[0].classID, day)
-            guard !all.isEmpty, all.isSubset(of: entries.map(\.number)) else { continue }
+            // On the day of a move, two classes may have noted him.
+            let isWhole: Bool = Dictionary(grouping: entries, by: \.classID).contains { schoolClass, own in
+                let all: Set<Int> = held(schoolClass, day)
+                return !all.isEmpty && all.isSubset(of: own.map(\.number))
+            }
+            guard isWhole else { continue }
             days += 1
             if entries.allSatisfy({ $0.reason == .illness }) { illDays += 1 }
         }
@@ -60,26 +63,6 @@ package struct AbsenceCount: Sendable, Equatable {
 }
 
 extension AbsenceCount {
-    /// Returns what each of several pupils missed at a school between two days.
-    ///
-    /// - Parameter lastDays: for a pupil whose absences count only until a day before `to`, that day.
-    package static func of(
-        _ people: [UUID], school: UUID, from: Day, to: Day, lastDays: [UUID: Day] = [:], in transaction: borrowing Transaction
-    ) throws -> [UUID: AbsenceCount] {
-        guard from <= to else { return [:] }
-        let entries = try entries(of: people, school: school, days: from...to, in: transaction)
-        guard !entries.isEmpty else { return [:] }
-        let away = entries.keys.sorted()
-        let stays = SchoolStays(school: school, try Directory.stays(ofPupils: away, in: transaction))
-        var due = try DueLessons(of: away, stays, days: from...to, in: transaction)
-        var found: [UUID: AbsenceCount] = [:]
-        for (person, all) in entries {
-            let own = all.filter { $0.day <= lastDays[person] ?? to }
-            if !own.isEmpty { found[person] = AbsenceCount(own) { _, day in due.numbers(of: person, on: day) } }
-        }
-        return found
-    }
-
     /// The lessons of a school that pupils missed or were late for, by pupil.
     static func entries(
         of people: [UUID], school: UUID, days: ClosedRange<Day>, in transaction: borrowing Transaction

@@ -58,6 +58,8 @@ package struct ClassToday: Sendable {
         let groups: OwnGroups
         let releases: Releases
         let trips: [UUID: [TripPlace]]
+        /// Where pupils began the day, if an order has moved them since; by pupil ID.
+        var began: [UUID: [PupilPlaces.Place]] = [:]
 
         /// - Parameter timetables: the timetable of each class, by class ID.
         init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
@@ -85,14 +87,28 @@ package struct ClassToday: Sendable {
                 let state = AttendanceState(rawValue: text) ?? .present
                 attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
             }
-            for (person, isEntering, at) in try transaction.rows(
+            var passed: [UUID: [PupilDay.Passage]] = [:]
+            var moved: [UUID: [PupilPlaces.Place]] = [:]
+            // One statement for two questions, because every class teacher's page asks them.
+            _ = try transaction.records(
                 """
-                select person_id, is_entering, passed_at from gate_passage
-                where person_id = any(\(ids)) and day = \(day) and not ended order by passed_at, id
-                """, as: UUID.self, Bool.self, Date.self)
-            {
-                passages[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
+                select person_id, is_entering, passed_at, id, null::uuid as school_id, null::uuid as class_id from gate_passage
+                where person_id = any(\(ids)) and day = \(day) and not ended
+                union all
+                select person_id, null, null, null, school_id, class_id from \(Directory.begunDays) b
+                where person_id = any(\(ids)) and day = \(day)
+                order by passed_at, id
+                """
+            ) { row in
+                let person: UUID = try row["person_id"]
+                if let at = try row["passed_at", as: Date?.self] {
+                    try passed[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: row["is_entering"]))
+                } else {
+                    try moved[person, default: []].append(.init(schoolID: row["school_id"], classID: row["class_id"]))
+                }
             }
+            passages = passed
+            began = moved
         }
 
         func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
@@ -106,14 +122,17 @@ package struct ClassToday: Sendable {
                 }
             }
             let pupils = children.map { child -> (child: ChildRecord, day: PupilDay) in
+                // Who began the day in another class may end it there, so an empty cell here does not say that he is present.
+                let former: [PupilPlaces.Place] = (began[child.id] ?? []).filter { $0.classID != schoolClass }
                 let lessons = timed.compactMap { slot, bell, id -> PupilDay.Lesson? in
                     guard groups.learns(child.id, in: slot.part, slot.subject, of: schoolClass, on: day, by: timetable) else { return nil }
                     // Nobody waits there for who is released.
                     guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
                     let cell = attendance[id]?[child.id]
+                    guard cell != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
                     return PupilDay.Lesson(
                         number: slot.number, starts: bell.starts, ends: bell.ends,
-                        state: written[id] == nil ? nil : cell?.state ?? .present,
+                        state: written[id] == nil ? nil : cell?.state ?? (former.isEmpty ? .present : nil),
                         reason: cell?.reason)
                 }
                 let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }

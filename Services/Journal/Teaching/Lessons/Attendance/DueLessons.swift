@@ -3,11 +3,9 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The lessons that pupils of one school had to attend on some days: those of their class of that day and of their own
-/// groups in it.
+/// The lessons that pupils had to attend in some classes of one school: those of the whole class and of their own groups.
 /// A cancelled lesson is not among them (AB-6).
 struct DueLessons {
-    private let stays: SchoolStays
     private let snapshot: TimetableSnapshot
     private let groups: OwnGroups
     /// By class.
@@ -15,8 +13,6 @@ struct DueLessons {
     /// A cache of the lessons by class and day, filled on demand.
     private var held: [UUID: [Day: DayLessons]] = [:]
     private let days: ClosedRange<Day>
-    /// The classes in whose journals these pupils' lessons stand.
-    let journals: [UUID]
 
     /// The recorded lessons that a class or group had in one subject under one number.
     private struct Series {
@@ -41,17 +37,14 @@ struct DueLessons {
         }
     }
 
-    init(of pupils: [UUID], _ stays: SchoolStays, days: ClosedRange<Day>, in transaction: borrowing Transaction) throws {
-        let snapshot = try TimetableSnapshot.of(school: stays.school, in: transaction)
-        let classes = Set(
-            pupils.flatMap { stays.byPupil[$0] ?? [] }.filter { $0.schoolID == stays.school && $0.meets(days) }.map(\.classID))
+    init(of pupils: [UUID], in classes: [UUID], school: UUID, days: ClosedRange<Day>, in transaction: borrowing Transaction) throws {
+        let snapshot = try TimetableSnapshot.of(school: school, in: transaction)
         let timetable = snapshot.timetable()
-        self.stays = stays
         self.snapshot = snapshot
         self.days = days
         groups = try OwnGroups.of(pupils, in: transaction)
         // What several classes have together stands in the journal of the first.
-        journals = classes.union(classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
+        let journals: [UUID] = Set(classes).union(classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
             .sorted()
         written = try Self.written(in: journals, timetable, days: days, in: transaction)
     }
@@ -82,25 +75,21 @@ struct DueLessons {
         return written
     }
 
-    /// The numbers of a pupil's lessons on one of the days that were read; none when he was not at this school.
-    mutating func numbers(of pupil: UUID, on day: Day) -> Set<Int> {
-        guard let stay = stays.stay(of: pupil, on: day), stay.schoolID == stays.school,
-            let lessons = lessons(of: stay.classID)[day]
-        else { return [] }
+    /// The numbers of the lessons that a class has for a pupil on one of the days that were read.
+    mutating func numbers(of pupil: UUID, in schoolClass: UUID, on day: Day) -> Set<Int> {
+        guard let lessons = lessons(of: schoolClass)[day] else { return [] }
         guard !lessons.divided.isEmpty else { return lessons.common }
-        let timetable = snapshot.timetable(only: stay.classID)
+        let timetable = snapshot.timetable(only: schoolClass)
         return lessons.common.union(
-            groups.own(lessons.divided, of: pupil, in: stay.classID, on: day, by: timetable).map(\.number))
+            groups.own(lessons.divided, of: pupil, in: schoolClass, on: day, by: timetable).map(\.number))
     }
 
-    /// Whether a pupil had lessons on a day, and `isMissed` holds for the number of each (AB-3).
-    mutating func isWholeDay(of pupil: UUID, on day: Day, isMissed: (Int) -> Bool) -> Bool {
-        guard let stay = stays.stay(of: pupil, on: day), stay.schoolID == stays.school,
-            let lessons = lessons(of: stay.classID)[day], lessons.common.allSatisfy(isMissed)
-        else { return false }
+    /// Whether a class had lessons for a pupil on a day, and `isMissed` holds for the number of each (AB-3).
+    mutating func isWholeDay(of pupil: UUID, in schoolClass: UUID, on day: Day, isMissed: (Int) -> Bool) -> Bool {
+        guard let lessons = lessons(of: schoolClass)[day], lessons.common.allSatisfy(isMissed) else { return false }
         // Nearly always so, and it spares finding his groups.
         if !lessons.common.isEmpty, lessons.divided.allSatisfy({ isMissed($0.number) }) { return true }
-        let own: Set<Int> = numbers(of: pupil, on: day)
+        let own: Set<Int> = numbers(of: pupil, in: schoolClass, on: day)
         return !own.isEmpty && own.allSatisfy(isMissed)
     }
 
@@ -111,9 +100,11 @@ struct DueLessons {
         let lessons: [Day: Int]
     }
 
-    mutating func alike(among pupils: [UUID], days: ClosedRange<Day>) -> [Alike] {
-        Dictionary(grouping: pupils, by: places).values.map { alike in
-            let counts = days.map { ($0, numbers(of: alike[0], on: $0).count) }
+    /// Returns the lessons that pupils had in a class on the days of their stays in it.
+    mutating func alike(among pupils: [UUID], in schoolClass: UUID, _ stays: SchoolStays, days: ClosedRange<Day>) -> [Alike] {
+        Dictionary(grouping: pupils) { places(of: $0, stays) }.values.map { alike in
+            let own: [Day] = days.filter { stays.stay(of: alike[0], on: $0)?.classID == schoolClass }
+            let counts = own.map { ($0, numbers(of: alike[0], in: schoolClass, on: $0).count) }
             return Alike(pupils: alike, lessons: Dictionary(uniqueKeysWithValues: counts.filter { $0.1 > 0 }))
         }
     }
@@ -125,7 +116,7 @@ struct DueLessons {
     }
 
     /// A pupil's classes, and those of his groups that have lessons in the timetable.
-    private func places(of pupil: UUID) -> Set<Place> {
+    private func places(of pupil: UUID, _ stays: SchoolStays) -> Set<Place> {
         let timetable = snapshot.timetable()
         let classes = (stays.byPupil[pupil] ?? []).map { Place(id: $0.classID, from: $0.from, until: $0.until) }
         let parts = groups.stays(of: pupil).filter { timetable.part($0.groupID) != nil }

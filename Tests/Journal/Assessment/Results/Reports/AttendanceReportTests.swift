@@ -157,7 +157,7 @@ import Testing
         }
     }
 
-    @Test("MV-7: who changed class counts once for the school, with all he missed; who left is named with his new school")
+    @Test("MV-7: an absence counts in the class of its lesson; who left is named with his new school")
     func moved() async throws {
         try await open()
         let lyceum = UUID.v7()
@@ -187,10 +187,10 @@ import Testing
             let log = StatementLog()
             let attendance = try await log.noting { try await report(head, ofSchool + "?kind=attendance") }
             #expect(log.statements.count <= 20)
-            // She had 42 lessons here, he 36.
+            // She had 6 lessons in 7 «А» and 36 in 7 «Б». He had 36, and one that he missed after the day of his leaving.
             let expected = [
-                "7 «А» | 71,43 | 2 | 1 | 12 | 6 | 6 | 0 | 0 | 0", "7 «Б» | 97,22 | 0 | 0 | 1 | 0 | 0 | 0 | 1 | 0",
-                "Вся школа | 83,33 | 2 | 1 | 13 | 6 | 6 | 0 | 1 | 0",
+                "7 «А» | 0,00 | 1 | 0 | 6 | 0 | 6 | 0 | 0 | 0", "7 «Б» | 89,04 | 1 | 1 | 8 | 6 | 0 | 0 | 2 | 0",
+                "Вся школа | 82,28 | 2 | 1 | 14 | 6 | 6 | 0 | 2 | 0",
             ]
             #expect(attendance.lines() == expected)
         }

@@ -37,7 +37,7 @@ package struct AttendanceReport: SchoolReport {
         if let month = scope.filter.month { counted.keepLessons(within: Self.month(of: month)) }
         self.scope = scope
         self.visit = visit
-        absences = try ClassAbsences(scope.stays, scope.commonDays.mapValues { _ in counted }, countingDue: true, in: tx)
+        absences = try ClassAbsences(scope, scope.commonDays.mapValues { _ in counted }, countingDue: true, in: tx)
     }
 
     private static func month(of day: Day) -> ClosedRange<Day> {
@@ -51,7 +51,7 @@ package struct AttendanceReport: SchoolReport {
         guard !scope.classes.isEmpty else { return ReportBody(parts: []) }
         let byDay = absences.byDay(ofClasses: scope.classes.map(\.id))
         let hasSeveral = scope.classes.count > 1
-        let sorted = hasSeveral && !scope.isWhole ? [] : try ReportNames.sorted(Array(absences.pupils.values.joined()), in: tx)
+        let sorted = hasSeveral && !scope.isWhole ? [] : try ReportNames.sorted(Array(Set(absences.pupils.values.joined())), in: tx)
         let total = byDay.values.reduce(AttendanceTally(), +)
         let figures =
             [ReportFigure(visit.tr("Attendance"), share(total, ReportFilter()))]
@@ -70,7 +70,7 @@ package struct AttendanceReport: SchoolReport {
     }
 
     private var byClass: ReportTable {
-        let tallies = absences.pupils.mapValues { $0.map(absences.tally).reduce(AttendanceTally(), +) }
+        let tallies = Dictionary(uniqueKeysWithValues: absences.pupils.keys.map { ($0, absences.tally(ofClass: $0)) })
         let rows = scope.rowsByClass(Self.self, visit) { classes, filter in
             cells(classes.compactMap { tallies[$0] }.reduce(AttendanceTally(), +), filter)
         }
@@ -79,7 +79,7 @@ package struct AttendanceReport: SchoolReport {
 
     private func byPupil(_ one: ReportClass, _ sorted: [UUID]) -> ReportTable {
         let own = Set(absences.pupils[one.id] ?? [])
-        let tallies = sorted.filter(own.contains).map { (pupil: $0, tally: absences.tally(of: $0)) }
+        let tallies = sorted.filter(own.contains).map { (pupil: $0, tally: absences.tally(of: $0, in: one.id)) }
         let rows = tallies.map { ReportRow([.pupil($0.pupil)] + cells($0.tally, ReportFilter(schoolClass: one.id, pupil: $0.pupil))) }
         let total = cells(tallies.map(\.tally).reduce(AttendanceTally(), +), ReportFilter(schoolClass: one.id))
         return ReportTable(
@@ -117,7 +117,7 @@ package struct AttendanceReport: SchoolReport {
         [
             visit.tr("A day is missed when a pupil missed all lessons of his class and groups. Cancelled lessons and clubs do not count."),
             visit.tr("Attendance is the share of lessons that were not missed, of all lessons of all pupils. Who was late has attended."),
-            visit.tr("A pupil counts in the class where he is at the period's end; one who has left the school, in his last class."),
+            visit.tr("An absence counts in the class of its lesson, also after the pupil has moved or left."),
         ]
     }
 
@@ -126,9 +126,9 @@ package struct AttendanceReport: SchoolReport {
     /// Returns the list of the pupils counted in a measure, the highest count first.
     private func list(_ measure: AbsenceMeasure, in tx: borrowing Transaction) throws -> ReportBody {
         let found = scope.classes.flatMap { one in
-            (absences.pupils[one.id] ?? []).map { (pupil: $0, one: one, tally: absences.tally(of: $0)) }
+            (absences.pupils[one.id] ?? []).map { (pupil: $0, one: one, tally: absences.tally(of: $0, in: one.id)) }
         }.filter { measure.value($0.tally.missed) > 0 }
-        let places = Dictionary(zip(try ReportNames.sorted(found.map(\.pupil), in: tx), 0...), uniquingKeysWith: { $1 })
+        let places = Dictionary(zip(try ReportNames.sorted(Array(Set(found.map(\.pupil))), in: tx), 0...), uniquingKeysWith: { $1 })
         let sorted = found.sorted {
             (measure.value($1.tally.missed), places[$0.pupil] ?? 0) < (measure.value($0.tally.missed), places[$1.pupil] ?? 0)
         }
@@ -149,7 +149,7 @@ package struct AttendanceReport: SchoolReport {
     private func days(of pupil: UUID, with measure: AbsenceMeasure?) -> ReportBody {
         let title = narrowed(measure?.title(visit) ?? Self.title(visit))
         // Somebody of another class or school is not told from somebody who missed nothing.
-        let days = (absences.missed[pupil] ?? [:]).filter { day in measure.map { $0.value(day.value) > 0 } ?? true }
+        let days = absences.days(of: pupil, in: scope.classes.map(\.id)).filter { day in measure.map { $0.value(day.value) > 0 } ?? true }
         guard !days.isEmpty else { return ReportBody(title: title, parts: []) }
         func row(_ name: ReportCell, _ count: AbsenceCount, isTotal: Bool = false) -> ReportRow {
             ReportRow([name] + AbsenceMeasure.allCases.map { Self.number($0.value(count)) }, isTotal: isTotal)

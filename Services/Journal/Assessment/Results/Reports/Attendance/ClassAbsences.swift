@@ -3,131 +3,168 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The absences of the pupils of some classes in a period (AB-3, AB-4).
+/// The absences in the lessons of some classes in a period (AB-3, AB-4).
 ///
-/// A pupil counts once, with all that he missed at this school: in the class where he is at the period's end, or where
-/// he was last.
+/// Each absence counts once, in the class that ``AbsenceClass`` names. A class therefore has the same figures alone and
+/// beside others, and classes add up to the school. A pupil who has moved stands in each of his classes.
 struct ClassAbsences: Sendable {
-    /// The pupils counted in each class.
+    /// The pupils of each class: those who were in it during the period, and anybody else who has an absence in it.
     let pupils: [UUID: [UUID]]
-    /// The absences by pupil and day; a day without absence or lateness has no entry.
-    let missed: [UUID: [Day: AbsenceCount]]
+    /// The absences by class, pupil and day; a day without absence or lateness has no entry.
+    private let missed: [UUID: [UUID: [Day: AbsenceCount]]]
     /// The lessons that each class's pupils should have attended; empty unless `countingDue` was set.
     private let due: [UUID: [DueLessons.Alike]]
-    /// Each pupil's total of the lessons in `due`.
-    private let dueInAll: [UUID: Int]
+    /// The totals of the lessons in `due`, by class and pupil.
+    private let dueInAll: [UUID: [UUID: Int]]
 
+    /// Reads the absences of a report's classes, as far back as its reader may look.
+    ///
     /// - Parameter days: the days to count, by class.
-    init(_ stays: SchoolStays, _ days: [UUID: CountedDays], countingDue: Bool = false, in transaction: borrowing Transaction) throws {
-        let pupils = Self.pupils(stays, days)
-        var missed: [UUID: [Day: AbsenceCount]] = [:]
-        var counts: [UUID: [DueLessons.Alike]] = [:]
-        let spans = days.values.compactMap(\.lessons)
-        if let first = spans.map(\.lowerBound).min(), let last = spans.map(\.upperBound).max() {
-            let everybody = Set(pupils.values.joined()).sorted()
-            var due = try DueLessons(of: everybody, stays, days: first...last, in: transaction)
-            let noted: [UUID: [NotedDay]] = try Self.noted(
-                of: everybody, school: stays.school, journals: due.journals, days: first...last, in: transaction)
-            for (schoolClass, own) in pupils {
-                guard let lessons = days[schoolClass]?.lessons else { continue }
-                for pupil in own {
-                    // What a teacher wrote about him before the school named his last day does not count.
-                    let lastDay = stays.byPupil[pupil]?.last { $0.schoolID == stays.school }?.until ?? lessons.upperBound
-                    var byDay: [Day: AbsenceCount] = [:]
-                    for one in noted[pupil] ?? [] where lessons.contains(one.day) && one.day <= lastDay {
-                        var count: AbsenceCount = one.count
-                        if count.lessons > 0, due.isWholeDay(of: pupil, on: one.day, isMissed: one.isMissed) {
-                            count.days = 1
-                            count.illDays = count.illLessons == count.lessons ? 1 : 0
-                        }
-                        byDay[one.day] = count
-                    }
-                    missed[pupil] = byDay
-                }
-                if countingDue { counts[schoolClass] = due.alike(among: own, days: lessons) }
+    init(_ scope: ReportScope, _ days: [UUID: CountedDays], countingDue: Bool = false, in tx: borrowing Transaction) throws {
+        let enrolled: [UUID: [UUID]] = days.reduce(into: [:]) { found, counted in
+            found[counted.key] = scope.stays.stays(in: counted.key).filter { $0.meets(counted.value.term) }.map(\.personID)
+        }
+        let lessons: [UUID: ClosedRange<Day>] = days.compactMapValues { counted in
+            counted.lessons.flatMap { days in
+                let first: Day = scope.timetable.calendar.notBeforeHorizon(days.lowerBound)
+                return first <= days.upperBound ? first...days.upperBound : nil
             }
         }
-        self.pupils = pupils
+        try self.init(
+            school: scope.school.id, lessons, enrolled: enrolled, without: scope.strangers,
+            dueBy: countingDue ? scope.stays : nil, in: tx)
+    }
+
+    /// Reads the absences of some classes of a school.
+    ///
+    /// - Parameters:
+    ///   - days: the days whose lessons count, by class.
+    ///   - enrolled: the pupils who are listed even without an absence, by class.
+    ///   - strangers: the pupils who are not counted, because their class of that year is not known.
+    ///   - stays: the pupils' stays, for a caller that needs the lessons which they should have attended.
+    init(
+        school: UUID, _ days: [UUID: ClosedRange<Day>], enrolled: [UUID: [UUID]] = [:], without strangers: Set<UUID> = [],
+        dueBy stays: SchoolStays? = nil, in tx: borrowing Transaction
+    ) throws {
+        var pupils: [UUID: Set<UUID>] = enrolled.mapValues { Set($0) }
+        var missed: [UUID: [UUID: [Day: AbsenceCount]]] = [:]
+        var alike: [UUID: [DueLessons.Alike]] = [:]
+        if let first = days.values.map(\.lowerBound).min(), let last = days.values.map(\.upperBound).max() {
+            let classes: [UUID] = days.keys.sorted()
+            let noted: [NotedDay] = try NotedDay.all(in: classes, days: first...last, in: tx)
+                .filter { days[$0.classID]?.contains($0.day) == true && !strangers.contains($0.pupil) }
+            for one in noted { pupils[one.classID, default: []].insert(one.pupil) }
+            var due: DueLessons = try DueLessons(
+                of: Set(pupils.values.joined()).sorted(), in: classes, school: school, days: first...last, in: tx)
+            for one in noted {
+                var count: AbsenceCount = one.count
+                if count.lessons > 0, due.isWholeDay(of: one.pupil, in: one.classID, on: one.day, isMissed: one.isMissed) {
+                    count.days = 1
+                    count.illDays = count.illLessons == count.lessons ? 1 : 0
+                }
+                missed[one.classID, default: [:]][one.pupil, default: [:]][one.day] = count
+                // A lesson that he missed is his, also when a move was dated back over it.
+                if let stays, count.lessons > 0, stays.stay(of: one.pupil, on: one.day)?.classID != one.classID {
+                    alike[one.classID, default: []].append(DueLessons.Alike(pupils: [one.pupil], lessons: [one.day: count.lessons]))
+                }
+            }
+            if let stays {
+                for (schoolClass, own) in days {
+                    alike[schoolClass, default: []] += due.alike(among: Array(pupils[schoolClass] ?? []), in: schoolClass, stays, days: own)
+                }
+            }
+        }
+        self.pupils = pupils.filter { !$0.value.isEmpty }.mapValues { $0.sorted() }
         self.missed = missed
-        due = counts
-        dueInAll = counts.values.joined().reduce(into: [:]) { found, alike in
-            let count = alike.lessons.values.reduce(0, +)
-            for pupil in alike.pupils { found[pupil] = count }
+        due = alike
+        dueInAll = alike.mapValues { all in
+            all.reduce(into: [:]) { found, alike in
+                let count: Int = alike.lessons.values.reduce(0, +)
+                for pupil in alike.pupils { found[pupil, default: 0] += count }
+            }
         }
     }
 
-    /// What the register says of a pupil's day.
-    private struct NotedDay {
+    /// What a class's register says of a pupil's day.
+    private struct NotedDay: Record {
+        let classID: UUID
+        let pupil: UUID
         let day: Day
         /// A bit for the number of each missed lesson.
         let numbers: Int
         /// Without whole days.
-        let count: AbsenceCount
+        private(set) var count: AbsenceCount = AbsenceCount()
 
-        func isMissed(_ number: Int) -> Bool { (numbers >> number) & 1 == 1 }
-    }
-
-    /// Returns the days on which pupils missed lessons of a school or were late, as ``AbsenceCount`` counts them.
-    ///
-    /// - Parameter journals: the classes that have nearly all of these lessons.
-    private static func noted(
-        of pupils: [UUID], school: UUID, journals: [UUID], days: ClosedRange<Day>, in transaction: borrowing Transaction
-    ) throws -> [UUID: [NotedDay]] {
-        guard !pupils.isEmpty else { return [:] }
-        // A school has too many absences to look up the lesson of each. No plan makes a full join by a nested loop.
-        let rows: [(pupil: UUID, noted: NotedDay)] = try transaction.records(
-            """
-            select person_id, day, coalesce(bit_or(1 << number) filter (where state <> 'late'), 0) as numbers,
-                count(*) filter (where state <> 'late') as lessons,
-                count(*) filter (where state <> 'late' and reason = 'illness') as ill,
-                count(*) filter (where state <> 'late' and reason = 'notValid') as without_reason,
-                count(*) filter (where state = 'absent' and reason is null) as open,
-                count(*) filter (where state = 'late') as late
-            from (
-                select person_id, lesson_day as day, state, reason, coalesce(known.number, (
-                    select number from lesson where id = noted.lesson_id and school_id = \(school))) as number
-                from (
-                    select person_id, lesson_id, lesson_day, state, reason from attendance
-                    where person_id = any(\(pupils)) and lesson_day between \(days.lowerBound) and \(days.upperBound)
-                        and state <> 'present') noted
-                full join (
-                    select id, number from lesson
-                    where class_id = any(\(journals)) and day between \(days.lowerBound) and \(days.upperBound)
-                ) known on known.id = noted.lesson_id offset 0) entry
-            where person_id is not null and number <> \(ClubLessons.number) group by person_id, day
-            """
-        ) { row in
-            var count = AbsenceCount()
+        init(row: DatabaseRow) throws {
+            classID = try row["class_id"]
+            pupil = try row["person_id"]
+            day = try row["day"]
+            numbers = try row["numbers"]
             count.lessons = try row["lessons"]
             count.illLessons = try row["ill"]
             count.withoutReason = try row["without_reason"]
             count.open = try row["open"]
             count.late = try row["late"]
-            return try (row["person_id"], NotedDay(day: row["day"], numbers: row["numbers"], count: count))
         }
-        var found: [UUID: [NotedDay]] = [:]
-        for (pupil, noted) in rows { found[pupil, default: []].append(noted) }
-        return found
+
+        func isMissed(_ number: Int) -> Bool { (numbers >> number) & 1 == 1 }
+
+        /// Returns the days on which anybody missed lessons of these classes or was late, as ``AbsenceCount`` counts them.
+        static func all(in classes: [UUID], days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [NotedDay] {
+            let lessons: SQL = """
+                select id, class_id, group_id, day, number from lesson
+                where day between \(days.lowerBound) and \(days.upperBound) and number <> \(ClubLessons.number)
+                """
+            // What several classes have together stands in the journal of the first, which may not be asked for.
+            return try tx.records(
+                """
+                with shared as materialized (
+                    select id, class_ids from study_group
+                    where kind <> 'wholeClass' and class_ids && \(classes)::uuid[] and cardinality(class_ids) > 1)
+                select class_id, person_id, day, coalesce(bit_or(1 << number) filter (where state <> 'late'), 0) as numbers,
+                    count(*) filter (where state <> 'late') as lessons,
+                    count(*) filter (where state <> 'late' and reason = 'illness') as ill,
+                    count(*) filter (where state <> 'late' and reason = 'notValid') as without_reason,
+                    count(*) filter (where state = 'absent' and reason is null) as open,
+                    count(*) filter (where state = 'late') as late
+                from (
+                    select \(AbsenceClass.expression(among: "shared.class_ids")) as class_id, person_id, day, number, state, reason
+                    from (
+                        select own.* from unnest(\(classes)::uuid[]) as journal (id)
+                        cross join lateral (\(lessons) and class_id = journal.id offset 0) own
+                        union all
+                        select other.* from shared
+                        cross join lateral (\(lessons) and group_id = shared.id and class_id <> all(\(classes)::uuid[]) offset 0) other
+                    ) lesson
+                    cross join lateral (
+                        select person_id, state, reason from attendance where lesson_id = lesson.id and state <> 'present' offset 0
+                    ) attendance
+                    left join shared on shared.id = lesson.group_id offset 0) entry
+                where class_id = any(\(classes)::uuid[]) group by class_id, person_id, day
+                """, as: NotedDay.self)
+        }
     }
 
-    private static func pupils(_ stays: SchoolStays, _ days: [UUID: CountedDays]) -> [UUID: [UUID]] {
-        var pupils: [UUID: [UUID]] = [:]
-        for (pupil, own) in stays.byPupil {
-            let here = own.filter { $0.schoolID == stays.school }
-            // Of two classes with periods of different length, the later has him.
-            let home = here.last { stay in days[stay.classID].map { counted in here.last { $0.meets(counted.term) } == stay } ?? false }
-            if let home { pupils[home.classID, default: []].append(pupil) }
-        }
-        return pupils
+    /// Returns what a pupil missed in some of the classes, by day.
+    func days(of pupil: UUID, in classes: [UUID]) -> [Day: AbsenceCount] {
+        classes.reduce(into: [:]) { $0.merge(missed[$1]?[pupil] ?? [:], uniquingKeysWith: +) }
     }
 
-    func count(of pupil: UUID) -> AbsenceCount { missed[pupil]?.values.reduce(AbsenceCount(), +) ?? AbsenceCount() }
+    func count(of pupil: UUID, in schoolClass: UUID) -> AbsenceCount {
+        missed[schoolClass]?[pupil]?.values.reduce(AbsenceCount(), +) ?? AbsenceCount()
+    }
 
     func count(ofClasses classes: [UUID]) -> AbsenceCount {
-        classes.flatMap { pupils[$0] ?? [] }.reduce(AbsenceCount()) { $0 + count(of: $1) }
+        classes.compactMap { missed[$0] }.flatMap(\.values).flatMap(\.values).reduce(AbsenceCount(), +)
     }
 
-    func tally(of pupil: UUID) -> AttendanceTally { AttendanceTally(missed: count(of: pupil), due: dueInAll[pupil] ?? 0) }
+    func tally(of pupil: UUID, in schoolClass: UUID) -> AttendanceTally {
+        AttendanceTally(missed: count(of: pupil, in: schoolClass), due: dueInAll[schoolClass]?[pupil] ?? 0)
+    }
+
+    func tally(ofClass schoolClass: UUID) -> AttendanceTally {
+        AttendanceTally(missed: count(ofClasses: [schoolClass]), due: dueInAll[schoolClass]?.values.reduce(0, +) ?? 0)
+    }
 
     /// Returns the classes' combined tally for each day on which they had lessons or absences.
     func byDay(ofClasses classes: [UUID]) -> [Day: AttendanceTally] {
@@ -135,9 +172,19 @@ struct ClassAbsences: Sendable {
         for alike in classes.flatMap({ due[$0] ?? [] }) {
             for (day, count) in alike.lessons { tallies[day, default: AttendanceTally()].due += count * alike.pupils.count }
         }
-        for pupil in classes.flatMap({ pupils[$0] ?? [] }) {
-            for (day, count) in missed[pupil] ?? [:] { tallies[day] = (tallies[day] ?? AttendanceTally()) + AttendanceTally(missed: count) }
+        for days in classes.compactMap({ missed[$0] }).flatMap(\.values) {
+            for (day, count) in days { tallies[day] = (tallies[day] ?? AttendanceTally()) + AttendanceTally(missed: count) }
         }
         return tallies
+    }
+}
+
+extension AbsenceCount {
+    /// Returns what each pupil missed in one class's lessons; those who missed nothing and were never late are left out.
+    package static func byPupil(
+        in record: ClassRecord, days: ClosedRange<Day>, in tx: borrowing Transaction
+    ) throws -> [UUID: AbsenceCount] {
+        let absences: ClassAbsences = try ClassAbsences(school: record.schoolID, [record.id: days], in: tx)
+        return (absences.pupils[record.id] ?? []).reduce(into: [:]) { $0[$1] = absences.count(of: $1, in: record.id) }
     }
 }

@@ -26,10 +26,10 @@ struct ClassLists {
         case .movement(let kind):
             return try movement(kind, title, in: tx)
         case .missed(let kind):
-            let absences = try ClassAbsences(scope.stays, scope.countedDays, in: tx)
+            let absences = try ClassAbsences(scope, scope.countedDays, in: tx)
             let rows = absences.pupils.flatMap { schoolClass, pupils in
                 pupils.compactMap { pupil -> Row? in
-                    let count = absences.count(of: pupil)
+                    let count = absences.count(of: pupil, in: schoolClass)
                     return kind.count(count) == 0 ? nil : Row(pupil, schoolClass, [.number(kind.count(count)), .number(count.days)])
                 }
             }

@@ -101,7 +101,7 @@ extension ClassReportPage {
         }
         rows = pupils.enumerated().map { index, pupil in
             let values = pupil.results.values
-            let missed = read.absences.count(of: pupil.results.id).lessons
+            let missed = read.absences.count(of: pupil.results.id, in: one.id).lessons
             return Row(
                 number: index + 1, name: pupil.name, marks: subjects.map { MarkCell(values[$0] ?? "") },
                 average: Figures.text(Figures(values.values).mean, visit.language), missed: missed == 0 ? "" : "\(missed)")

@@ -18,7 +18,7 @@ struct ClassResults: Sendable {
         self.scope = scope
         self.results = results
         movement = scope.movement(days)
-        absences = try ClassAbsences(scope.stays, days, in: tx)
+        absences = try ClassAbsences(scope, days, in: tx)
         let givesOnes = try AssessmentRules.of(school: scope.school.id, in: tx).givesOnes
         subjects = SubjectFigures(hasOnes: givesOnes || results.pupils(of: scope.classes).contains { $0.values.values.contains("1") })
     }

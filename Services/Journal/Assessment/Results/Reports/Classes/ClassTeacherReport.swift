@@ -125,7 +125,7 @@ package enum ClassTeacherReport: SchoolReport {
         [
             SubjectFigures.formulas(visit),
             visit.tr(
-                "In the figures of a class each pupil counts with his lowest mark, and stands in one category. Who moved within the school counts where he is at the period's end; who left it counts only with his absences."
+                "In the figures of a class each pupil counts with his lowest mark, and stands in one category. Who moved within the school counts where he is at the period's end, but his absences stay in the class of their lessons."
             ),
         ]
     }

@@ -46,7 +46,7 @@ package enum SheetReport: SchoolReport {
         let hasBehaviour = pupils.contains { $0.behaviour != nil }
         let rows = pupils.map { pupil in
             let isOpen = scope.mayOpen(pupil.id)
-            let absences = read.absences.count(of: pupil.id)
+            let absences = read.absences.count(of: pupil.id, in: one.id)
             let name = list.name(pupil.id, of: one.id)
             let missed = isOpen ? Routes.address("/journal/children/{child}/results/missed", pupil.id, query: ["period": period]) : nil
             let marks = subjects.map { subject in
@@ -74,7 +74,18 @@ package enum SheetReport: SchoolReport {
         return ReportTable(
             columns: [TableColumn(visit.tr("Pupil"))] + subjects.map { TableColumn($0, .mark, isTurned: true) } + sumColumns(visit)
                 + behaviour,
-            rows: rows + footer, isNumbered: true)
+            rows: rows + departed(from: one, read, skipping: subjects.count + 1, visit) + footer, isNumbered: true)
+    }
+
+    /// Returns the row with the absences of the pupils who have no row, so that the columns add up to the class's figures.
+    private static func departed(from one: ReportClass, _ read: ClassResults, skipping columns: Int, _ visit: Visit) -> [ReportRow] {
+        let gone: Set<UUID> = Set(read.absences.pupils[one.id] ?? []).subtracting(one.pupils)
+        let count: AbsenceCount = gone.reduce(AbsenceCount()) { $0 + read.absences.count(of: $1, in: one.id) }
+        guard count.lessons > 0 else { return [] }
+        let list: String = read.scope.address(Self.self, ReportFilter(list: ClassFigure.missed(.missed).list, schoolClass: one.id))
+        let sums: [ReportCell] = [count.days, count.lessons].map { ReportCell.number($0).opening(list) }
+        let title: ReportCell = .text(visit.tr("Pupils who have left the class"))
+        return [ReportRow([title] + Array(repeating: .empty, count: columns) + sums, isTotal: true)]
     }
 
     private static func byClass(_ read: ClassResults, _ visit: Visit) -> ReportTable {

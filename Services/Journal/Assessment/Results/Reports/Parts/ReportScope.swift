@@ -56,14 +56,15 @@ package struct ReportScope: Sendable {
     let stays: SchoolStays
     /// All classes that the school has had, by name.
     let schoolClasses: [ClassRecord]
-    /// How many pupils are left out, because their class of a past year is not known.
-    let unplaced: Int
+    /// The pupils who are left out, because their class of a past year is not known.
+    let strangers: Set<UUID>
     let today: Day
     /// The classes of the level and the filter, also those that had no pupils in this period.
     private let asked: [ClassRecord]
     private let closings: [Closing]
 
     var year: Int { parts.year.year }
+    var unplaced: Int { strangers.count }
     var days: StudyPeriods.Period { parts.days(of: part) }
 
     var parallels: [(grade: Int, classes: [ReportClass])] {
@@ -147,7 +148,7 @@ package struct ReportScope: Sendable {
         self.stays = stays
         self.today = today
         schoolClasses = all
-        unplaced = strangers.count
+        self.strangers = strangers
         self.asked = asked
         classes = classes(in: part)
     }
