@@ -13,6 +13,8 @@ struct GradebookAverages: Sendable {
     private var addends: [UUID: [Average.Addend]] = [:]
     /// The pupils who still owe a mark.
     private(set) var owing: Set<UUID> = []
+    /// The marks that count in a pupil's average and stand in none of these lessons, as those of his former class do.
+    private var brought: [UUID: [WorkMark]] = [:]
     let rules: AssessmentRules
 
     /// No averages: a substitute knows his lesson alone.
@@ -46,6 +48,10 @@ struct GradebookAverages: Sendable {
         }
         let others: [UUID: [WorkMark]] = try learners.marks(
             in: subject, of: period, besides: counted, today: today, in: tx)
+        let shown: Set<UUID> = Set(lessons.map(\.id))
+        brought = others.mapValues { own in
+            own.filter { !shown.contains($0.lessonID) && !$0.isHomework && ($0.addend != nil || $0.isReplaced) }
+        }
         for mark in others.values.joined() {
             if let owed = mark.owed, owed.homework == nil { owing.insert(mark.personID) }
             guard let addend = mark.addend else { continue }
@@ -71,6 +77,11 @@ struct GradebookAverages: Sendable {
     }
 
     func average(of pupil: UUID) -> Average { Average(of: addends[pupil] ?? [], by: rules) }
+
+    /// Returns the marks of other gradebooks that count in a pupil's average, as in `5  4×2`; nil for none.
+    func brought(by pupil: UUID, _ language: Language) -> String? {
+        brought[pupil].flatMap { $0.isEmpty ? nil : WorkMark.listed($0, language) }
+    }
 
     /// Returns how a pupil's average is calculated; nil if no mark counts.
     func explanation(of pupil: UUID, _ language: Language) -> String? {

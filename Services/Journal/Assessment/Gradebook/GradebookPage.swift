@@ -65,6 +65,8 @@ package struct GradebookPage: Page {
         var gone: String?
         /// Whether a mark of the open lesson has a comment.
         var hasComment = false
+        /// The marks from other classes, groups and schools that count in his average; nil for none.
+        var brought: String?
     }
 
     /// What a field said when the page was made, sent along with it.
@@ -95,6 +97,10 @@ package struct GradebookPage: Page {
     /// After the open lesson.
     let laterColumns: [Column]
     let rows: [Row]
+    /// The title of the column of brought marks; nil if nobody has any.
+    var broughtTitle: String?
+    /// The names of the pupils who will have come by the open lesson; nil for none.
+    var awaited: String?
     /// Topic, homework, what the marks are for and how much they weigh.
     let fields: [Field]
     let works: OpenWorks
@@ -235,7 +241,8 @@ extension GradebookPage {
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
                 placeholder: release.map { _ in Release.sign },
                 further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit),
-                hasComment: openCells[pupil.id]?.marks.values.contains { $0.comment != nil } == true)
+                hasComment: openCells[pupil.id]?.marks.values.contains { $0.comment != nil } == true,
+                brought: read.standing.averages.brought(by: pupil.id, visit.language))
         }
         let offered = typed == nil && read.open?.work.title == nil ? read.standing.offered : [:]
         let fresh = FormRenderer(for: visit, typed: nil)
@@ -269,6 +276,8 @@ extension GradebookPage {
             ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
+        if rows.contains(where: { $0.brought != nil }) { broughtTitle = visit.tr("From other gradebooks") }
+        if !read.learners.awaited.isEmpty { awaited = read.learners.awaited.map(\.listedName).joined(separator: ", ") }
         if hasRemarks { tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, subject, visit) }
     }
 

@@ -25,6 +25,8 @@ package struct RegisterPage: Page {
         let result: String
         /// `прибыл 12.11, выбыл 26.12`; nil for somebody who was there throughout.
         let stay: String?
+        /// The marks from other classes, groups and schools that count in his average; nil for none.
+        let brought: String?
     }
 
     struct Lesson: Encodable, Sendable, Equatable {
@@ -46,6 +48,8 @@ package struct RegisterPage: Page {
     let pdf: String
     let columns: [Column]
     let rows: [Row]
+    /// The title of the column of brought marks; nil if nobody has any.
+    let broughtTitle: String?
     let lessons: [Lesson]
     let isEmpty: Bool
     /// The names of the pupils who have too few marks to be assessed; nil once the period is over.
@@ -101,8 +105,10 @@ extension RegisterPage {
                     return Self.cell(work.cells[pupil.id], place: work.place, isReleased: isReleased)
                 }, average: read.averages.average(of: pupil.id).text(visit.language) ?? "",
                 result: read.results[pupil.id] ?? "",
-                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, visit))
+                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, visit),
+                brought: read.averages.brought(by: pupil.id, visit.language))
         }
+        broughtTitle = rows.contains { $0.brought != nil } ? visit.tr("From other gradebooks") : nil
         lessons = read.lessons.map {
             Lesson(date: $0.day.short, topic: $0.topic ?? "", homework: $0.homework ?? "")
         }

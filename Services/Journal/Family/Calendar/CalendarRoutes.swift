@@ -43,8 +43,9 @@ package enum CalendarRoutes {
             let school = try SchoolEvents.of(
                 child, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) },
                 in: tx)
-            guard let school else { return nil }
+            guard let school, let places = try PupilPlaces(of: child, in: tx) else { return nil }
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
+                .filter { places.school(on: $0.day) == child.schoolID }
             let events = school + meals.map { $0.event(visit, in: zone) }
             return ICalendar(
                 name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),

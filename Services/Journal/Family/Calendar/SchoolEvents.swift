@@ -15,7 +15,7 @@ enum SchoolEvents {
     /// - Parameters:
     ///   - holidays: what the days between two terms are called.
     ///   - cancelled: the title of a cancelled lesson from its usual one. Not every calendar program shows `STATUS`.
-    /// - Returns: nil for a child who has no class and is given none by a scheduled change of year.
+    /// - Returns: nil for a child who has no class, had none and is given none.
     static func of(
         _ child: ChildRecord, on today: Day, _ zone: SchoolZone, holidays: String, cancelled: (String) -> String,
         in transaction: borrowing Transaction
@@ -24,18 +24,20 @@ enum SchoolEvents {
         // Before the change of year the class had other pupils.
         let from = min(today, max(today - back, snapshot.calendar.lastTurn ?? today - back))
         let to = today + ahead
-        let present = child.classID.map { PastPlaces([], present: .init(schoolID: child.schoolID, classID: $0)) }
-        let places = try PastPlaces.adding(
-            comingOf: child, to: present, through: to, snapshot.calendar, in: transaction)
-        guard let places else { return nil }
+        guard let places = try PupilPlaces(of: child, in: transaction) else { return nil }
+        let homes: [PupilPlaces.Place] = places.places(from: from, to: to).filter { $0.classID != child.id }
+        let others: Set<UUID> = Set(homes.map(\.schoolID)).subtracting([child.schoolID])
+        var snapshots: [UUID: TimetableSnapshot] = others.isEmpty ? [:] : try TimetableSnapshot.of(schools: others, in: transaction)
+        snapshots[child.schoolID] = snapshot
         var lessons: [ICalendar.Event] = []
-        for place in places.places(from: from, to: to) where place.classID != child.id {
-            let days = (from...to).filter { places.place(on: $0) == place }
-            guard let first = days.first, let last = days.last else { continue }
+        for place in homes {
+            let days: [Day] = (from...to).filter { places.place(on: $0) == place }
+            guard let first = days.first, let last = days.last, let there = snapshots[place.schoolID] else { continue }
             lessons += try Self.lessons(
-                of: child, in: place.classID, from: first, to: last, snapshot.timetable(only: place.classID),
-                today: today,
-                zone, cancelled: cancelled, in: transaction)
+                of: child, in: place.classID, on: days, there.timetable(only: place.classID), today: today,
+                isOpen: places.sight(of: place.classID, from: first, to: last) != .timetable,
+                place.schoolID == child.schoolID ? zone : Directory.zone(of: place.schoolID, in: transaction), cancelled: cancelled,
+                in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
         let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting in
@@ -49,26 +51,32 @@ enum SchoolEvents {
                 id: $0.id.text, time: .from(zone.date($0.from, $0.leavesAt), to: zone.date($0.until, $0.returnsAt)),
                 title: $0.title, place: $0.destination.isEmpty ? nil : $0.destination)
         }
-        return lessons + clubs + trips + daysOff(snapshot.calendar, from: from, holidays: holidays)
+        var free: [String: ICalendar.Event] = [:]
+        for (school, there) in snapshots.sorted(by: { $0.key < $1.key }) {
+            free.merge(daysOff(there.calendar, from: from, holidays: holidays) { places.school(on: $0) == school }) { first, _ in first }
+        }
+        return lessons + clubs + trips + free.sorted { $0.key < $1.key }.map(\.value)
     }
 
+    /// - Parameter isOpen: whether works and homework are named; if not, the events say only what the timetable does.
     private static func lessons(
-        of child: ChildRecord, in schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, today: Day,
+        of child: ChildRecord, in schoolClass: UUID, on days: [Day], _ timetable: SchoolTimetable, today: Day, isOpen: Bool,
         _ zone: SchoolZone, cancelled: (String) -> String, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
+        guard let from = days.first, let to = days.last else { return [] }
         let names = try TeacherNames(of: timetable, in: transaction)
-        let written = try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction)
+        let written = isOpen ? try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction) : [:]
         let groups = try OwnGroups.of([child.id], in: transaction)
-        let due = try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction)
-        let planned = try ControlWork.of(schoolClass, timetable, from: from, to: to, today: today, in: transaction)
+        let due = isOpen ? try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction) : nil
+        let planned = (isOpen ? try ControlWork.of(schoolClass, timetable, from: from, to: to, today: today, in: transaction) : [])
             .filter { !$0.isOfLessonPlan || $0.day >= today }
-        return (from...to).flatMap { day -> [ICalendar.Event] in
+        return days.flatMap { day -> [ICalendar.Event] in
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in
                 guard let lesson = timetable.announced(slot, of: schoolClass, on: day, names) else { return nil }
                 var works = (written[lesson.lessonID]?.works ?? [:]).sorted { $0.key < $1.key }.compactMap(\.value.title)
                 if works.isEmpty { works = planned.filter { $0.isWritten(in: slot, on: day) }.map(\.title) }
-                let homework = due.tasks(for: slot, on: day).map(\.text).joined(separator: "\n")
+                let homework = (due?.tasks(for: slot, on: day) ?? []).map(\.text).joined(separator: "\n")
                 let title = works.isEmpty ? lesson.subject : "\(lesson.subject): \(works.joined(separator: ", "))"
                 return ICalendar.Event(
                     id: lesson.lessonID.text, time: .from(zone.date(day, lesson.startsAt), to: zone.date(day, lesson.endsAt)),
@@ -79,17 +87,23 @@ enum SchoolEvents {
         }
     }
 
-    /// Holidays of the calendar, and the days between two terms.
-    static func daysOff(_ calendar: SchoolCalendar, from: Day, holidays: String) -> [ICalendar.Event] {
-        let named = calendar.unusual.filter { $0.value.worksAs == nil && $0.key >= from }.sorted { $0.key < $1.key }.map { day, off in
-            ICalendar.Event(id: "off-\(day)", time: .days(day, day), title: off.name)
+    /// Returns the holidays of a calendar and the days between two terms, by the identifiers of their events.
+    ///
+    /// - Parameter isThere: whether the pupil is at the calendar's school on a day; holidays count by their last day.
+    private static func daysOff(
+        _ calendar: SchoolCalendar, from: Day, holidays: String, isThere: (Day) -> Bool
+    ) -> [String: ICalendar.Event] {
+        var events: [String: ICalendar.Event] = [:]
+        for (day, off) in calendar.unusual where off.worksAs == nil && day >= from && isThere(day) {
+            events["off-\(day)"] = ICalendar.Event(id: "off-\(day)", time: .days(day, day), title: off.name)
         }
         let terms = calendar.terms(of: nil)
-        let between = zip(terms, terms.dropFirst()).filter { term, next in
-            next.starts > from && calendar.endOfHolidays(on: term.ends + 1) == next.starts - 1
-        }.map { term, next in
-            ICalendar.Event(id: "holidays-\(term.ends)", time: .days(term.ends + 1, next.starts - 1), title: holidays)
+        for (term, next) in zip(terms, terms.dropFirst()) {
+            let last: Day = next.starts - 1
+            guard last >= from, calendar.endOfHolidays(on: term.ends + 1) == last, isThere(last) else { continue }
+            let id: String = "holidays-\(term.ends)"
+            events[id] = ICalendar.Event(id: id, time: .days(term.ends + 1, last), title: holidays)
         }
-        return named + between
+        return events
     }
 }

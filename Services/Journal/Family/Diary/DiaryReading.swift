@@ -12,7 +12,7 @@ struct DiaryReading: Sendable {
     let powers: Powers
     let clubs: DiaryClubs
     /// The pupil's classes and schools over time; nil for a pupil without a class.
-    let places: PastPlaces?
+    let places: PupilPlaces?
     /// The pupil's class in that week.
     let className: ClassName?
     /// The timetables of the pupil's classes in that week, by class ID.
@@ -43,24 +43,23 @@ struct DiaryReading: Sendable {
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
         self.child = child
         seesAbsence = powers.may(.seeAttendance, id)
-        // Old weeks of a pupil who has moved are those of his old class.
-        let past = try child.classID.map {
-            try PastPlaces.of(id, present: .init(schoolID: child.schoolID, classID: $0), in: tx)
-        }
-        let schools = past?.places(from: monday, to: sunday).map(\.schoolID) ?? [child.schoolID]
+        let places: PupilPlaces? = try PupilPlaces(of: child, in: tx)
+        self.places = places
+        let homes: [PupilPlaces.Place] = places?.places(from: monday, to: sunday) ?? []
+        // The next school day of the present week may lie in next week's class.
+        let coming: [PupilPlaces.Place] = today.monday == monday ? places?.places(from: sunday + 1, to: sunday + 1) ?? [] : []
+        let needed: [PupilPlaces.Place] = homes + coming.filter { $0.schoolID == child.schoolID && $0.classID != id }
         let stays = try OwnStays(of: id, in: tx)
         let snapshots = try TimetableSnapshot.of(
-            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(schools), in: tx)
-        places = try PastPlaces.adding(
-            comingOf: child, to: past, through: sunday, snapshots[child.schoolID]?.calendar, in: tx)
-        let homes = places?.places(from: monday, to: sunday) ?? []
+            schools: stays.schoolsOfClubs(from: monday, to: sunday).union(needed.map(\.schoolID)), in: tx)
         let other = homes.last.flatMap { $0.classID == child.classID || $0.classID == id ? nil : $0.classID }
         className = try other.flatMap { try Directory.schoolClass($0, in: tx)?.name } ?? child.className
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
-        timetables = homes.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
-        let former: Set<UUID> = past?.formerClasses(from: monday, to: sunday) ?? []
-        written = try WrittenLesson.of(timetables, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
+        timetables = needed.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
+        let former: Set<UUID> = places?.formerClasses(from: monday, to: sunday) ?? []
+        let open: [UUID: SchoolTimetable] = timetables.filter { places?.sight(of: $0.key, from: monday, to: sunday) != .timetable }
+        written = try WrittenLesson.of(open, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
         cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
         guard places != nil else { return }
@@ -81,6 +80,8 @@ struct DiaryReading: Sendable {
         }
         // Two classes in the week of a move.
         for (schoolClass, timetable) in timetables {
+            let sight: PupilPlaces.Sight? = places?.sight(of: schoolClass, from: week.lowerBound, to: week.upperBound + 1)
+            guard sight != .timetable else { continue }
             let following = week.contains(visit.today) ? timetable.schoolDay(of: schoolClass, after: visit.today) : nil
             // Beyond a change of year that lies after this week, the class has other pupils.
             let turn = timetable.calendar.scheduledTurn.flatMap { $0.day > week.upperBound ? $0.day : nil }
@@ -88,7 +89,8 @@ struct DiaryReading: Sendable {
                 places?.place(on: day).classID == schoolClass && day < (turn ?? day + 1) ? day : nil
             }
             let spans = [week] + (day.map { [$0...$0] } ?? [])
-            let found = try DueHomework.of(pupil, in: schoolClass, during: spans, timetable, groups, in: tx, link: link)
+            let found = try DueHomework.of(
+                pupil, in: schoolClass, during: spans, timetable, groups, isAwaited: sight == .texts, in: tx, link: link)
             due[schoolClass] = found[0]
             if let day, day < (next?.day ?? day + 1) { next = (day, found[1].tasks(on: day)) }
         }
@@ -102,7 +104,7 @@ struct DiaryReading: Sendable {
         return groups.own(all, of: child.id, in: classID, on: day, by: timetable)
     }
 
-    /// Returns the rows of a day's lessons that gave him a mark in a class which he has left.
+    /// Returns the rows of a day's lessons that gave him a mark or an absence in a class which he has left.
     /// A move may be dated the day of such a lesson, or before it.
     func rowsOfFormerClasses(on day: Day, _ visit: Visit) -> [DiaryPage.Row] {
         guard let places else { return [] }
@@ -111,18 +113,32 @@ struct DiaryReading: Sendable {
         guard !former.isEmpty else { return [] }
         let shown: Set<UUID> = Set(slots(on: day).map { $0.key(in: classID, on: day).lessonID })
         let marked: [WrittenLesson] = former.flatMap { written[$0, default: [:]].values }.filter {
-            $0.day == day && !shown.contains($0.id) && cells[$0.id]?.marks.isEmpty == false
+            $0.day == day && !shown.contains($0.id) && (cells[$0.id]?.marks.isEmpty == false || absence(in: cells[$0.id], visit) != nil)
         }
         // Two former classes may have had a lesson together.
         return Dictionary(grouping: marked, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
             let id = "l-\(lesson.id.text)"
             let history: String = MarkStory.address(of: child.id, lesson: lesson.id)
             let marks: [DiaryPage.Mark] = cells[lesson.id].map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []
+            let noted: (words: String, sign: String?)? = absence(in: cells[lesson.id], visit)
             return DiaryPage.Row(
                 number: lesson.number, subject: lesson.subject, homework: "", due: [], topic: lesson.topic, mark: marks.first,
-                others: Array(marks.dropFirst()), absence: nil, absenceSign: nil, isNow: false, rowID: id,
+                others: Array(marks.dropFirst()), absence: noted?.words, absenceSign: noted?.sign, isNow: false, rowID: id,
                 change: ChangeNote(instead: nil, isOff: false, words: visit.tr("in the former class")))
         }
+    }
+
+    /// Returns the words and the sign of an absence or lateness; nil if there is none, or the reader may not know.
+    private func absence(in cell: LessonCells?, _ visit: Visit) -> (words: String, sign: String?)? {
+        guard seesAbsence, let attendance = cell?.attendance else { return nil }
+        let words: String? =
+            switch attendance.state {
+            case .absent: visit.tr("absent")
+            case .excused: attendance.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
+            case .late: visit.tr("late")
+            default: nil
+            }
+        return words.map { ($0, RegisterSign.text(attendance.state, attendance.reason)) }
     }
 
     func short(on day: Day, in classID: UUID, _ visit: Visit) -> String? {
@@ -148,17 +164,11 @@ struct DiaryReading: Sendable {
         let id = ["l-\(key.day)-\(key.number)", key.groupID?.text, slot.isHeld ? nil : "off"].compactMap(\.self).joined(separator: "-")
         let marks =
             cell.map { DiaryPage.Mark.all($0, lesson, id: id, history: MarkStory.address(of: child.id, lesson: lessonID), visit) } ?? []
-        let attendance = seesAbsence ? cell?.attendance : nil
+        let noted: (words: String, sign: String?)? = self.absence(in: cell, visit)
         let isReleased =
             seesAbsence && slot.isHeld && marks.isEmpty && releases.release(of: child.id, from: slot.subject, on: key.day) != nil
-        let sign = attendance.flatMap { RegisterSign.text($0.state, $0.reason) } ?? (isReleased ? Release.sign : nil)
-        let absence: String? =
-            switch attendance?.state {
-            case .absent: visit.tr("absent")
-            case .excused: attendance?.reason == .illness ? visit.tr("absent through illness") : visit.tr("absent with a reason")
-            case .late: visit.tr("late")
-            default: isReleased ? visit.tr("released") : nil
-            }
+        let sign: String? = noted?.sign ?? (isReleased ? Release.sign : nil)
+        let absence: String? = noted?.words ?? (isReleased ? visit.tr("released") : nil)
         return DiaryPage.Row(
             number: slot.number, subject: lesson?.subject ?? slot.subject, homework: lesson?.homework ?? "",
             due: homework.shown(due[classID]?.tasks(for: slot, on: key.day) ?? [], for: key.day), topic: lesson?.topic,

@@ -58,18 +58,20 @@ struct DueHomework: Sendable {
 
     /// Returns the homework that a pupil has due between two days.
     ///
-    /// - Parameter link: makes the link to a task's file; if it is nil, files are not read.
+    /// - Parameters:
+    ///   - isAwaited: whether he has yet to enter the class, whose tasks then come without files and cannot be ticked off.
+    ///   - link: makes the link to a task's file; if it is nil, files are not read.
     static func of(
         _ pupil: UUID, in schoolClass: UUID, from: Day, to: Day, _ timetable: SchoolTimetable, _ groups: OwnGroups,
-        in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
+        isAwaited: Bool = false, in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
     ) throws -> DueHomework {
-        try of(pupil, in: schoolClass, during: [from...to], timetable, groups, in: transaction, link: link)[0]
+        try of(pupil, in: schoolClass, during: [from...to], timetable, groups, isAwaited: isAwaited, in: transaction, link: link)[0]
     }
 
     /// Returns the homework that a pupil has due in each of several date ranges, which are read together.
     static func of(
         _ pupil: UUID, in schoolClass: UUID, during spans: [ClosedRange<Day>], _ timetable: SchoolTimetable, _ groups: OwnGroups,
-        in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
+        isAwaited: Bool = false, in transaction: borrowing Transaction, link: ((_ task: UUID, AttachedFile) -> AttachedLink)? = nil
     ) throws -> [DueHomework] {
         guard let from = spans.map(\.lowerBound).min(), let to = spans.map(\.upperBound).max() else { return [] }
         var taught: Set<Taught> = []
@@ -112,7 +114,10 @@ struct DueHomework: Sendable {
             var tasks = placing(given(in: held, for: span) + near, of: pupil, in: schoolClass, timetable, groups)
             // What the class was given before the change of year was given to other pupils.
             for (day, due) in tasks {
-                tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) }
+                tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) }.map { place, task in
+                    guard isAwaited, !task.isOwn else { return (place, task) }
+                    return (place, Task(subject: task.subject, text: task.text, given: task.given))
+                }
             }
             return DueHomework(tasks: brought.merging(tasks, uniquingKeysWith: +))
         }

@@ -23,16 +23,21 @@ package struct HomeworkInShort: Encodable, Sendable {
 
     private init(for visit: Visit, in tx: borrowing Transaction) throws {
         guard let child = try Directory.child(try visit.uuid("child"), in: tx) else { throw Problem.notFound }
-        let timetable = try SchoolTimetable.of(school: child.schoolID, only: child.classID, in: tx)
-        guard let schoolClass = child.classID, let day = visit.query(Self.day) ?? timetable.schoolDay(of: schoolClass, after: visit.today),
-            day >= visit.today, !child.hasLeft
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: child.schoolID, in: tx)
+        let next: Day? = child.classID.flatMap { snapshot.timetable(only: $0).schoolDay(of: $0, after: visit.today) }
+        guard let day = visit.query(Self.day) ?? next, day >= visit.today, !child.hasLeft,
+            let places = try PupilPlaces(of: child, in: tx), places.school(on: day) == child.schoolID
         else {
-            // Earlier days may be those of another class, and are the diary's.
+            // Earlier days are the diary's, and another school's homework is not his before he is there.
             tasks = []
             return
         }
         let groups = try OwnStays(of: child.id, in: tx).groups
-        let due = try DueHomework.of(child.id, in: schoolClass, from: day, to: day, timetable, groups, in: tx) { task, file in
+        let schoolClass: UUID = places.place(on: day).classID
+        let due = try DueHomework.of(
+            child.id, in: schoolClass, from: day, to: day, snapshot.timetable(only: schoolClass), groups,
+            isAwaited: places.sight(of: schoolClass, from: day, to: day) != .everything, in: tx
+        ) { task, file in
             file.link(
                 at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child.id, task, file.id), for: visit)
         }

@@ -5,8 +5,9 @@ import Kernel
 import Messaging
 import Postgres
 
-/// When a pupil is to move to another class or school, his marks go with him, and his diary remembers in which class he
-/// was until then (SC-01).
+/// When a pupil is to move to another class or school, his marks go with him (SC-01).
+///
+/// It fills `past_place` only for copies of the previous release, whose diary reads that table.
 enum WhenPupilIsTransferred {
     static let hearing = Hearing(
         queue: "journal.transfers", [.each(TransferChanged.self) { try react(to: $0, in: $1, $2) }])

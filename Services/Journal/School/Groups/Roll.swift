@@ -19,9 +19,11 @@ package struct Roll: Sendable {
     }
 
     /// The roll of a group that takes its pupils from classes. Nobody is in it while he is in none of those classes.
-    init(of group: GroupRecord, today: Day, in transaction: borrowing Transaction) throws {
+    ///
+    /// - Parameter includingComing: whether orders for later days count; such a roll is no ground for a right.
+    init(of group: GroupRecord, today: Day, includingComing: Bool = false, in transaction: borrowing Transaction) throws {
         self.init(
-            try Directory.stays(inClasses: group.classIDs, in: transaction),
+            try Directory.stays(inClasses: group.classIDs, includingComing: includingComing, in: transaction),
             members: group.kind.takesWholeClasses ? nil : try Self.memberships([group.id], today: today, in: transaction))
     }
 

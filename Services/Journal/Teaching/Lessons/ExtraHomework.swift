@@ -107,12 +107,14 @@ package struct ExtraHomework: Sendable, Equatable {
 
     private func isFor(_ child: UUID, in transaction: borrowing Transaction) throws -> Bool {
         guard isForAll else { return try Self.pupils(of: [id], in: transaction)[id]?.contains(child) == true }
-        guard let record = try Directory.child(child, in: transaction), let present = record.classID else { return false }
-        let place = PastPlaces.Place(schoolID: record.schoolID, classID: present)
+        guard let record = try Directory.child(child, in: transaction), let present = record.classID,
+            let places = try PupilPlaces(of: record, in: transaction)
+        else { return false }
+        let then: UUID = places.place(on: day).classID
         // A newcomer catches up with his class's homework, but not with that of the pupils whom it had last year.
         let isOfOthers = try SchoolCalendar.of(school: record.schoolID, in: transaction).lastTurn.map { day < $0 } ?? false
         let own =
-            [try PastPlaces.of(child, present: place, in: transaction).place(on: day).classID]
+            (places.sight(of: then, from: day, to: day) == .everything ? [then] : [])
             + (isOfOthers || record.hasLeft ? [] : [present])
         let classes = try groupID.flatMap { try Directory.group($0, in: transaction)?.classIDs } ?? [classID]
         return own.contains { classes.contains($0) }

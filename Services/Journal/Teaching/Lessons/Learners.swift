@@ -24,7 +24,11 @@ package struct Learners: Sendable {
     private(set) var pupils: [ChildRecord]
     /// The substitution, when the user may write only that one lesson; nil for a regular teacher.
     let only: LessonChange?
+    /// Who will have come by a future lesson. Until then nothing is written about them here, and only their names are shown.
+    private(set) var awaited: [ChildRecord] = []
     private let may: MayWrite
+    private let group: GroupRecord
+    private let today: Day
 
     /// Reads the class or group that the path names by `{class}` or `{group}`, or by a substitute's `{lesson}`.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
@@ -34,6 +38,8 @@ package struct Learners: Sendable {
         // Who comes from all of the school has no place in a class's journal.
         guard let home = try Directory.schoolClass(group.classIDs.first ?? id, in: transaction) else { throw Problem.notFound }
         self.id = id
+        self.group = group
+        today = visit.today
         school = group.schoolID
         self.home = home
         part = group.kind == .wholeClass ? nil : id
@@ -66,7 +72,14 @@ package struct Learners: Sendable {
         _ lesson: LessonKey, cells: [UUID: LessonCells]? = nil, in transaction: borrowing Transaction
     ) throws -> Learners {
         let written = try (cells ?? LessonCells.of(lesson.lessonID, in: transaction)).keys
-        return try listing(roll.pupils(from: lesson.day, to: lesson.day).union(written), in: transaction)
+        let members: Set<UUID> = roll.pupils(from: lesson.day, to: lesson.day)
+        guard lesson.day > today else { return try listing(members.union(written), in: transaction) }
+        let expected: Set<UUID> = try Roll(of: group, today: today, includingComing: true, in: transaction)
+            .pupils(from: lesson.day, to: lesson.day)
+        var then: Learners = try listing(members.intersection(expected).union(written), in: transaction)
+        let coming: [UUID] = expected.subtracting(members).subtracting(written).sorted()
+        then.awaited = coming.isEmpty ? [] : try Directory.childrenBySurname(coming, in: transaction)
+        return then
     }
 
     /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back.

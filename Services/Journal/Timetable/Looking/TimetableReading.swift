@@ -85,7 +85,7 @@ struct TimetableReading: Sendable {
         names = TeacherNames(people)
         // Old weeks of a pupil who has moved are those of his old class, and coming ones of his next.
         if case .child(let id) = choice, let child = children.first(where: { $0.id == id }),
-            let places = try PastPlaces.of(child, through: monday + 6, timetable.calendar, in: tx)
+            let places = try PupilPlaces(of: child, in: tx)
         {
             try readWeek(of: id, in: places, at: named, timetable, from: monday, teachers: people, in: tx)
         } else {
@@ -95,7 +95,7 @@ struct TimetableReading: Sendable {
 
     /// Reads a child's lessons, each day from the class and school that the child was in on that day.
     private mutating func readWeek(
-        of child: UUID, in places: PastPlaces, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
+        of child: UUID, in places: PupilPlaces, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
         teachers: [UUID: PersonRecord], in tx: borrowing Transaction
     ) throws {
         var people = teachers

@@ -205,11 +205,11 @@ import Web
         let list = "класс;день;урок;предмет\n7А;вт;2;Химия\n7А;пт;2;Химия\n"
         _ = try await school.take(try FileTimetable(Data(list.utf8)), from: try #require(Day("2026-11-02")))
         let old = try #require(try await school.classes()["7А"])
-        try await school.database.execute(
-            """
-            insert into past_place (transfer_id, person_id, school_id, class_id, until_on)
-            values (\(UUID.v7()), \(school.masha), \(school.school), \(old), '2026-11-18')
-            """)
+        let since: Day = try #require(Day("2026-11-18"))
+        let moved = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0270000001",
+            pupilCode: "I44F2EUE1", since: since, pastClasses: [PastClass(schoolID: school.school, classID: old, until: since - 1)])
+        try await school.database.transaction { try Directory.apply([Told(moved)], in: $0) }
         try await school.serve { [school] client in
             let mother = try await school.reader(school.mother, client, kids: [school.masha])
             let week = try await ShownTimetable.read(mother)

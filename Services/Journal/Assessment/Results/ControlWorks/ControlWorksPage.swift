@@ -49,10 +49,10 @@ extension ControlWorksPage {
             let child = head.shown.child.id
             let period = head.shown.period
             var works: [ControlWork] = []
-            if let schoolClass = record.classID {
-                let places = try PastPlaces.of(child, present: .init(schoolID: record.schoolID, classID: schoolClass), in: tx)
+            if let places = try PupilPlaces(of: record, in: tx) {
                 let groups = try OwnGroups.of([child], in: tx)
-                for place in places.places(from: period.starts, to: period.ends) {
+                for place in places.places(from: period.starts, to: period.ends)
+                where place.classID != child && places.sight(of: place.classID, from: period.starts, to: period.ends) != .timetable {
                     let timetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
                     let all: [ControlWork] = try ControlWork.of(
                         place.classID, timetable, from: period.starts, to: period.ends, today: today, in: tx)
