@@ -251,7 +251,7 @@ def leaver(demo, tmp_path):
 def test_a_leavers_mother_finds_money_refund_marks_and_papers(demo, walk, visitor, leaver):
     page = visitor(size=PHONE).page
     sign_in(page, leaver, PASSWORD)
-    expect(page.locator("main summary", has_text="Тверяков Иван")).to_contain_text("больше не учится в школе")
+    expect(page.locator("main summary", has_text="Иван")).to_contain_text("больше не учится в школе")
     fits(page)
     for link, words in {
         "Выписка по счёту": re.compile(r"3\s?000"), "Вернуть остаток со счёта": "Отправить заявление",

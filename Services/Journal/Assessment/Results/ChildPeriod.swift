@@ -13,14 +13,15 @@ struct ChildPeriod: Sendable {
     /// The child's class in the year of that period; nil where it is not known.
     let className: ClassName?
 
-    /// - Parameter key: names the period; nil or an unknown key means today's.
+    /// - Parameter key: names the period; nil or an unknown key means today's, or a leaver's last.
     init(of id: UUID, key: String?, today: Day, in tx: borrowing Transaction) throws {
         guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
         self.child = child
         calendar = try SchoolCalendar.of(school: child.schoolID, in: tx)
         let years = try PupilYears(of: child, calendar, today: today, in: tx)
         periods = years.periods
-        period = periods.period(key) ?? periods.period(on: today)
+        let lastDay: Day? = child.hasLeft ? try Directory.stays(ofPupils: [id], in: tx).last?.until : nil
+        period = periods.period(key) ?? periods.period(on: min(today, lastDay ?? today))
         className = years.className(in: period.year)
     }
 }

@@ -44,7 +44,7 @@ struct LeaverView: Encodable, Sendable {
                 ),
             ]
             return LeaverView(
-                id: id, name: child.name?.listed ?? "", accent: child.accent.rawValue,
+                id: id, name: child.name?.given ?? child.pupilCode, accent: child.accent.rawValue,
                 links: pages.filter(\.isOpen).map { Link(title: $0.title, address: $0.address) })
         }
     }

@@ -230,10 +230,11 @@ import Web
                 let (marks, study) = try await (printed(reader, home + "/marks.pdf"), printed(reader, home + "/study.pdf"))
                 #expect(marks.contains("Биология 5 5,00") && marks.contains("Биология 4") && !marks.contains("Музыка"), "\(marks)")
                 for words in [
-                    "Справка об обучении № 1 ", "08.03.2013", "с 01.09.2020 по 15.11.2026", "114-у", "Б-14", "Музыка 5", "Набережная",
+                    "СПРАВКА ОБ ОБУЧЕНИИ", "М. П.", "08.03.2013", "с 01.09.2020 по 15.11.2026", "114-у", "Б-14", "Музыка 5", "Набережная",
                 ] {
                     #expect(study.contains(words), "\(words)")
                 }
+                #expect(study.replacing("№ ", with: "№").contains("20 ноября 2026 г. №1 "))
                 #expect(!marks.contains("Латынь") && !study.contains("Латынь"))
             }
             let theirs = "/journal/schools/\(lyceum.school.text)/leavers/"
@@ -253,7 +254,7 @@ import Web
                     effectiveOn: day("2026-11-25"))
             ])
             let study = try await printed(head, his)
-            #expect(study.contains("Справка об обучении № 2 ") && study.contains("по 24.11.2026"))
+            #expect(study.replacing("№ ", with: "№").contains("№2 ") && study.contains("по 24.11.2026"))
         }
     }
 

@@ -35,6 +35,7 @@ import Web
         try await school.withClient { client in
             let mother = try await school.get(client, "/notifier/home", school.mother).1
             #expect(pages.allSatisfy { mother.contains($0) })
+            #expect(mother.contains("<b>Маша</b><small>больше не учится"))
             let byMenu: String = try await school.get(client, "/notifier/children", school.mother).1
             for page in pages { #expect(byMenu.contains(page)) }
             let aunt = try await school.get(client, "/notifier/home", school.aunt).1

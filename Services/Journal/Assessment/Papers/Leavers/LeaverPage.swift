@@ -22,7 +22,12 @@ struct LeaverPage: Page {
     static let template = "papers/leaver"
     let title: String
     let section: String
+    /// The given name for the family, as on its other pages, and the full one for the school.
     let name: String
+    let fullName: String
+    /// The pupil's class and colour, on the family's page.
+    let className: String?
+    let accent: String?
     let back: ReportLink
     let schools: [FormerSchool]
     /// The note to the user on how the papers are signed and sealed.
@@ -36,7 +41,11 @@ extension LeaverPage {
         let records = try Directory.schools(leaver.leavings.map(\.schoolID), in: tx)
         title = visit.tr("Papers on leaving")
         section = school == nil ? "results" : "orders"
-        name = leaver.child.name?.full ?? leaver.child.pupilCode
+        let heading: ChildHeading = ChildHeading(leaver.child)
+        name = school == nil ? heading.name : heading.fullName
+        fullName = heading.fullName
+        className = school == nil && !heading.className.isEmpty ? heading.className : nil
+        accent = school == nil ? heading.accent : nil
         if let school {
             back = ReportLink(visit.tr("Orders of the school"), Routes.address("/identity/schools/{school}/orders", school))
             advice = visit.tr("Both papers are due within three days of the order, signed and sealed. Debts do not hold them back.")

@@ -29,6 +29,7 @@ struct LeaverPapers: Sendable {
     private let className: ClassName?
     private let birthday: Day?
     private let head: PaperHead
+    private let letterhead: OfficialPaper.Letterhead
     private let rules: AssessmentRules
     private let marks: [WorkMark]
     /// The pupil's results at this school, of the year of leaving and earlier years.
@@ -68,6 +69,7 @@ struct LeaverPapers: Sendable {
         conclusion = try PupilOrders(of: [child.id], school: school, in: tx).concluding(year.year, of: child.id)
         birthday = try Birthdays.of([child.id], in: tx)[child.id]
         head = try PaperHead(school: school, schoolClass: nil, parts.year, of: parts, isIssuedToday: true, visit, in: tx)
+        letterhead = OfficialPaper.Letterhead(name: head.school)
         rules = try AssessmentRules.of(school: school, in: tx)
     }
 
@@ -94,7 +96,7 @@ struct LeaverPapers: Sendable {
 
     /// Returns the statement («Выписка»): the last year's marks, period by period, and its results so far (MV-5).
     func statement(_ visit: Visit) -> Paper {
-        var blocks = particulars(visit)
+        var blocks: [Paper.Block] = facts(visit).map { .fact($0.title, .text($0.value)) }
         let terms = (parts.periods.isEmpty ? [parts.year] : parts.periods).filter { term in
             term.firstDay <= leaving.lastDay && leaving.stays.contains { $0.meets(term.starts...term.ends) }
         }
@@ -123,12 +125,21 @@ struct LeaverPapers: Sendable {
     }
 
     /// Returns the certificate of study («Справка об обучении»), with the results of every year at this school (MV-6).
-    func certificate(_ issue: StudyCertificate, _ visit: Visit) -> Paper {
-        var blocks: [Paper.Block] = [.fact(visit.tr("Date of issue"), .day(issue.issuedOn))] + particulars(visit)
+    func certificate(_ issue: StudyCertificate, _ visit: Visit) -> OfficialPaper {
+        var blocks: [OfficialPaper.Block] = [.heading(child.name?.full ?? child.pupilCode)]
+        blocks += facts(visit).map { OfficialPaper.Block.paragraph("\($0.title): \($0.value)") }
         let earlier = Set(results.filter { $0.part == ResultPart.year.key || $0.part == ResultPart.final.key }.map(\.year))
         let table = table(earlierYears: earlier.subtracting([parts.year.year]).sorted(), visit)
-        if !table.rows.isEmpty { blocks += [.heading(visit.tr("Subjects and results")), .table(table)] }
-        return paper(visit.tr("Certificate of study No. %@", issue.number), blocks, visit)
+        if !table.rows.isEmpty { blocks += [.heading("\(visit.tr("Subjects and results")), \(head.period)"), .table(table)] }
+        return OfficialPaper(
+            letterhead: letterhead, kind: visit.tr("CERTIFICATE OF STUDY"),
+            date: visit.format.date(issue.issuedOn, thisYear: 0) + (visit.language == .russian ? "\u{A0}г." : ""),
+            number: "№ \(issue.number)", subject: "", blocks: blocks, signature: head.director, ending: .seal(visit.tr("L. S.")))
+    }
+
+    /// Returns the name of the certificate's file.
+    func fileName(of issue: StudyCertificate, _ visit: Visit) -> String {
+        "\(visit.tr("Certificate of study No. %@", issue.number)), \(child.listedName), \(head.period)"
     }
 
     private func paper(_ title: String, _ blocks: [Paper.Block], _ visit: Visit) -> Paper {
@@ -138,7 +149,7 @@ struct LeaverPapers: Sendable {
         return head.paper(title, [part], visit)
     }
 
-    private func particulars(_ visit: Visit) -> [Paper.Block] {
+    private func facts(_ visit: Visit) -> [(title: String, value: String)] {
         let decision: String? = className.flatMap { conclusion?.decision(about: child, grade: $0.grade, visit) }
         let facts: [(String, String?)] = [
             (visit.tr("Date of birth"), birthday?.withYear ?? "______________"), (visit.tr("Time of study"), leaving.times(visit)),
@@ -146,7 +157,7 @@ struct LeaverPapers: Sendable {
             (visit.tr("Decision of the council"), decision),
             (visit.tr("Order of leaving"), "№ " + (leaving.order?.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")),
         ]
-        return facts.compactMap { title, value in value.map { Paper.Block.fact(title, .text($0)) } }
+        return facts.compactMap { title, value in value.map { (title, $0) } }
     }
 
     private func result(_ subject: String, _ part: ResultPart, year: Int? = nil) -> TableCell {

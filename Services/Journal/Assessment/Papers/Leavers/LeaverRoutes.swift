@@ -62,6 +62,6 @@ package struct LeaverRoutes: Sendable {
                 to: papers.child.id, school: papers.leaving.schoolID, year: papers.parts.year.year, on: visit.today,
                 isKept: visit.method != .head, in: tx)
         }
-        return try await ReportCards.Printed(paper: papers.certificate(issue, visit), whose: papers.child.listedName).answer(visit)
+        return try await papers.certificate(issue, visit).answer(named: papers.fileName(of: issue, visit), visit)
     }
 }
