@@ -1,0 +1,235 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Tables
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+@testable import Web
+
+/// Today is Friday, 20 November 2026. 7 «Б» has biology on Wednesdays and Fridays; 7 «А» and a lyceum's 7 «В» have
+/// chemistry on Mondays, Wednesdays and Fridays.
+@Suite("The place of a day", .serialized, .database(JournalService.migrations)) struct PlaceOfDayTests {
+    private let school: School = School()
+    private let otherClass: UUID = .v7()
+    private let lyceum: UUID = .v7()
+    private let theirClass: UUID = .v7()
+
+    private func day(_ date: Int) throws -> Day { try #require(Day(year: 2026, month: 11, day: date)) }
+
+    private func open() async throws {
+        try await school.open()
+        let begin: Day = try day(2)
+        try await school.database.transaction { [self] tx in
+            let named = SchoolChanged(schoolID: lyceum, version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [])
+            try Directory.apply([Told(named)], in: tx)
+            _ = try ImportBells(table: NamedRows(text: "number,starts,ends\n2,9:00,9:45\n")).run(school: lyceum, in: tx)
+            _ = try ImportTerms(table: NamedRows(text: "name,starts,ends\n2-я четверть,2026-11-02,2026-12-28\n"))
+                .run(school: lyceum, in: tx)
+            for (id, home, letter) in [(otherClass, school.school, "А"), (theirClass, lyceum, "В")] {
+                try Directory.apply([Told(ClassChanged(classID: id, schoolID: home, version: 1, grade: 7, letter: letter))], in: tx)
+                let lines: [String] = ["mon", "wed", "fri"].map { "7\(letter),\($0),2,Химия,," }
+                let text: String = (["class,day,number,subject,teacher,room"] + lines).joined(separator: "\n")
+                _ = try ImportTimetable(table: NamedRows(text: text)).run(school: home, from: begin, at: School.noon, in: tx)
+            }
+        }
+    }
+
+    private func write(
+        _ cells: [UUID: String], on date: Int, number: Int = 2, in home: UUID? = nil, group: UUID? = nil,
+        subject: String = "Биология", homework: String? = nil
+    ) async throws {
+        let lesson: RecordLesson = RecordLesson(
+            slot: LessonKey(classID: home ?? school.schoolClass, day: try day(date), number: number, groupID: group),
+            school: home == theirClass ? lyceum : school.school, subject: subject, topic: nil, homework: homework,
+            works: [LessonWork.first: .init(cells: try cells.mapValues { try CellEntry($0) })], teacher: nil, teacherName: "А. П. Ветрова")
+        _ = try await school.database.transaction { [school] in try lesson.run(at: School.noon, in: $0, outbox: school.outbox) }
+    }
+
+    /// Publishes a pupil of 7 «Б» who has moved to a class on a date, or has left then, or for whom a move is ordered.
+    private func tell(
+        _ pupil: UUID, version: Int64 = 2, in home: UUID? = nil, since date: Int? = nil, coming: [ComingMove] = [], begun: [BegunDay] = []
+    ) async throws {
+        let since: Day? = try date.map(day)
+        let event: PupilChanged = PupilChanged(
+            personID: pupil, version: version, schoolID: school.school, classID: home ?? school.schoolClass,
+            accountNumber: pupil.text, pupilCode: pupil.text, since: home == nil ? nil : since,
+            pastClasses: since.map { [PastClass(schoolID: school.school, classID: school.schoolClass, until: $0 - 1)] } ?? [],
+            comingMoves: coming, begunDays: begun, ended: home == nil && since != nil)
+        try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
+    }
+
+    private func json<Page: Decodable>(_ reader: Browser, _ path: String) async throws -> Page {
+        try JSONDecoder().decode(Page.self, from: Data(try await reader.get(path, accept: "application/json").body.utf8))
+    }
+
+    /// Returns the missed lessons of a class as its page, its two reports and its sheet count them.
+    private func counts(of home: UUID, _ head: Browser) async throws -> Set<Int> {
+        struct Missed: Decodable {
+            struct Row: Decodable { let lessons: String }
+            let total: Row
+        }
+        struct Figures: Decodable { let figures: [[String: String]] }
+        let path: String = "/journal/classes/\(home.text)"
+        let page: Missed = try await json(head, path + "/missed")
+        let own: Figures = try await json(head, path + "/report")
+        let attendance: ShownReport = try await ShownReport.read(by: head, at: path + "/reports/view?kind=attendance")
+        let sheet: ShownReport = try await ShownReport.read(by: head, at: path + "/reports/view?kind=sheet")
+        let texts: [String?] = [page.total.lessons, own.figures[7]["value"], attendance.parts.first?.figures[2].cell.text]
+        let summed: Int = (sheet.table()?.rows ?? []).compactMap { Int($0.cells.last?.text ?? "") }.reduce(0, +)
+        return Set(texts.map { Int($0 ?? "") ?? 0 } + [summed])
+    }
+
+    @Test("AB-4: an absence counts once, in the class of its lesson, after orders dated today and back, and after a cancelled one")
+    func absences() async throws {
+        try await open()
+        let together: UUID = .v7()
+        try await school.database.transaction { [self] tx in
+            _ = try StudyGroups.found(
+                together, .merged, "7А + 7Б", "Биология", classes: [otherClass, school.schoolClass], school: school.school, in: tx)
+        }
+        for date in [11, 18] { try await write([school.masha: "н", school.egor: "н"], on: date) }
+        try await write([school.masha: "н", school.egor: "н"], on: 17, number: 4, in: otherClass, group: together)
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            func check(_ former: Int, _ next: Int) async throws {
+                try await expectEqual(counts(of: school.schoolClass, head), [former])
+                try await expectEqual(counts(of: otherClass, head), [next])
+                let whole: ShownReport = try await ShownReport.read(
+                    by: head, at: "/journal/schools/\(school.school.text)/reports/view?kind=attendance")
+                #expect(whole.table()?.rows.map { $0.cells[3].text } == [next, former, former + next].map(String.init))
+            }
+            try await check(6, 0)
+            try await tell(school.masha, in: otherClass, since: 20)
+            try await check(6, 0)
+            // Only the lesson of both classes goes with him.
+            try await tell(school.egor, in: otherClass, since: 9)
+            try await check(5, 1)
+            try await write([school.masha: "н"], on: 20, in: otherClass, subject: "Химия")
+            try await tell(school.masha, version: 3)
+            try await check(5, 2)
+            let today: Day = try day(20)
+            let own: AbsenceCount = try await school.database.read { [school] tx in
+                let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+                return try MissedTopics.of(child, from: today - 18, to: today, in: tx).count
+            }
+            #expect(own.lessons == 4)
+            try await expectEqual(head.get("/journal/classes/\(otherClass.text)/book.pdf").status, .ok)
+        }
+    }
+
+    @Test("LS-2: the new class's register and gradebook show the marks that a pupil has brought beside his average")
+    func brought() async throws {
+        struct Register: Decodable {
+            struct Row: Decodable {
+                let average: String
+                let brought: String?
+            }
+            let rows: [Row]
+        }
+        try await open()
+        try await write([school.masha: "5"], on: 4, subject: "Химия")
+        try await write([school.masha: "4"], on: 11, subject: "Химия")
+        try await tell(school.masha, in: otherClass, since: 16)
+        try await write([school.masha: "3"], on: 18, in: otherClass, subject: "Химия")
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            for page in ["register", "gradebook"] {
+                let path: String = "/journal/classes/\(otherClass.text)/\(page)?subject=%D0%A5%D0%B8%D0%BC%D0%B8%D1%8F"
+                let shown: Register = try await json(head, path)
+                #expect(shown.rows.map(\.brought) == ["5  4"] && shown.rows.map(\.average) == ["4,00"])
+                let body: String = try await head.get(path).body
+                #expect(body.contains("Из других журналов") && body.contains(">5  4<"))
+            }
+        }
+    }
+
+    @Test("SC-01: diary, timetable and calendar follow an order dated ahead, which opens nothing early", arguments: [0, 1, 2])
+    func ahead(kind: Int) async throws {
+        try await open()
+        let (isOwnSchool, isLeaving): (Bool, Bool) = (kind == 0, kind == 2)
+        let next: UUID = isOwnSchool ? otherClass : theirClass
+        try await write([:], on: 20, in: next, subject: "Химия", homework: "§ 77")
+        let move: ComingMove = try ComingMove(day: day(23), schoolID: kind == 1 ? lyceum : school.school, classID: isLeaving ? nil : next)
+        try await tell(school.masha, coming: [move])
+        try await school.serve { [self] client in
+            let pupil: Browser = try await school.reader(school.masha, client, isPupil: true)
+            let week: String = try await pupil.get(school.diary + "?week=2026-11-23").body
+            #expect(!week.contains("Биология") && week.contains("Химия") != isLeaving)
+            #expect(week.contains("§ 77") == isOwnSchool && !week.contains("name=\"done\""))
+            let present: String = try await pupil.get(school.diary).body
+            #expect(present.contains("Биология") && present.contains("§ 77") == isOwnSchool)
+            let short: String = try await pupil.get("/journal/children/\(school.masha.text)/homework-in-short?day=2026-11-23").body
+            #expect(short.contains("§ 77") == isOwnSchool && !short.contains("name=\"done\""))
+            let timetable: String = try await pupil.get("/journal/timetable?week=2026-11-23").body
+            #expect(!timetable.contains("Биология") && timetable.contains("Химия") != isLeaving)
+        }
+        let today: Day = try day(20)
+        let events: [ICalendar.Event] = try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            return try SchoolEvents.of(child, on: today, .moscow, holidays: "", cancelled: { $0 }, in: tx) ?? []
+        }
+        #expect(events.count { $0.title == "Биология" } == 3 && events.contains { $0.title == "Химия" } != isLeaving)
+        #expect(events.contains { "\($0)".contains("§ 77") } == isOwnSchool)
+    }
+
+    @Test("A future lesson lists the pupils of its day, and takes nothing for one who has yet to come") func roll() async throws {
+        struct Gradebook: Decodable {
+            struct Row: Decodable { let name: String }
+            let rows: [Row]
+            let awaited: String?
+        }
+        try await open()
+        try await tell(school.masha, coming: [ComingMove(day: day(23), schoolID: school.school, classID: otherClass)])
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let now: Gradebook = try await json(head, school.gradebook + School.biology)
+            let later: Gradebook = try await json(head, school.gradebook + School.biology + "&day=2026-11-25")
+            #expect(now.rows.count == 2 && later.rows.map(\.name) == ["Агапов Егор"] && later.awaited == nil)
+            let path: String = "/journal/classes/\(otherClass.text)"
+            let next: Gradebook = try await json(head, path + "/gradebook?day=2026-11-25")
+            #expect(next.rows.isEmpty && next.awaited == "Белова Маша")
+            _ = try await head.post(path + "/lessons/2026-11-25/2", ["cell-\(school.masha.text)": "н"])
+            try await expectEqual(school.database.rows("select count(*) from attendance", as: Int.self), [0])
+        }
+    }
+
+    @Test("An empty cell in the new class does not make present a pupil who began the day in another") func begunDay() async throws {
+        try await open()
+        let today: Day = try day(20)
+        try await write([:], on: 20, in: otherClass, subject: "Химия", homework: "§ 1")
+        try await tell(
+            school.masha, in: otherClass, since: 20, begun: [BegunDay(day: today, schoolID: school.school, classID: school.schoolClass)])
+        let missed: [Bool?] = try await school.database.read { [otherClass] tx in
+            let record: ClassRecord = try #require(try Directory.schoolClass(otherClass, in: tx))
+            return try ClassToday.of(record, on: today, .moscow, in: tx).pupils.flatMap(\.day.lessons).map(\.isMissed)
+        }
+        #expect(missed == [nil])
+    }
+
+    @Test("MV-13: a leaver's family reads her given name, and her marks open on her last period") func leaver() async throws {
+        struct Papers: Decodable { let name: String }
+        try await open()
+        try await school.database.transaction { [school] tx in
+            let terms: String = "name,starts,ends\n1 четверть,2026-09-01,2026-10-23\n2-я четверть,2026-11-02,2026-12-28\n"
+            _ = try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx)
+        }
+        try await tell(school.masha, since: 2)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client)
+            let papers: Papers = try await json(mother, "/journal/children/\(school.masha.text)/leaving")
+            #expect(papers.name == "Маша")
+        }
+        let today: Day = try day(20)
+        let shown: ChildPeriod = try await school.database.read { [school] in
+            try ChildPeriod(of: school.masha, key: nil, today: today, in: $0)
+        }
+        #expect(shown.period.key == "2026-1")
+    }
+}
