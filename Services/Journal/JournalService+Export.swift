@@ -34,7 +34,7 @@ extension JournalService {
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
             waiting_line timetable_file control_work_request study_application course_sign_up
-            club_answer planned_teacher year_change new_class
+            club_answer planned_teacher year_change new_class interrupted_member suspended_seat
             """,
             .teaching: """
             quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark

@@ -25,15 +25,19 @@ import Web
     static func main() async { await run() }
 
     static func hearings(_ parts: Parts) -> [Hearing] { [
-        DirectoryParts.hearing(queue: "journal.directory", placed: placed), arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
+        DirectoryParts.hearing(
+            queue: "journal.directory", placed: { try placed($0, at: Date(), in: $1, $2) },
+            rightsChanged: { [outbox = parts.outbox] people, tx in try WhenWritersRightsChange.react(to: people, in: tx, outbox) }),
+        arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
         WhenTripPlaceChanges.hearing,
     ] }
 
-    private static func placed(_ placed: DirectoryParts.Placed, in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        try WhenPlacesChange.react(to: placed, in: tx, outbox)
-        try WhenPupilLeaves.react(to: placed.pupils, at: Date(), in: tx, outbox)
+    static func placed(_ placed: DirectoryParts.Placed, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try WhenPlacesChange.react(to: placed, at: now, in: tx, outbox)
+        try SuspendSignUps.react(to: placed.pupils, at: now, in: tx)
+        try WhenPupilLeaves.react(to: placed.pupils, at: now, in: tx, outbox)
         try PublishAverages.recount(placed.pupils, in: tx)
     }
 

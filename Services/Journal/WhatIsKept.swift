@@ -75,6 +75,8 @@ enum WhatIsKept {
         KeptTable(
             "study_group_member", about: ["person_id"], hides: ["taken_with_change", "dropped_by_change"],
             .kept(classJournal)),
+        KeptTable("interrupted_member", about: ["person_id"], hides: ["taken_with_change"], .deleted),
+        KeptTable("suspended_seat", about: ["person_id"], .deleted),
         // The club is asked about again.
         KeptTable("club_answer", about: ["teacher_person_id"], hides: ["change_id", "added_class_ids"], .deleted),
         KeptTable("planned_teacher", about: ["person_id"], hides: ["change_id"], .deleted),

@@ -24,6 +24,8 @@ struct AbsencePage: Page {
         let attaching: Attaching?
         /// Sentences on how the note affected the child's meals; empty for a user who may not see meals.
         let meals: [String]
+        /// Why the note does not hold on some or all of its days.
+        let lapse: String?
     }
 
     /// The form for a certificate, which comes when the illness is over.
@@ -127,7 +129,9 @@ extension AbsencePage {
             let stage = stage(note, visit)
             let when = visit.format.moment(note.confirmedAt ?? note.writtenAt, now: visit.now)
             let who = people[note.confirmedBy ?? note.writtenBy]?.name.initials
-            let state = AbsenceWords.tag(note.state, visit)
+            let lapsesAfter = note.isWithdrawn ? nil : note.lapsesAfter
+            let state: Tag =
+                lapsesAfter != nil && note.heldTerm == nil ? .wait(visit.tr("does not hold")) : AbsenceWords.tag(note.state, visit)
             return Row(
                 when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
@@ -144,7 +148,10 @@ extension AbsencePage {
                 files: (files[note.id] ?? []).map {
                     $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", child.id, note.id), for: visit)
                 }, hasFiles: files[note.id] != nil,
-                attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [])
+                attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [],
+                lapse: lapsesAfter.map {
+                    visit.tr("The note does not hold after %@: from then on its sender does not act for the child.", visit.format.date($0))
+                })
         }
 
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {

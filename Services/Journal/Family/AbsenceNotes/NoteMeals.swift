@@ -37,13 +37,13 @@ package struct NoteMeals: Sendable {
     /// Returns sentences on how a note affected the child's meals.
     /// - Parameter shown: the days to mention; nil for all.
     func sentences(of note: AbsenceNote, within shown: ClosedRange<Day>? = nil, _ visit: Visit) -> [String] {
-        func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.term.takesIn(day) }
+        func isAway(_ day: Day) -> Bool { !note.isWithdrawn && note.term.isWholeDays && note.heldTerm?.takesIn(day) == true }
         func listed(_ days: [Day], where fits: (Day) -> Bool) -> String? {
             let days = days.filter { fits($0) && shown?.contains($0) != false }
             guard let first = days.first, let last = days.last else { return nil }
             return first == last ? visit.format.date(first) : visit.format.days(first, last)
         }
-        let lost = listed(note.mealsCancelledOn) { !isAway($0) && isClosed($0, at: note.writtenAt) }
+        let lost = listed(note.mealsCancelledOn) { !isAway($0) && isClosed($0, at: note.lapsesAfter == nil ? note.writtenAt : visit.now) }
         let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && cutOffs.contains { $0.day == note.term.from }
         return [
             listed(note.mealsCookedOn, where: isAway).map {

@@ -6,7 +6,7 @@ import Postgres
 /// Applies a change of year to Journal's tables, and undoes it.
 ///
 /// The caller holds the locks of ``FollowedChange/rearrange(at:in:_:_:)``. Groups last as classes do, so that old
-/// journals stay readable. Their pupils have already left them with their class (`WhenPlacesChange`).
+/// journals stay readable. Their pupils have already left them with their class (`FollowStays`).
 struct TurnYear {
     let change: FollowedChange
 
@@ -143,10 +143,17 @@ struct TurnYear {
     ) throws -> Set<UUID> {
         let taken = try tx.rows(
             "delete from study_group_member where \(isOfSchool) and taken_with_change = \(change.id) returning group_id", as: UUID.self)
+        // Places in the new classes hold on no day now, and must not come back beside the next proposals.
+        try tx.execute(
+            """
+            delete from interrupted_member where \(isOfSchool) and (taken_with_change = \(change.id)
+                or not has_row and from_on >= \(day) and group_id in (
+                    select id from study_group where school_id = \(change.school) and kind = 'subgroup') and \(!ofSubgroupsOnly))
+            """)
         let pupils = try Directory.pupils(ofSchool: change.school, in: tx).compactMap { pupil in
             pupil.classID.map { (id: pupil.id, home: $0) }
         }
-        // A contract that was terminated gives no place.
+        // A contract that was terminated gives no place, and neither does a released seat in a course.
         let returned = try tx.rows(
             """
             update study_group_member m set until_on = null
@@ -159,6 +166,9 @@ struct TurnYear {
                     where (again.group_id, again.person_id) = (m.group_id, m.person_id) and again.until_on is null)
                 and not exists (
                     select from study_contract c where (c.group_id, c.person_id) = (m.group_id, m.person_id) and c.closed_on is not null)
+                and not exists (
+                    select from course_sign_up s join course_period p on p.id = s.period_id
+                    where s.person_id = m.person_id and p.group_id = m.group_id)
             returning m.group_id
             """, as: UUID.self)
         return Set(taken + returned)

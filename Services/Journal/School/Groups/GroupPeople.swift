@@ -79,6 +79,7 @@ package enum GroupPeople {
 
     /// Takes a pupil out of a group from a day on, and deletes memberships that would have begun on that day or later.
     package static func leave(_ person: UUID, _ group: UUID, from day: Day, in transaction: borrowing Transaction) throws -> Bool {
+        try endInterrupted(of: "person_id = \(person) and group_id = \(group)", from: day, in: transaction)
         let unbegun = try transaction.execute(
             "delete from study_group_member where group_id = \(group) and person_id = \(person) and from_on >= \(day)")
         let left = try transaction.execute(
@@ -87,6 +88,18 @@ package enum GroupPeople {
             where group_id = \(group) and person_id = \(person) and (until_on is null or until_on >= \(day))
             """)
         return unbegun + left > 0
+    }
+
+    /// Ends the own dates of the interrupted memberships that meet a condition, so that no cancelled order brings later days back.
+    static func endInterrupted(of chosen: SQL, from day: Day, in transaction: borrowing Transaction) throws {
+        try transaction.pipeline([
+            "delete from interrupted_member where \(chosen) and from_on >= \(day)",
+            """
+            update interrupted_member set until_on = \(day - 1), has_row = has_row and coalesce(row_from_on < \(day), true),
+                row_until_on = least(row_until_on, \(day - 1))
+            where \(chosen) and (until_on is null or until_on >= \(day))
+            """,
+        ])
     }
 
     /// Appoints a teacher for a subject in a group from a day on.

@@ -46,6 +46,7 @@ package enum StudyGroups {
         let closed = try transaction.execute(
             "update study_group set ended = true where id = \(group) and kind <> 'wholeClass' and not ended")
         guard closed > 0 else { return }
+        try GroupPeople.endInterrupted(of: "group_id = \(group)", from: day, in: transaction)
         for learner in try GroupPeople.learners(of: [group], in: transaction) where learner.until.map({ $0 >= day }) ?? true {
             _ = try GroupPeople.leave(learner.personID, group, from: day, in: transaction)
         }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
@@ -135,6 +136,45 @@ import Web
             try await expect(egor.get("/journal/courses").body.contains("место перешло следующему"))
             try await expectEqual(egor.post("\(choosing)/answer", ["answer": "yes"]).status, .conflict)
         }
+    }
+
+    @Test("a leaver's seat is kept for seven days, also while the course opens, and a later cancellation names the course")
+    func leaver() async throws {
+        try await school.story { [self] client in
+            let (address, choosing) = try await offer(try await school.reader(school.director, client), "Шахматы")
+            let wish = ["period": try await periods(address)[0].text]
+            for pupil in [school.masha, school.egor] { _ = try await school.reader(pupil, client, isPupil: true).post(choosing, wish) }
+        }
+        try await school.order([(-20, nil)], after: 3)
+        for days in [8.0, 9] { try await settle(after: days * 24) }
+        try await expectEqual(states(), ["admitted", "waiting"])
+        let group = try #require(try await school.database.rows("select group_id from course_period", as: UUID.self).first)
+        try await expectEqual(school.publishedDays(in: group), [])
+        try await school.order([], after: 9)
+        try await settle(after: 11 * 24)
+        try await expectEqual(school.publishedDays(in: group), ["8…35"])
+
+        try await school.order([(12, nil)], after: 12)
+        try await settle(after: 19 * 24 - 1)
+        try await expectEqual(states(), ["admitted", "waiting"])
+        try await settle(after: 19 * 24)
+        try await expectEqual(states(), ["declined", "offered"])
+        try await school.order([], after: 20)
+        try await expectEqual(school.publishedDays(in: group), ["8…11"])
+        try await expectEqual(school.outgoing(SeatsLost.self).map(\.titles), [["Шахматы"]])
+    }
+
+    @Test("a seat that is offered to a leaver does not expire while his sign-up is kept")
+    func offeredToLeaver() async throws {
+        try await school.story { [self] client in
+            let (address, choosing) = try await offer(try await school.reader(school.director, client), "Шахматы")
+            let wish = ["period": try await periods(address)[0].text]
+            for pupil in [school.egor, school.masha] { _ = try await school.reader(pupil, client, isPupil: true).post(choosing, wish) }
+            _ = try await school.reader(school.egor, client, isPupil: true).post("\(choosing)/withdrawal")
+        }
+        try await school.order([(0, nil)])
+        try await settle(after: 72)
+        try await expectEqual(states(), ["declined", "offered"])
     }
 
     @Test("CO-4: what a pupil has at that hour, a lesson or another course, is said in plain words, and nothing typed is lost")

@@ -59,7 +59,8 @@ import Testing
     }
 
     private func named(_ name: String, _ number: String) async throws -> UUID? {
-        try await school.database.read { try ChildCertificate.named(name, number: number, in: $0)?.childID }
+        let today = SchoolZone.moscow.day(of: School.noon)
+        return try await school.database.read { try ChildCertificate.named(name, number: number, on: today, in: $0)?.childID }
     }
 
     @Test("CE-2, SE-01: what a family had activated stays active until Ledger says so itself, and Ledger's number replaces it")

@@ -306,22 +306,98 @@ import Web
         try await expectEqual(contract(next).failure, .unanswered)
     }
 
-    @Test("a pupil who leaves his school stops paying with the month")
-    func leaver() async throws {
+    /// Masha studies from 1 October, and has the only place.
+    private func enrolled() async throws -> UUID {
         try await ledger.open()
         try await palace.activate()
-        try await palace.on("2026-11-20") { [self] mother, head in
-            let id = try await confirmed(mother, head)
-            try await ledger.reserveAll()
-            let gone = PupilChanged(
-                personID: school.masha, version: 2, schoolID: school.school, classID: nil, accountNumber: "0270000001",
-                pupilCode: "I44F2EUE1", rosterNumber: "P1", ended: true)
-            try await school.database.transaction { [school] tx in
-                try Directory.apply([Told(gone)], in: tx)
-                try WhenPupilLeaves.react(to: [school.masha], at: School.noon, in: tx, school.outbox)
-            }
-            try await expectEqual(ledger.request(id).endsOn?.iso, "2026-11-30")
+        try await palace.on("2026-10-01") { [self] mother, head in _ = try await confirmed(mother, head) }
+        try await ledger.reserveAll()
+        return try #require(try await school.database.rows("select id from study_contract", as: UUID.self).first)
+    }
+
+    private func taken(after days: Int = 0) async throws -> Int? {
+        try await school.database.read { [palace] in try ProgrammeGroup.one(palace.group, on: School.today + days, in: $0)?.taken }
+    }
+
+    @Test(
+        "a pupil who leaves his school stops paying with his last month, and his seat is free after seven days",
+        arguments: [(0, "2026-11-30"), (-19, "2026-10-31"), (-25, "2026-10-31")])
+    func leaver(day: Int, lastDay: String) async throws {
+        let id = try await enrolled()
+        try await school.order([(day, nil)])
+        try await ledger.round(at: School.noon + 6.9 * 86_400)
+        try await expectEqual(ledger.request(id).endsOn, nil)
+        try await expectEqual(taken(), 1)
+        try await ledger.round(at: School.noon + 12 * 86_400)
+        try await expectEqual(ledger.request(id).endsOn?.iso, lastDay)
+        try await expectEqual(taken(), 0)
+        try await expectEqual(school.publishedDays(in: palace.group), ["-50…\(day - 1)"])
+    }
+
+    @Test("a leaving that is cancelled within seven days changes no contract; a later cancellation names the programme")
+    func cancelledLeaving() async throws {
+        let id = try await enrolled()
+        let before = try await contract(id)
+        try await school.order([(-3, nil)])
+        try await palace.on("2026-11-21") { [self] mother, _ in
+            try await expect(mother.get(card(id)).body.contains("Если приказ не отменят"))
         }
+        await #expect(throws: EnrolChild.Refused.full) {
+            try await school.database.transaction { [palace, school] tx in
+                try EnrolChild(
+                    contract: .v7(), group: try AppliedGroup.one(palace.group, in: tx), child: school.egor, certificate: "",
+                    fullName: "Егор", term: StudyTerm(starts: School.today, ends: School.today + 30), by: palace.head
+                ).run(at: School.noon, in: tx)
+            }
+        }
+        try await school.order([], after: 6)
+        try await ledger.round(at: School.noon + 8 * 86_400)
+        try await expectEqual(contract(id), before)
+        try await expectEqual(ledger.published(FundingRequested.self, about: id).count, 1)
+        try await expectEqual(school.publishedDays(in: palace.group), ["-50…41"])
+
+        try await school.order([(0, nil)])
+        try await ledger.round(at: School.noon + 8 * 86_400)
+        try await school.order([], after: 9)
+        try await expectEqual(school.outgoing(SeatsLost.self).map(\.titles), [["Робототехника"]])
+        try await expectEqual(school.publishedDays(in: palace.group), ["-50…-1", "9…10"], "the rest of the month is paid for")
+    }
+
+    @Test("an application does not hold while its child is away or its parent has no rights, and the other parent can apply")
+    func lapsedApplication() async throws {
+        try await ledger.open()
+        try await palace.activate()
+        let father = UUID.v7()
+        try await school.setRights(of: father, lastDay: nil, version: 1)
+        try await school.serve { [self] client in
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let head = try await school.reader(palace.head, client)
+            _ = try await school.reader(father, client, kids: [school.masha]).post(palace.applying, palace.form())
+            let id = try await filed()
+            let page = "/journal/children/\(school.masha.text)/applications/\(id.text)"
+            let confirmation = "\(palace.desk)/\(id.text)/confirmation"
+            try await school.order([(0, nil)])
+            try await expectEqual(head.post(confirmation).location, "\(palace.desk)?done=lapsed")
+            try await school.order([])
+            try await expect(head.get(palace.desk).body.contains(confirmation))
+
+            try await school.setRights(of: father, lastDay: -1, version: 2)
+            try await expect(!head.get(palace.desk).body.contains(confirmation))
+            try await expectEqual(head.post(confirmation).location, "\(palace.desk)?done=lapsed")
+            try await expect(mother.get(page).body.contains("больше не представляет ребёнка"))
+            _ = try await mother.post(palace.applying, palace.form())
+            try await expect(filed() != id)
+        }
+        try await school.database.transaction { [school] tx in
+            try CertificateProtection(presence: .name, codeWordHash: nil, born: School.today - 4_000)
+                .save(school.masha, by: father, at: School.noon, in: tx)
+            let days = [School.today - 1, School.today]
+            let allowed = try days.map { try CertificateProtection.of(school.masha, on: $0, in: tx)?.presence }
+            #expect(allowed == [.name, .forbidden])
+        }
+        try await school.order([(0, nil)])
+        try await ledger.round(at: School.noon + 8 * 86_400)
+        try await expectEqual(school.database.rows("select distinct state from study_application", as: String.self), ["withdrawn"])
     }
 
     @Test("SE-02: the budget pays as many free programmes at a time as the terms say, and no money moves")

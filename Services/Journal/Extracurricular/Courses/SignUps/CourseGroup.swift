@@ -35,7 +35,8 @@ struct CourseGroup {
             _ = try GroupPeople.join(person, id, from: today, in: transaction)
             _ = try GroupPeople.leave(person, id, from: period.until + 1, in: transaction)
         }
-        try GroupStates.changed([id], in: transaction)
+        // A course may open while a seat is kept for a pupil who has left.
+        try GroupStates.changed(try FollowStays.run(for: people, at: Date(), in: transaction).union([id]), in: transaction)
     }
 
     /// Replaces the group's teacher from today on.

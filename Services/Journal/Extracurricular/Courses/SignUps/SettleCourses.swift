@@ -11,9 +11,9 @@ import Service
 struct SettleCourses {
     let school: UUID
 
-    /// The SQL condition that an admitted pupil is no longer in the group: he left the school or was removed.
+    /// The SQL condition that an admitted pupil is no longer in the group, and that his seat is not kept for him.
     private static let isOut: SQL = """
-        (s.state = 'admitted' and not exists (
+        (s.state = 'admitted' and not \(SuspendedSeat.isKept("p.id", for: "s.person_id")) and not exists (
             select from study_group_member m where m.group_id = p.group_id and m.person_id = s.person_id
                 and (m.until_on is null or m.until_on >= p.until_on)))
         """
@@ -29,6 +29,7 @@ struct SettleCourses {
                 or exists (
                     select from course_sign_up s
                     where s.period_id = p.id and (s.state = 'offered' and s.offered_until <= \(now) or \(isOut)))))
+            union select school_id from suspended_seat where school_id is not null and \(SuspendedSeat.isDue(at: now))
             """, as: UUID.self)
     }
 
@@ -37,7 +38,8 @@ struct SettleCourses {
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         try CourseOffer.lock(school, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        var count = try passTime(to: now, on: today, in: transaction)
+        try prolongOffersToLeavers(in: transaction)
+        var count = try releaseSeats(at: now, in: transaction) + passTime(to: now, on: today, in: transaction)
         while let (offer, period) = try next(at: now, in: transaction) {
             try decide(offer, period, at: now, on: today, in: transaction)
             count += 1
@@ -45,6 +47,44 @@ struct SettleCourses {
         try SignUpStates.tell(groupsOf: school, in: transaction, outbox: outbox)
         if count > 0 { try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox) }
         return count
+    }
+
+    /// A pupil who has left cannot sign in, so a seat that is offered to him waits for as long as his sign-up is kept.
+    private func prolongOffersToLeavers(in transaction: borrowing Transaction) throws {
+        try transaction.execute(
+            """
+            update course_sign_up s set offered_until = k.kept_until, version = version + 1 from suspended_seat k
+            where k.school_id = \(school) and not k.is_released and (s.person_id, s.period_id) = (k.person_id, k.place_id)
+                and s.state = 'offered' and s.offered_until < k.kept_until
+            """)
+    }
+
+    /// Gives the seats that were kept for leavers long enough to those who wait, and returns how many there were.
+    private func releaseSeats(at now: Date, in transaction: borrowing Transaction) throws -> Int {
+        let seats = try SuspendedSeat.locked("school_id = \(school) and \(SuspendedSeat.isDue(at: now))", in: transaction)
+        for seat in seats {
+            let offer = try CourseOffer.found("id = (select offer_id from course_period where id = \(seat.placeID))", in: transaction).first
+            var isLost = false
+            if let offer, let period = offer.periods.first(where: { $0.id == seat.placeID }) {
+                var list = try SignUpList.of(offer, period, in: transaction)
+                isLost = list.state(of: seat.personID)?.isOpen == true
+                list.leave(seat.personID, at: now)
+                try list.save(at: now, in: transaction)
+                try CourseGroup(offer: offer, period: period).leave(seat.personID, on: seat.leftOn, in: transaction)
+            }
+            try seat.release(isLost: isLost, in: transaction)
+        }
+        return seats.count
+    }
+
+    /// Returns the pupils who have left the school and for whom no seat in the period is kept.
+    private func leavers(among people: [UUID], of period: UUID, in transaction: borrowing Transaction) throws -> [UUID] {
+        func isGone(_ pupil: ChildRecord) -> Bool { pupil.hasLeft || pupil.schoolID != school }
+        let away = try Directory.children(people, in: transaction).filter(isGone).map(\.id)
+        guard !away.isEmpty else { return [] }
+        let kept = try SuspendedSeat.locked("person_id = any(\(away)) and place_id = \(period) and not is_released", in: transaction)
+        // An order may have been cancelled since the pupils were read.
+        return try Directory.children(away, in: transaction).filter(isGone).map(\.id).filter { !kept.map(\.personID).contains($0) }
     }
 
     private func passTime(to now: Date, on today: Day, in transaction: borrowing Transaction) throws -> Int {
@@ -61,8 +101,8 @@ struct SettleCourses {
             for period in offer.periods where today <= period.until {
                 var list = try SignUpList.of(offer, period, in: transaction)
                 let before = list.all
-                let pupils = try Directory.children(before.filter(\.state.isOpen).map(\.personID), in: transaction)
-                let gone = pupils.filter { $0.hasLeft || $0.schoolID != school }.map(\.id) + (out[period.id] ?? []).map(\.person)
+                let left = try leavers(among: before.filter(\.state.isOpen).map(\.personID), of: period.id, in: transaction)
+                let gone = left + (out[period.id] ?? []).map(\.person)
                 let isClosed = try period.groupID.map { try Directory.group($0, in: transaction) == nil } ?? false
                 if isClosed {
                     // Whoever waited for a place waits for nothing now.

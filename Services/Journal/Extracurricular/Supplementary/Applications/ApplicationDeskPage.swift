@@ -97,7 +97,7 @@ extension ApplicationDeskPage {
 
     private static func read(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> Reading {
         guard let record = try Directory.school(school, in: tx) else { throw Problem.notFound }
-        let all = try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx)
+        let all = try StudyApplication.waiting(at: school, on: visit.today, in: tx)
         let asked = visit.query(page)
         let number = min(asked ?? 1, max(1, (all.count + pageSize - 1) / pageSize))
         let shown = visit.wantsJSON && asked == nil ? all : Array(all.dropFirst((number - 1) * pageSize).prefix(pageSize))

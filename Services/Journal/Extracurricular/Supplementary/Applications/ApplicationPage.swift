@@ -16,6 +16,8 @@ struct ApplicationPage: Page {
     let state: Tag
     /// Why the organisation has refused.
     let reason: String?
+    /// Why a filed application does not hold.
+    let lapse: String?
     let organisation: String
     let programme: String
     let group: String
@@ -65,7 +67,8 @@ extension ApplicationPage {
         name = record.name?.given ?? record.pupilCode
         accent = record.accent.rawValue
         done = ContractWords.done(visit)
-        state = ContractWords.tag(application.state, visit)
+        state = ContractWords.tag(of: application, on: visit.today, visit)
+        lapse = application.lapse(on: visit.today).map { ContractWords.why($0, visit) }
         reason = application.reason
         organisation = group.organisation
         programme = group.programme
@@ -73,7 +76,7 @@ extension ApplicationPage {
         days = ContractWords.days(group.starts, group.ends, visit)
         certificate = [read.certificate.number, application.fullName].compactMap(\.self).joined(separator: ", ")
         filed = visit.format.date(group.today(at: application.filedAt))
-        let deadline = application.state == .filed ? application.deadline(group) : nil
+        let deadline = application.state == .filed && lapse == nil ? application.deadline(group) : nil
         lines =
             [
                 deadline.map { DataLine(visit.tr("The organisation should answer by"), visit.format.date($0)) },

@@ -52,6 +52,7 @@ struct ApplyForms {
             if !contracts.isEmpty {
                 throw FieldErrors(Self.inputs.group, visit.tr("The child has a contract with this group already."))
             }
+            try StudyApplication.makeWay(for: child.id, in: group.id, by: visit.viewer.personID, at: visit.now, on: today, in: tx)
             // Sent twice it is one application; so is a second wish while the first one waits.
             let once = reader.form["once"].flatMap { $0.isEmpty ? nil : $0 }
             let id = once.map { UUID.derived(from: child.id, "application \(group.id.text) \($0)") } ?? .v7(at: visit.now)

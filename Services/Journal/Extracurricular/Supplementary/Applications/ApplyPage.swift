@@ -75,7 +75,7 @@ extension ApplyPage {
             let copy = try CertificateCopy.of(child.id, in: tx)
             return Reading(
                 groups: groups, taken: try AppliedGroup.taken(in: groups.map(\.id), on: groups[0].today(at: visit.now), in: tx),
-                children: children, child: child, certificate: try CertificateProtection.of(child.id, in: tx), copy: copy,
+                children: children, child: child, certificate: try CertificateProtection.of(child.id, on: visit.today, in: tx), copy: copy,
                 data: try SentData.of(guardian: visit.viewer.personID, child: child.id, in: tx),
                 isAtLimit: try Self.isAtLimit(child.id, copy, groups, visit, in: tx),
                 born: try CertificateProtection.birthday(of: child.id, in: tx),

@@ -63,6 +63,7 @@ struct DecideApplications {
     ) throws -> ContractWords.Outcome {
         let certificate = try CertificateCopy.of(application.childID, in: tx)
         let today = group.today(at: visit.now)
+        guard application.lapse(on: today) == nil else { return .lapsed }
         guard certificate.isActive(on: today) else { return .inactive }
         guard let term = StudyTerm.first(groupStarts: group.starts, groupEnds: group.ends, on: today) else { return .ended }
         let enrolment = EnrolChild(
@@ -112,7 +113,7 @@ struct DecideApplications {
             let moment = visit.format.moment(wait, now: visit.now)
             throw FieldErrors(inputs.certificate, visit.tr("Too many tries. The next one is possible %@.", moment))
         }
-        guard let certificate = try await allowed(number, name, word: word, at: school) else {
+        guard let certificate = try await allowed(number, name, word: word, at: school, on: visit.today) else {
             throw FieldErrors(
                 inputs.certificate,
                 visit.tr("The child cannot be enrolled with this. Check number, name and code word, or let the family apply itself."))
@@ -125,6 +126,8 @@ struct DecideApplications {
             if let refusal = group.refusal(born: certificate.born, on: today) {
                 throw FieldErrors(inputs.group, ApplyForms.errors(refusal, group, visit).messages.values.joined(separator: " "))
             }
+            try StudyApplication.makeWay(
+                for: certificate.childID, in: group.id, by: visit.viewer.personID, at: visit.now, on: today, in: tx)
             // A wish of the family that waits already is what is confirmed here.
             let waiting = try StudyApplication.found(
                 "group_id = \(group.id) and person_id = \(certificate.childID) and state = 'filed'", locked: true, in: tx
@@ -149,9 +152,11 @@ struct DecideApplications {
     }
 
     /// The certificate, if its family lets this organisation enrol the child by this name and code word.
-    private func allowed(_ number: String, _ name: String, word: String, at organisation: UUID) async throws -> ChildCertificate? {
+    private func allowed(
+        _ number: String, _ name: String, word: String, at organisation: UUID, on today: Day
+    ) async throws -> ChildCertificate? {
         let (certificate, hasApplied) = try await database.read { tx -> (ChildCertificate?, Bool) in
-            guard let found = try ChildCertificate.named(name, number: number, in: tx) else { return (nil, false) }
+            guard let found = try ChildCertificate.named(name, number: number, on: today, in: tx) else { return (nil, false) }
             let earlier = try tx.first(
                 """
                 select exists (select from study_application

@@ -24,7 +24,7 @@ struct EndingContracts: Encodable, Sendable, Equatable {
                 and c.ends_on between \(visit.today - StudyTerm.daysAfter) and \(visit.today + StudyTerm.daysBefore)
             """, in: transaction)
         return near.filter { contract in
-            guard !contract.isProlonged, let group = known[contract.groupID] else { return false }
+            guard !contract.isProlonged, !contract.isSuspended, let group = known[contract.groupID] else { return false }
             return contract.term.prolonged(groupEnds: group.ends, on: group.today(at: visit.now)) != nil
         }.map(\.term.ends)
     }

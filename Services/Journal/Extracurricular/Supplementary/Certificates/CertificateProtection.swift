@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -25,12 +26,16 @@ struct CertificateProtection: Sendable, Equatable {
     var born: Day?
 
     /// Returns the child's protection settings; nil until the family has chosen them.
-    static func of(_ child: UUID, in transaction: borrowing Transaction) throws -> CertificateProtection? {
-        try transaction.record("select presence, code_word_hash, full_name, born_on from child_certificate where person_id = \(child)") {
-            row in
-            try CertificateProtection(
-                presence: PresenceCheck(rawValue: row["presence"]) ?? .safeDefault, codeWordHash: row["code_word_hash"],
-                fullName: row["full_name"], born: row["born_on"])
+    /// A permission holds only while the guardian who gave it has his rights; after that enrolment is forbidden.
+    static func of(_ child: UUID, on today: Day, in transaction: borrowing Transaction) throws -> CertificateProtection? {
+        let holds: SQL = Directory.giverHasRights("c.set_by", about: "c.person_id", on: "\(today)")
+        return try transaction.record(
+            "select presence, code_word_hash, full_name, born_on, \(holds) as holds from child_certificate c where person_id = \(child)"
+        ) { row in
+            let holds: Bool = try row["holds"]
+            return try CertificateProtection(
+                presence: holds ? PresenceCheck(rawValue: row["presence"]) ?? .safeDefault : .safeDefault,
+                codeWordHash: holds ? row["code_word_hash", as: String?.self] : nil, fullName: row["full_name"], born: row["born_on"])
         }
     }
 

@@ -116,7 +116,7 @@ extension ChildCertificatePage {
             let found = try StudyContract.found("c.person_id = \(id) and extract(year from c.ends_on) >= \(visit.today.year)", in: tx)
             let groups = try AppliedGroup.all(found.map(\.groupID), in: tx)
             contracts = found.compactMap { one in groups[one.groupID].map { FamilyContract(one, in: $0, at: visit.now) } }
-            protection = try CertificateProtection.of(id, in: tx)
+            protection = try CertificateProtection.of(id, on: visit.today, in: tx)
             born = try mayDecide ? protection?.born ?? CertificateProtection.birthday(of: id, in: tx) : nil
             near = try ConvenientAddress.of(visit.viewer.personID, in: tx)
         }

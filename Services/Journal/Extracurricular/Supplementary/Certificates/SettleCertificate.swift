@@ -47,7 +47,7 @@ struct SettleCertificate {
         let child = try visit.uuid("child")
         let reader = try await visit.formReader()
         let (known, birthday) = try await database.read { tx in
-            (try CertificateProtection.of(child, in: tx), try CertificateProtection.birthday(of: child, in: tx))
+            (try CertificateProtection.of(child, on: visit.today, in: tx), try CertificateProtection.birthday(of: child, in: tx))
         }
         var errors = FieldErrors()
         let choice = Self.choice(reader, known, noting: &errors)
@@ -64,7 +64,7 @@ struct SettleCertificate {
     func requestAndProtect(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
         let reader = try await visit.formReader()
-        let known = try await database.read { try CertificateProtection.of(child, in: $0) }
+        let known = try await database.read { try CertificateProtection.of(child, on: visit.today, in: $0) }
         var errors = FieldErrors()
         let choice = Self.choice(reader, known, noting: &errors)
         let given = try GivenChild(reader, besides: errors)

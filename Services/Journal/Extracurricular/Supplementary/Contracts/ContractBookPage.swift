@@ -117,7 +117,7 @@ extension ContractBookPage {
         let wrongOne: UUID? = if errors == nil { nil } else { try? visit.uuid("contract") }
         let chosen = visit.query(Self.query.group).flatMap { groups[$0]?.id }
         func mayProlong(_ contract: StudyContract) -> Bool {
-            guard !contract.isProlonged, let group = groups[contract.groupID] else { return false }
+            guard !contract.isProlonged, !contract.isSuspended, let group = groups[contract.groupID] else { return false }
             return contract.term.prolonged(groupEnds: group.ends, on: group.today(at: visit.now)) != nil
         }
         func row(_ contract: StudyContract, _ group: AppliedGroup) -> Row {

@@ -147,6 +147,7 @@ extension ContractPage {
     private static func next(_ own: FamilyContract, _ visit: Visit) -> String? {
         let contract = own.contract
         let term = own.contract.term
+        if let suspension = ContractWords.suspension(of: contract, visit) { return suspension }
         switch own.state {
         case .waitsForLedger: return visit.tr("The place is held. The child is enrolled as soon as the certificate's money is reserved.")
         case .waitsForParent: return own.question(visit)

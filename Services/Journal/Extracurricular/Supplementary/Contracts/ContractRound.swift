@@ -5,7 +5,7 @@ import Messaging
 import Postgres
 import Service
 
-/// The scheduled job that closes contracts whose parents did not consent in time, and resends requests to Ledger.
+/// The scheduled job that closes contracts of leavers and of parents who did not consent in time, and resends requests to Ledger.
 package struct ContractRound: ScheduledJob {
     package static let name = "contracts"
     package let context: JobContext
@@ -23,7 +23,11 @@ package struct ContractRound: ScheduledJob {
             ).map { (contract: $0, today: try Directory.zone(of: $0.organisationID, in: tx).day(of: now)) }
         }
         let unanswered = due.filter { $0.contract.term.isUnanswered(on: $0.today) }
+        let leavers = try await database.read { try WhenPupilLeaves.due(at: now, in: $0) }
         return try await Round.run(in: database) { round in
+            try await round.each("pupil", of: leavers) { pupil in
+                try await database.transaction { [outbox] in try WhenPupilLeaves.release(pupil, at: now, in: $0, outbox) }
+            }
             try await round.each("contract", of: unanswered, id: \.contract.id) { contract, today in
                 try await database.transaction { [outbox] tx in
                     let closed = try CloseContract(contract.id, because: .unanswered).run(on: today, at: now, in: tx)

@@ -29,9 +29,28 @@ enum ContractWords {
         }
     }
 
+    /// Returns why a contract is suspended; nil when it is not.
+    static func suspension(of contract: StudyContract, _ visit: Visit) -> String? {
+        guard contract.isSuspended else { return nil }
+        return visit.tr("The child has left his school. Unless that order is cancelled within seven days, the contract ends.")
+    }
+
+    /// Returns why a filed application does not hold, in words for the family.
+    static func why(_ lapse: StudyApplication.Lapse, _ visit: Visit) -> String {
+        switch lapse {
+        case .pupilLeft: visit.tr("The child has left his school. Unless that order is cancelled within seven days, it is withdrawn.")
+        case .rightsEnded: visit.tr("The adult who filed it no longer acts for the child. You can apply yourself.")
+        }
+    }
+
+    static func tag(of application: StudyApplication, on today: Day, _ visit: Visit) -> Tag {
+        application.lapse(on: today) == nil ? tag(application.state, visit) : .wait(visit.tr("does not hold"))
+    }
+
     /// Returns the note that an organisation sees beside a contract's state: a deadline, a last day, or why it ended.
     static func forOrganisation(_ contract: StudyContract, on today: Day, _ visit: Visit) -> String? {
         let term = contract.term
+        if let suspension = suspension(of: contract, visit) { return suspension }
         if let failure = contract.failure ?? (term.isUnanswered(on: today) ? .unanswered : nil) { return why(failure, visit) }
         let state = term.state(on: today)
         if state == .waitsForParent, let until = term.consentUntil {
@@ -64,7 +83,7 @@ enum ContractWords {
     enum Outcome: String, CaseIterable {
         case applied, withdrawn, refused, terminated, over, rated
         case confirmed, rejected, decided, inactive, full, learns, ended, closed
-        case held, agreed, changed, ending, programmes, share
+        case held, agreed, changed, ending, programmes, share, lapsed
     }
 
     static let outcome = Input.choice("done", of: Outcome.allCases)
@@ -96,6 +115,7 @@ enum ContractWords {
         case .changed: visit.tr("The contract has changed meanwhile. Read it once more.")
         case .ending: visit.tr("The contract is terminated. Study goes on until the end of this month, which is paid in full.")
         case .programmes: visit.tr("The child has as many programmes at the budget's expense as the certificate allows.")
+        case .lapsed: visit.tr("This application does not hold at present.")
         case .share: visit.tr("The share is recorded. Its money goes back to the certificate and to the parents.")
         }
     }

@@ -102,7 +102,7 @@ extension ContractsPage {
                     detail: [
                         group.organisation, group.title, visit.tr("filed %@", visit.format.date(group.today(at: application.filedAt))),
                     ]
-                    .joined(separator: " · "), state: ContractWords.tag(application.state, visit)),
+                    .joined(separator: " · "), state: ContractWords.tag(of: application, on: visit.today, visit)),
                 application.state == .filed ? .waiting : .archive)
         }
         for contract in read.contracts {
@@ -113,7 +113,8 @@ extension ContractsPage {
                 Row(
                     title: group.programme, address: own.address, child: child,
                     detail: [group.organisation, group.title, days].joined(separator: " · "), state: ContractWords.tag(own.state, visit),
-                    note: own.question(visit) ?? own.parts(visit) ?? contract.failure.map { ContractWords.why($0, visit) }),
+                    note: ContractWords.suspension(of: contract, visit) ?? own.question(visit) ?? own.parts(visit)
+                        ?? contract.failure.map { ContractWords.why($0, visit) }),
                 Tab(own.state))
         }
         let asked = visit.query(Self.tab)

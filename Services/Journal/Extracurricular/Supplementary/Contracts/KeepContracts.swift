@@ -38,7 +38,7 @@ struct ProlongContracts {
                 "select follows, count(*) from study_contract where follows = any(\(contracts.map(\.id))) group by follows",
                 as: UUID.self, Int.self), uniquingKeysWith: { $1 })
         var outcome = Outcome()
-        for contract in contracts where !contract.isProlonged && (only == nil || only == contract.id) {
+        for contract in contracts where !contract.isProlonged && !contract.isSuspended && (only == nil || only == contract.id) {
             guard let group = groups[contract.groupID],
                 let term = contract.term.prolonged(groupEnds: group.ends, on: group.today(at: now))
             else { continue }

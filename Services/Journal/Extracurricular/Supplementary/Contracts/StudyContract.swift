@@ -31,6 +31,8 @@ package struct StudyContract: Sendable, Equatable {
     let funding: ContractFunding?
     /// Why the system closed the contract; nil if it is open or a person closed it.
     let failure: ContractFailure?
+    /// Whether the child has left his school, and the contract waits for a cancellation of that order.
+    let isSuspended: Bool
 
     /// The SQL for the last valid day of the contract aliased as `c`; null for one that was ended at once.
     static let holdsUntil: SQL = "(case when c.closed_on is null then c.ends_on else c.last_on end)"
@@ -49,7 +51,8 @@ package struct StudyContract: Sendable, Equatable {
             select c.id, c.group_id, c.organisation_id, c.person_id, c.certificate, c.full_name, c.application_id, c.starts_on, c.ends_on,
                 c.objection_until, c.closed_on, c.closed_as, c.made_at, coalesce(c.closed_by_family, false) as closed_by_family, c.reason,
                 exists (select from study_contract later where later.follows = c.id and later.failure is null) as is_prolonged,
-                c.payment, c.whole_price, c.last_on, c.waits_for, c.consent_until, c.failure, \(ContractFunding.columns)
+                c.payment, c.whole_price, c.last_on, c.waits_for, c.consent_until, c.failure, \(ContractFunding.columns),
+                c.closed_on is null and \(SuspendedSeat.isKept("c.group_id", for: "c.person_id")) as is_suspended
             from study_contract c left join contract_funding f on f.contract_id = c.id
             where \(condition) order by c.starts_on desc, \(SQL.nameOrder(text: "c.full_name")), c.id
             """, as: StudyContract.self)
@@ -99,6 +102,7 @@ extension StudyContract: Record {
             certificate: row["certificate"], fullName: row["full_name"], applicationID: row["application_id"], term: term,
             madeAt: row["made_at"], isClosedByFamily: row["closed_by_family"], reason: row["reason"], isProlonged: row["is_prolonged"],
             payment: Programme.Payment(rawValue: row["payment"]) ?? .paid, wholePrice: row["whole_price"],
-            funding: ContractFunding(joinedIn: row), failure: row["failure", as: String?.self].flatMap(ContractFailure.init))
+            funding: ContractFunding(joinedIn: row), failure: row["failure", as: String?.self].flatMap(ContractFailure.init),
+            isSuspended: row["is_suspended"])
     }
 }

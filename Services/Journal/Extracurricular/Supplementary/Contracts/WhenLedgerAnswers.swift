@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import JournalCore
 import Kernel
 import Messaging
 import Postgres
@@ -41,6 +42,7 @@ package enum WhenLedgerAnswers {
                 where id = \(contract.id)
                 """)
             try EnrolChild.seat(contract.childID, in: group, from: contract.term.starts, in: tx)
+            if contract.isSuspended { try GroupStates.changed(try FollowStays.run(for: [contract.childID], at: now, in: tx), in: tx) }
         case .needsConsent where isLatest && wait == .ledger:
             let until = min(today.adding(workingDays: StudyTerm.workingDaysToConsent), contract.term.ends)
             try tx.execute("update study_contract set waits_for = 'parent', consent_until = \(until) where id = \(contract.id)")

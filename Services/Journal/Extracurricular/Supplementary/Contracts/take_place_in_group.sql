@@ -1,6 +1,6 @@
--- revision 1
+-- revision 2
 -- Decides whether a group has a place for a new contract, for all who enrol at the same moment. A place is taken by whoever is in the
--- learning group, and by a contract that waits for Ledger or for the parent.
+-- learning group, by a leaver whose seat is still kept, and by a contract that waits for Ledger or for the parent.
 create or replace function take_place_in_group() returns trigger language plpgsql set search_path from current as $$
 declare
     most integer;
@@ -19,6 +19,8 @@ begin
     -- A group is never fuller than on a day on which somebody begins.
     with place as (
         select person_id, from_on, until_on from study_group_member where group_id = new.group_id
+        union all
+        select person_id, from_on, until_on from interrupted_member where group_id = new.group_id
         union all
         select person_id, starts_on, ends_on from study_contract
         where group_id = new.group_id and waits_for is not null and closed_on is null

@@ -51,7 +51,7 @@ extension OwnProgrammesPage {
                 organisation: try Organisation.of(school, in: tx), name: try Organisation.names(of: [school], in: tx)[school] ?? "",
                 programmes: programmes,
                 groups: try ProgrammeGroup.of(programmes.map(\.id), on: visit.today, in: tx),
-                waiting: try StudyApplication.found("organisation_id = \(school) and state = 'filed'", in: tx).count)
+                waiting: try StudyApplication.waiting(at: school, on: visit.today, in: tx).count)
         }
         let organisation = read.organisation
         let programmes = read.programmes

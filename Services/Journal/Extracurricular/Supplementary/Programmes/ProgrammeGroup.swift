@@ -53,11 +53,13 @@ package struct ProgrammeGroup: Sendable, Equatable, Identifiable {
     func isOffered(on day: Day) -> Bool { isOpen && ends >= day && !times.isEmpty }
 
     /// Returns the SQL that counts the taken places of the group aliased as `g`.
-    /// It counts members on `day` or the group's later first day, and places held by pending contracts.
+    /// It counts members on `day` or the group's later first day, and places held by pending contracts or kept for leavers.
     static func taken(on day: Day) -> SQL {
         """
         (select count(distinct m.person_id) from (
             select person_id, until_on from study_group_member where group_id = g.id
+            union all
+            select person_id, until_on from interrupted_member where group_id = g.id
             union all
             select person_id, ends_on from study_contract where group_id = g.id and waits_for is not null and closed_on is null
         ) m where m.until_on is null or m.until_on >= greatest(g.starts_on, \(day)::date))

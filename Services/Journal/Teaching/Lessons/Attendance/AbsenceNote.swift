@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -29,23 +30,49 @@ package struct AbsenceNote: Sendable, Equatable {
     var mealsCookedOn: [Day] = []
     /// The title of the trip that this note stands for in a lesson; such a note is never stored.
     package var trip: String?
+    /// The last day on which the note holds, where its writer's rights end before its own last day.
+    var lapsesAfter: Day?
+    /// The last day for which a teacher has recorded the same absence himself.
+    var recordedUntil: Day?
 
     /// The maximum length of ``words``, in characters.
     static let longest = 500
 
     package var state: AbsenceNoteState { isWithdrawn ? .withdrawn : confirmedBy == nil ? .sent : .confirmed }
 
+    /// The days and lessons for which the note holds; nil when its writer's rights ended before its first day.
+    var heldTerm: AbsenceTerm? {
+        guard let lapsesAfter, lapsesAfter < term.until else { return term }
+        return lapsesAfter < term.from ? nil : AbsenceTerm(from: term.from, until: lapsesAfter)
+    }
+
+    /// The note with only the days that hold, which must not be saved; nil when none is left.
+    var held: AbsenceNote? {
+        heldTerm.map { term in
+            var note = self
+            note.term = term
+            return note
+        }
+    }
+
+    /// Returns what ``lapsesAfter`` is under these rights. What a teacher has written or recorded never lapses.
+    func lapse(by rights: GiverRights) -> Day? {
+        guard confirmedBy != writtenBy, let last = rights.lastDay(of: writtenBy, about: personID) else { return nil }
+        let day: Day = max(last, recordedUntil ?? last)
+        return day < term.until ? day : nil
+    }
+
     /// The reason that the note gives a missed lesson in the register.
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
-    /// The event that publishes the note, without the parent's words.
+    /// The event that publishes the note, with the days that hold and without the parent's words.
     package func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
-            noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from, until: term.until,
-            firstLesson: term.firstLesson, lastLesson: term.lastLesson,
+            noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from,
+            until: (heldTerm ?? term).until, firstLesson: term.firstLesson, lastLesson: term.lastLesson,
             awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: classID, on: term.from)?.starts },
             awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: classID, on: term.until)?.ends },
-            reason: reason, state: state, at: writtenAt, ended: isWithdrawn)
+            reason: reason, state: state, at: writtenAt, ended: isWithdrawn || heldTerm == nil)
     }
 }
 
@@ -60,12 +87,13 @@ extension AbsenceNote: Record {
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
-            mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [])
+            mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], lapsesAfter: row["lapses_after"],
+            recordedUntil: row["recorded_until"])
     }
 
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-            confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on
+            confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, lapses_after, recorded_until
         from absence_note
         """
 
@@ -79,14 +107,16 @@ extension AbsenceNote: Record {
         try rows("person_id = \(child) and until_on >= \(day) order by from_on desc, written_at desc", in: transaction)
     }
 
-    /// The pupils' notes that touch these days and are not withdrawn, the confirmed ones first.
+    /// The pupils' notes that hold on some of these days, each with only the days that hold, the confirmed ones first.
     static func standing(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
         guard !people.isEmpty else { return [] }
         return try rows(
             """
             person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) and not ended
+                and (lapses_after is null or lapses_after >= \(from))
             order by confirmed_by is null, written_at, id
-            """, in: transaction)
+            """, in: transaction
+        ).compactMap(\.held)
     }
 }
 
@@ -104,21 +134,24 @@ extension AbsenceNote {
     }
 
     /// Saves the note and publishes its event.
-    fileprivate func save(_ timetable: SchoolTimetable, in transaction: borrowing Transaction, outbox: Outbox) throws {
+    func save(_ timetable: SchoolTimetable, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        var saved = self
+        saved.lapsesAfter = lapse(by: try Directory.rights(ofGivers: [writtenBy], in: transaction))
         try transaction.execute(
             """
             insert into absence_note
                 (id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-                confirmed_by, confirmed_at, ended, version, sent_at)
+                confirmed_by, confirmed_at, ended, version, sent_at, lapses_after, recorded_until)
             values (\(id), \(schoolID), \(classID), \(personID), \(term.from), \(term.until), \(term.firstLesson), \(term.lastLesson),
                 \(reason.rawValue), \(words), \(writtenBy), \(writtenAt), \(confirmedBy), \(confirmedAt), \(isWithdrawn), \(version),
-                \(sentAt))
+                \(sentAt), \(saved.lapsesAfter), \(recordedUntil))
             on conflict (id) do update set from_on = excluded.from_on, until_on = excluded.until_on, first_lesson = excluded.first_lesson,
                 last_lesson = excluded.last_lesson, reason = excluded.reason, words = excluded.words, written_by = excluded.written_by,
                 written_at = excluded.written_at, confirmed_by = excluded.confirmed_by, confirmed_at = excluded.confirmed_at,
-                ended = excluded.ended, version = excluded.version
+                ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
+                recorded_until = excluded.recorded_until
             """)
-        try outbox.publish(told(timetable), in: transaction)
+        try outbox.publish(saved.told(timetable), in: transaction)
     }
 }
 
@@ -161,13 +194,16 @@ package struct SendAbsenceNote {
         if let same = try AbsenceNote.saying(text.term, of: child, in: transaction) {
             if isConfirmed, let held = try AbsenceNote.locked(same.id, of: child, in: transaction) {
                 try held.confirm(by: by, timetable, at: now, in: transaction, outbox: outbox)
+                try transaction.execute(
+                    "update absence_note set recorded_until = greatest(recorded_until, \(text.term.until)) where id = \(held.id)")
             }
             return false
         }
         try AbsenceNote(
             id: id, schoolID: timetable.school, classID: schoolClass, personID: child, term: text.term, reason: text.reason,
             words: text.words,
-            writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil, sentAt: now
+            writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil, sentAt: now,
+            recordedUntil: isConfirmed ? text.term.until : nil
         ).save(timetable, in: transaction, outbox: outbox)
         return true
     }
@@ -179,7 +215,8 @@ extension AbsenceNote {
     func change(
         to text: AbsenceText, by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
-        guard text != AbsenceText(term: term, reason: reason, words: words) else { return }
+        // Another parent who saves a lapsed note makes it his own.
+        guard text != AbsenceText(term: term, reason: reason, words: words) || lapsesAfter != nil && by != writtenBy else { return }
         var changed = self
         (changed.term, changed.reason, changed.words) = (text.term, text.reason, text.words)
         (changed.writtenBy, changed.writtenAt) = (by, now)
@@ -201,11 +238,11 @@ extension AbsenceNote {
     /// Confirms the note as the class teacher (JR-18), and gives its reason to the absences already recorded.
     package func confirm(by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws
     {
-        guard !isWithdrawn, confirmedBy == nil else { return }
+        guard !isWithdrawn, confirmedBy == nil, let held else { return }
         var changed = self
         (changed.confirmedBy, changed.confirmedAt) = (by, now)
         changed.version += 1
         try changed.save(timetable, in: transaction, outbox: outbox)
-        try GiveReason(of: self).run(in: transaction, outbox: outbox)
+        try GiveReason(of: held).run(in: transaction, outbox: outbox)
     }
 }
