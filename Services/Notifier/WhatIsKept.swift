@@ -15,6 +15,7 @@ enum WhatIsKept {
         KeptTable("staff_notice", about: ["child_id"], isForGuardians: true, owner: "child_id", .deleted),
         KeptTable("staff_errand", about: ["child_id", "person_id"], isForGuardians: true, owner: "person_id", .deleted),
         KeptTable("announcement", about: [], merely: ["written_by"], .kept("What a school has announced is the school's.")),
+        KeptTable("question", about: [], merely: ["led_by"], .kept("Who leads a school's trip or evening is the school's record.")),
         KeptTable("news_story", about: [], merely: ["written_by"], .kept("What an organisation has told everybody is its own.")),
         KeptTable("school_event", about: [], merely: ["written_by"], .kept("What an organisation holds is its own.")),
         KeptTable("trip_answer", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
@@ -26,8 +27,10 @@ enum WhatIsKept {
         KeptTable("question_answered", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("evening_offer", about: ["teacher_person_id"], .deleted),
         KeptTable(
-            "evening_meeting", about: ["child_id"], merely: ["teacher_person_id"], isForGuardians: true, .deleted),
-        KeptTable("evening_wait", about: ["child_id"], merely: ["teacher_person_id"], isForGuardians: true, .deleted),
+            "evening_meeting", about: ["child_id"], merely: ["teacher_person_id", "booked_by"], isForGuardians: true, .deleted),
+        KeptTable(
+            "evening_released_meeting", about: ["child_id"], merely: ["teacher_person_id", "booked_by"], isForGuardians: true, .deleted),
+        KeptTable("evening_wait", about: ["child_id"], merely: ["teacher_person_id", "asked_by"], isForGuardians: true, .deleted),
         // What he wrote goes from everybody's box, what he got from his.
         KeptTable("message", about: ["written_by"], hides: ["words"], shown: KeptRows.messages, .deleted),
         KeptTable("message_copy", about: ["person_id"], owner: "person_id", .deleted),

@@ -52,7 +52,7 @@ struct Outing: Sendable, Codable, Equatable {
             'since', extract(epoch from min(m.starts_at)), 'until', extract(epoch from max(m.ends_at)))
         from evening_meeting m join evening e on e.id = m.evening_id join announcement a on a.id = e.id
         where m.child_id = any(\(children)) and m.held_until is null and a.withdrawn_at is null
-            and e.day between \(days.lowerBound) and \(days.upperBound)
+            and e.day between \(days.lowerBound) and \(days.upperBound) and \(Invitation.suspension) is null
         group by m.child_id, e.day, a.id
         """
     }

@@ -27,6 +27,13 @@ struct Announcement: Sendable, Equatable {
     var question: Question?
     /// The reader's children for whom it waits for an answer, where it was read with his `AskedFamily`.
     var silent: [UUID] = []
+    /// The day of a trip or a parents' evening.
+    var day: Day?
+    /// The pupils whom an order takes out of its audiences before `day`. Only `one` and `published` read them.
+    var absentees: Set<UUID> = []
+
+    /// Who leads a trip or a parents' evening; the author of anything else.
+    var leaderID: UUID { question?.ledBy ?? writtenBy }
 
     /// When it was published, or last changed or cancelled.
     var toldAt: Date { question?.changedAt ?? publishedAt }
@@ -45,21 +52,23 @@ extension Announcement: Record {
             publishedAt: row["published_at"], lastDay: row["last_on"], isWithdrawn: row["is_withdrawn"], readAt: row["read_at"],
             confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) },
             kind: AnnouncementKind(rawValue: row["kind"]) ?? .plain,
-            question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"])
+            question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"],
+            day: row["day"], absentees: Set(row["absentees", as: [UUID].self]))
     }
 }
 
 extension Announcement {
     private static func found(
-        _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, in tx: borrowing Transaction
+        _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, withAbsentees: Bool = false, in tx: borrowing Transaction
     ) throws -> [Announcement] {
-        try tx.records(
+        let absentees: SQL = withAbsentees ? Invitation.absentees(on: "event.day") : "'{}'::uuid[]"
+        return try tx.records(
             """
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
                 a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to, a.kind,
-                \(Question.columns), \(family.silent) as silent
+                \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
-            left join question q on q.announcement_id = a.id
+            left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
             where \(condition) order by a.published_at desc, a.id limit 200
             """, as: Announcement.self)
     }
@@ -71,7 +80,7 @@ extension Announcement {
 
     /// One announcement, without a check that the reader may see it.
     static func one(_ id: UUID, by reader: UUID, in tx: borrowing Transaction) throws -> Announcement? {
-        try found("a.id = \(id)", by: reader, in: tx).first
+        try found("a.id = \(id)", by: reader, withAbsentees: true, in: tx).first
     }
 
     /// Returns the announcements addressed to a user, including expired ones, newest first.
@@ -111,14 +120,15 @@ extension Announcement {
         try tx.first(
             """
             select count(*) from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
-            left join question q on q.announcement_id = a.id
+            left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
             where \(isOpen(for: audiences, reader, family, on: today))
             """, as: Int.self) ?? 0
     }
 
-    /// Returns the announcements written by `author`, and all those of the given schools.
+    /// Returns the announcements that `author` has written or is named to lead, and all those of the given schools.
     static func written(by author: UUID, orIn schools: [UUID], in tx: borrowing Transaction) throws -> [Announcement] {
-        try found("a.written_by = \(author) or a.school_id = any(\(schools))", by: author, in: tx)
+        let isLed: SQL = "a.id = any(array(select announcement_id from question where led_by = \(author)))"
+        return try found("a.written_by = \(author) or a.school_id = any(\(schools)) or \(isLed)", by: author, in: tx)
     }
 
     /// Returns the current announcements that these schools published or changed within an interval, and the
@@ -135,7 +145,7 @@ extension Announcement {
             a.school_id = any(\(schools)) and a.published_at <= \(until) and a.last_on >= \(today)
                 and a.withdrawn_at is null
                 and (\(isWanted) or q.changed_at > \(since) or q.closes_at > \(until) and not q.is_cancelled)
-            """, by: UUID(), in: tx)
+            """, by: UUID(), withAbsentees: true, in: tx)
     }
 }
 
@@ -181,9 +191,12 @@ extension Announcement {
     }
 
     /// Returns everybody in the announcement's audiences today, except its author.
-    func people(on today: Day, in tx: borrowing Transaction) throws -> [UUID] {
+    ///
+    /// - Parameter withAbsentees: whether the pupils who will be elsewhere on its day count, and their families.
+    func people(on today: Day, withAbsentees: Bool = true, in tx: borrowing Transaction) throws -> [UUID] {
         let members = try AudienceMembers(of: audiences, on: today, in: tx)
-        return Set(audiences.flatMap(members.of).map(\.personID)).subtracting([writtenBy]).sorted()
+        let concerned = audiences.flatMap(members.of).filter { withAbsentees || !absentees.contains($0.childID ?? $0.personID) }
+        return Set(concerned.map(\.personID)).subtracting([writtenBy]).sorted()
     }
 
     /// Who has opened it.

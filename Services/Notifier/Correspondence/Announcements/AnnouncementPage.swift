@@ -68,7 +68,7 @@ extension AnnouncementPage {
             let reader = visit.viewer.personID
             guard let found = try Announcement.one(id, by: reader, in: tx) else { throw Problem.notFound }
             let places = try Directory.places(of: visit.viewer, .writeAnnouncements, in: tx)
-            isOwn = places.contains { $0.schoolID == found.schoolID && ($0.classID == nil || found.writtenBy == reader) }
+            isOwn = places.contains { $0.schoolID == found.schoolID && ($0.classID == nil || found.leaderID == reader) }
             isTold =
                 try !found.isWithdrawn && found.writtenBy != reader
                 && !found.audiences.isDisjoint(with: Audience.all(with: visit.viewer, at: visit.now, in: tx))

@@ -48,7 +48,7 @@ struct AskFamilies: Sendable {
         guard !silent.isEmpty else { return .nobodyIsSilent }
         try tx.execute(
             "update question set reminders = reminders + 1, reminded_at = \(now) where announcement_id = \(id)")
-        let parents: [UUID] = try Question.answerers(for: silent, on: letter.today, in: tx)
+        let parents: [UUID] = try Question.answerers(for: silent, on: letter.dayOfRights, in: tx)
         // One that quiet hours still hold would come together with this one.
         try SendCopies.withdraw(
             (0..<question.reminders).map { question.news(ofReminder: $0 + 1) }, from: parents, in: tx)
@@ -119,10 +119,10 @@ struct AskFamilies: Sendable {
         _ letter: Letter, as id: UUID, heading: Letter.Heading?, note: (@Sendable (Words) -> String)?,
         in tx: borrowing Transaction
     ) throws {
-        let people: [UUID] = try letter.announcement.people(on: letter.today, in: tx)
+        let people: [UUID] = try letter.announcement.people(on: letter.today, withAbsentees: false, in: tx)
         let asked: Set<UUID> =
             try letter.question.isOpen(at: letter.now)
-            ? Set(Question.answerers(for: letter.children(in: tx), on: letter.today, in: tx)) : []
+            ? Set(Question.answerers(for: letter.children(in: tx), on: letter.dayOfRights, in: tx)) : []
         // Those who answer come first: where two share an address, the first one's letter serves both.
         for asks in [true, false] {
             let readers: [UUID] = people.filter { asked.contains($0) == asks }
@@ -144,6 +144,8 @@ extension AskFamilies {
         let now: Date
 
         var today: Day { school.zone.day(of: now) }
+        /// The day through which a parent's rights must last for his answer to count.
+        var dayOfRights: Day { max(today, announcement.day ?? today) }
 
         init?(of id: UUID, at now: Date, in tx: borrowing Transaction) throws {
             guard let announcement = try Announcement.one(id, by: UUID(), in: tx), let question = announcement.question,

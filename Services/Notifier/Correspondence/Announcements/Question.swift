@@ -20,6 +20,8 @@ struct Question: Sendable, Equatable {
     let changedAt: Date?
     let reminders: Int
     let remindedAt: Date?
+    /// Whom the school has named to lead it in its author's place.
+    var ledBy: UUID?
 
     /// The shortest time between two reminders.
     static let pause: TimeInterval = 6 * 3600
@@ -45,14 +47,14 @@ extension Question: Record {
     /// The columns of `question q`.
     static let columns: SQL = """
         q.announcement_id as question_id, q.closes_at, q.is_cancelled, q.changes, q.changed_at, q.reminders,
-        q.reminded_at
+        q.reminded_at, q.led_by
         """
 
     init(row: DatabaseRow) throws {
         try self.init(
             id: row["question_id"], closesAt: row["closes_at"], isCancelled: row["is_cancelled"],
             changes: row["changes"], changedAt: row["changed_at"], reminders: row["reminders"],
-            remindedAt: row["reminded_at"])
+            remindedAt: row["reminded_at"], ledBy: row["led_by"])
     }
 
     /// Returns a question, and holds its row until the transaction ends.
@@ -126,16 +128,20 @@ extension Question {
 }
 
 extension Announcement {
+    /// Whether it is addressed to this child's family today, and no order takes him away before its day.
+    func asks(about child: ChildRecord) -> Bool { addresses(child) && !absentees.contains(child.id) }
+
     /// Whether it is addressed to this child's family today.
-    func asks(about child: ChildRecord) -> Bool {
+    func addresses(_ child: ChildRecord) -> Bool {
         !child.hasLeft && !audiences.isDisjoint(with: Audience.of(.guardians, child))
     }
 
-    /// Returns the children whose families it addresses today.
+    /// Returns the children whose families it asks today.
     func children(on today: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let families: Set<Audience> = audiences.filter { $0.people == .guardians }
         let members = try AudienceMembers(of: families, on: today, in: tx)
-        return families.sorted { $0.key < $1.key }.flatMap(members.pupils(of:)).filter { !$0.hasLeft }.withoutRepeats
+        return families.sorted { $0.key < $1.key }.flatMap(members.pupils(of:))
+            .filter { !$0.hasLeft && !absentees.contains($0.id) }.withoutRepeats
     }
 }
 
@@ -150,11 +156,14 @@ extension [Announcement] {
 struct AskedFamily: Sendable {
     let children: [ChildRecord]
     let now: Date
+    var reader: UUID?
 
     /// Of a reader who answers for nobody.
     static let nobody = AskedFamily(children: [], now: Date(timeIntervalSince1970: 0))
 
     /// The array of those children whose answer `announcement a`, joined with `question q`, still waits for.
+    ///
+    /// A trip or an evening on `event.day` waits only where the child's stay and the reader's rights last until then.
     var silent: SQL {
         guard !children.isEmpty else { return "'{}'::uuid[]" }
         let pairs: [(child: UUID, key: String)] = children.flatMap { child in
@@ -165,7 +174,9 @@ struct AskedFamily: Sendable {
                 select own.child from unnest(\(pairs.map(\.child))::uuid[], \(pairs.map(\.key))::text[])
                     as own (child, key)
                 where own.key = any(a.audiences) and not exists (
-                    select from question_answered d where d.announcement_id = a.id and d.child_id = own.child))
+                    select from question_answered d where d.announcement_id = a.id and d.child_id = own.child)
+                    and (event.day is null or \(Invitation.includes("own.child", on: "event.day"))
+                        and \(Directory.giverHasRights("\(reader)::uuid", about: "own.child", on: "event.day"))))
             else '{}' end
             """
     }
@@ -174,7 +185,7 @@ struct AskedFamily: Sendable {
 extension AskedFamily {
     init(of reader: Viewer, at now: Date, in tx: borrowing Transaction) throws {
         let children: [ChildRecord] = try Directory.children(of: reader, .answerQuestions, at: now, in: tx)
-        self.init(children: children.filter { !$0.hasLeft }, now: now)
+        self.init(children: children.filter { !$0.hasLeft }, now: now, reader: reader.personID)
     }
 }
 

@@ -7,7 +7,9 @@ import Postgres
 /// The announcements to include in some recipients' digests: those that they have not read in the portal.
 struct LetterAnnouncements: Sendable {
     private let all: [Announcement]
+    /// The audiences that each recipient belongs to as a member of staff; an empty set for other recipients.
     private let audiences: [UUID: Set<Audience>]
+    private let families: [UUID: [ChildRecord]]
     private let read: Set<Reading>
     private let confirmed: Set<Reading>
     /// Who has yet to answer which question, for at least one child.
@@ -28,12 +30,12 @@ struct LetterAnnouncements: Sendable {
         let schools = Set(children.map(\.child.schoolID) + staff.values.joined().map(\.schoolID))
         all = try Announcement.published(in: Array(schools), after: since, orAsking: isWeekly, upTo: until, on: day, in: tx).reversed()
         silent = try Self.silent(about: all.filter { $0.question?.isOpen(at: until) == true }, children, in: tx)
+        families = Dictionary(grouping: children, by: \.guardian).mapValues { $0.map(\.child) }
         guard !all.isEmpty else {
             (audiences, read, confirmed) = ([:], [], [])
             return
         }
-        var audiences: [UUID: Set<Audience>] = [:]
-        for (guardian, child) in children { audiences[guardian, default: []].formUnion(Audience.of(.guardians, child)) }
+        var audiences: [UUID: Set<Audience>] = families.mapValues { _ in [] }
         for (person, roles) in staff { audiences[person, default: []].formUnion(try Audience.ofStaff(person, roles, at: until, in: tx)) }
         self.audiences = audiences
         // Nor does the evening letter repeat what has gone out by itself.
@@ -59,8 +61,8 @@ struct LetterAnnouncements: Sendable {
         about questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)],
         in tx: borrowing Transaction
     ) throws -> Set<Reading> {
-        let asked: [(question: UUID, guardian: UUID, child: ChildRecord)] = questions.flatMap { one in
-            children.filter { one.asks(about: $0.child) }.map { (one.id, $0.guardian, $0.child) }
+        let asked: [(question: UUID, guardian: UUID, child: ChildRecord, day: Day?)] = questions.flatMap { one in
+            children.filter { one.asks(about: $0.child) }.map { (one.id, $0.guardian, $0.child, one.day) }
         }
         guard !asked.isEmpty else { return [] }
         let rows: [(UUID, UUID)] = try tx.rows(
@@ -69,11 +71,12 @@ struct LetterAnnouncements: Sendable {
                 select * from \(Directory.representatives) r where r.guardian_id = any(\(asked.map(\.guardian))))
             select question_id, guardian_id
             from unnest(\(asked.map(\.question))::uuid[], \(asked.map(\.guardian))::uuid[],
-                \(asked.map(\.child.id))::uuid[]) as asked (question_id, guardian_id, child_id)
+                \(asked.map(\.child.id))::uuid[], \(asked.map(\.day))::date[]) as asked (question_id, guardian_id, child_id, day)
             join legal using (guardian_id, child_id)
             where not exists (
                 select from question_answered d
                 where d.announcement_id = asked.question_id and d.child_id = asked.child_id)
+                and \(Directory.giverHasRights("asked.guardian_id", about: "asked.child_id", on: "asked.day"))
             """, as: UUID.self, UUID.self)
         return Set(rows.map { question, guardian in Reading(announcement: question, person: guardian) })
     }
@@ -92,7 +95,8 @@ struct LetterAnnouncements: Sendable {
     private func all(for person: UUID, but done: Set<Reading>) -> [Announcement] {
         guard let own = audiences[person] else { return [] }
         return all.filter { one in
-            one.writtenBy != person && !one.audiences.isDisjoint(with: own) && !done.contains(Reading(announcement: one.id, person: person))
+            let isConcerned: Bool = !one.audiences.isDisjoint(with: own) || families[person, default: []].contains(where: one.asks(about:))
+            return one.writtenBy != person && isConcerned && !done.contains(Reading(announcement: one.id, person: person))
         }
     }
 }

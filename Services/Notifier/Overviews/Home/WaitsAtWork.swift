@@ -38,6 +38,17 @@ enum WaitsAtWork {
         guard !roles.isEmpty else { return [] }
         return try ErrandLine.all(for: visit, catalogue, in: tx) + notes(visit, in: tx) + transfers(visit, catalogue, in: tx)
             + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx) + comingClasses(visit, roles, in: tx)
+            + leaders(visit, roles, in: tx)
+    }
+
+    /// Returns a line for each coming trip and parents' evening of a head's schools whose leader has left.
+    private static func leaders(_ visit: Visit, _ roles: [RoleHeld], in tx: borrowing Transaction) throws -> [WaitsForReader] {
+        let schools: [UUID] = roles.filter { Audience.People.administration.roles.contains($0.role) }.map(\.schoolID)
+        return try Leadership.vacancies(at: schools.withoutRepeats, on: visit.today, in: tx).map {
+            WaitsForReader(
+                text: visit.tr("«%@» on %@ needs a leader", $0.title, visit.format.date($0.day)), action: visit.tr("Name a leader"),
+                address: $0.address)
+        }
     }
 
     /// Returns a line for each class that the user will lead after a scheduled change of year, with its meal request.

@@ -184,7 +184,7 @@ import Testing
         }
     }
 
-    @Test("PO-5, PO-6: two families take the last slot at once; the other waits, and gets it when the pupil leaves")
+    @Test("PO-5, PO-6: two families take the last slot at once; the other waits, and gets it a week after the pupil leaves")
     func lastSlot() async throws {
         let school = TalkingSchool(seed: 6402)
         try await school.story { browsers in
@@ -226,6 +226,7 @@ import Testing
                 accountNumber: "4079000000", pupilCode: "I99")
             try await school.database.transaction { _ = try Directory.apply([Told(left)], in: $0) }
             let round = SettleEvenings(try await school.parts())
+            try await expectEqual(round.round(at: Date() - SuspendMeetings.grace), 1)
             try await expectEqual(round.round(at: Date()), 2)
             try await expectEqual(round.round(at: Date()), 0)
             try await expectEqual(values("time", "booked", both[loser], page), ["18:00"])

@@ -125,7 +125,8 @@ import Web
         try await school.database.transaction { [school] tx in
             for (id, title) in [(trip, "В мире звёзд"), (evening, "Вечер встреч")] {
                 try Announcement(
-                    id: id, schoolID: school.school, writtenBy: .v7(), title: title, text: "", audiences: [],
+                    id: id, schoolID: school.school, writtenBy: .v7(), title: title, text: "",
+                    audiences: id == evening ? [Audience(.guardians, school.schoolClass)] : [],
                     asksConfirmation: false, publishedAt: school.at(9), lastDay: monday + 1, isWithdrawn: false,
                     readAt: nil, confirmedAt: nil
                 ).publish(in: tx)

@@ -34,22 +34,27 @@ struct BookMeetings: Sendable {
             for case (let option, let slot?) in zip(wanted, round) {
                 let meeting = EveningMeeting(
                     id: .v7(at: visit.now), eveningID: option.evening.id, pair: option.pair, slot: slot,
-                    heldUntil: visit.now + EveningMeeting.hold)
+                    heldUntil: visit.now + EveningMeeting.hold, bookedBy: visit.viewer.personID)
                 if try meeting.take(in: tx) { held += 1 }
             }
             return held < wanted.count ? .partly : nil
         }
     }
 
+    /// Books the round that was shown, or takes over a meeting whose booking parent has lost his rights.
     func confirm(_ visit: Visit) async throws -> Answer {
         let sent: [UUID] = try await visit.formReader().read(MeetingInputs.held)
         let shown: Set<UUID> = Set(sent)
         return try await change(visit) { family, tx in
-            let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) }
+            let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) && $0.suspension != .teacher }
             guard !shown.isEmpty, meetings.count == shown.count else {
                 throw Self.refusal(visit.tr("These times are no longer held. Ask for a new proposal."))
             }
-            try tx.execute("update evening_meeting set held_until = null where id = any(\(shown.sorted()))")
+            try tx.execute(
+                """
+                update evening_meeting set held_until = null, booked_by = \(visit.viewer.personID), is_suspension_told = false
+                where id = any(\(shown.sorted()))
+                """)
             for meeting in meetings {
                 try EveningWait(eveningID: meeting.eveningID, pair: meeting.pair).end(in: tx)
                 try Question.noteAnswered(meeting.eveningID, for: [meeting.pair.child], on: visit.today, in: tx)
@@ -62,7 +67,7 @@ struct BookMeetings: Sendable {
     func move(_ visit: Visit) async throws -> Answer {
         let (pair, time) = try await visit.formReader().read(MeetingInputs.pair, MeetingInputs.time)
         return try await change(visit) { family, tx in
-            guard let old = family.meeting(pair), let evening = family.evening(old.eveningID) else {
+            guard let old = family.meeting(pair), old.suspension != .teacher, let evening = family.evening(old.eveningID) else {
                 throw Self.refusal(visit.tr("This meeting is no longer booked."))
             }
             guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking is over.")) }
@@ -70,8 +75,9 @@ struct BookMeetings: Sendable {
             let free: [Range<Date>] = family.slots(for: pair, at: evening, after: visit.now)
             try EveningMeeting.free([old], in: tx)
             guard let slot = free.first(where: { $0.lowerBound == start }),
-                try EveningMeeting(id: old.id, eveningID: evening.id, pair: pair, slot: slot, heldUntil: old.heldUntil)
-                    .take(in: tx)
+                try EveningMeeting(
+                    id: old.id, eveningID: evening.id, pair: pair, slot: slot, heldUntil: old.heldUntil, bookedBy: visit.viewer.personID
+                ).take(in: tx)
             else { throw Self.refusal(visit.tr("This time is taken, or clashes with another meeting of yours.")) }
             return .saved
         }
@@ -97,7 +103,7 @@ struct BookMeetings: Sendable {
         return try await change(visit) { family, tx in
             let option: FamilyEvening.Option = try Self.openOption(pair, of: family, visit)
             if family.meeting(pair) == nil {
-                try EveningWait(eveningID: option.evening.id, pair: pair).begin(at: visit.now, in: tx)
+                try EveningWait(eveningID: option.evening.id, pair: pair, askedBy: visit.viewer.personID).begin(at: visit.now, in: tx)
                 try Question.noteAnswered(option.evening.id, for: [pair.child], on: visit.today, in: tx)
             }
             return .saved
@@ -136,11 +142,12 @@ struct BookMeetings: Sendable {
         let id: UUID = try visit.uuid("evening")
         let messages: EveningMessages = messages
         let outcome: MeetingInputs.Outcome? = try await database.transaction { tx in
-            let children: [ChildRecord] = try Directory.children(
+            let all: [ChildRecord] = try Directory.children(
                 of: visit.viewer, .answerQuestions, at: visit.now, in: tx)
-            let schools: [UUID] = Set(children.filter { !$0.hasLeft }.map(\.schoolID)).sorted()
+            let schools: [UUID] = Set(all.filter { !$0.hasLeft }.map(\.schoolID)).sorted()
             try Evening.lock(schools, in: tx)
-            let evenings: [Evening] = try Evening.withSameDay(as: id, at: schools, in: tx)
+            let evenings: [Evening] = try Evening.withSameDay(as: id, at: schools, for: visit.viewer.personID, in: tx)
+            let children: [ChildRecord] = all.filter { !evenings[0].lostChildren.contains($0.id) }
             guard children.contains(where: evenings[0].invites) else { throw Problem.notFound }
             guard !evenings[0].isCancelled else { throw Self.refusal(visit.tr("Booking is over.")) }
             if dropsHeld {

@@ -26,6 +26,14 @@ struct Evening: Sendable {
     var answered: Set<UUID> = []
     /// Whether the reader for whom it was read has yet to open it.
     var isUnread = false
+    /// The pupils whom an order takes out of its classes before its day.
+    var absentees: Set<UUID> = []
+    /// The children to whom that reader's rights end before its day.
+    var lostChildren: Set<UUID> = []
+    /// Whom the school has named to lead it in its author's place.
+    var ledBy: UUID?
+
+    var leaderID: UUID { ledBy ?? writtenBy }
 
     /// The last day on which families book.
     var deadline: Day { zone.day(of: closesAt - 1) }
@@ -41,7 +49,11 @@ struct Evening: Sendable {
 
     func takesBookings(at now: Date) -> Bool { isAhead(at: now) && now < closesAt }
 
-    func invites(_ child: ChildRecord) -> Bool {
+    /// Whether a child is in one of its classes today, and stays there until its day.
+    func invites(_ child: ChildRecord) -> Bool { addresses(child) && !absentees.contains(child.id) }
+
+    /// Whether a child is in one of its classes today.
+    func addresses(_ child: ChildRecord) -> Bool {
         !child.hasLeft && child.schoolID == schoolID && !audiences.isDisjoint(with: Audience.of(.guardians, child))
     }
 
@@ -57,10 +69,10 @@ struct Evening: Sendable {
         try Directory.pupils(ofSchool: schoolID, in: tx).filter(invites)
     }
 
-    /// Whether somebody announced it and still may announce, or may announce to its whole school.
+    /// Whether somebody leads it and still may announce, or may announce to its whole school.
     func isOrganised(by viewer: Viewer, in tx: borrowing Transaction) throws -> Bool {
         try Directory.places(of: viewer, .writeAnnouncements, in: tx).contains {
-            $0.schoolID == schoolID && ($0.classID == nil || writtenBy == viewer.personID)
+            $0.schoolID == schoolID && ($0.classID == nil || leaderID == viewer.personID)
         }
     }
 
@@ -112,7 +124,9 @@ extension Evening {
         var evenings: [Evening] = try tx.records(
             """
             select e.id, e.school_id, a.written_by, a.title, a.body, a.audiences, e.day, e.starts_at, e.ends_at,
-                e.slot_minutes, e.walk_minutes, e.meetings_per_family, q.closes_at,
+                e.slot_minutes, e.walk_minutes, e.meetings_per_family, q.closes_at, q.led_by,
+                \(Invitation.absentees(on: "e.day")) as absentees,
+                \(Invitation.lostChildren(of: "\(reader)::uuid", by: "e.day")) as lost_children,
                 a.withdrawn_at is not null or q.is_cancelled as is_cancelled,
                 array(select d.child_id from question_answered d where d.announcement_id = e.id) as answered,
                 not exists (
@@ -130,7 +144,8 @@ extension Evening {
                 slotMinutes: row["slot_minutes"], walkMinutes: row["walk_minutes"],
                 meetingsPerFamily: row["meetings_per_family"], closesAt: row["closes_at"],
                 isCancelled: row["is_cancelled"], answered: Set(row["answered", as: [UUID].self]),
-                isUnread: row["is_unread"])
+                isUnread: row["is_unread"], absentees: Set(row["absentees", as: [UUID].self]),
+                lostChildren: Set(row["lost_children", as: [UUID].self]), ledBy: row["led_by"])
         }
         for index in evenings.indices {
             evenings[index].zone = try Directory.zone(of: evenings[index].schoolID, in: tx)
@@ -144,7 +159,8 @@ extension Evening {
             id: id, schoolID: schoolID, writtenBy: writtenBy, title: title, text: text, audiences: audiences,
             asksConfirmation: false, publishedAt: now, lastDay: day, isWithdrawn: false, readAt: nil, confirmedAt: nil,
             kind: .evening)
-        try asking.ask(announcement, until: closesAt, at: now, in: tx)
+        // Who is asked depends on the evening's day, so that is stored first.
+        try announcement.publish(in: tx)
         try tx.execute(
             """
             insert into evening
@@ -152,6 +168,7 @@ extension Evening {
             values (\(id), \(schoolID), \(day), \(hours.lowerBound), \(hours.upperBound), \(slotMinutes),
                 \(walkMinutes), \(meetingsPerFamily))
             """)
+        try asking.ask(announcement, until: closesAt, at: now, in: tx)
     }
 
     /// Makes all changes of these schools' bookings wait for each other; siblings' times and limits rest on this.

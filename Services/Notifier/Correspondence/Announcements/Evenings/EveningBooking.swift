@@ -25,6 +25,8 @@ struct EveningBooking: Encodable, Sendable {
         /// The slots that it can move to; nil if there are none.
         let otherTimes: Field?
         let isAhead: Bool
+        /// Whether it is suspended because its booking parent's rights end, so that the reader can take it over.
+        let mayKeep: Bool
     }
 
     struct Child: Encodable, Sendable {
@@ -35,6 +37,8 @@ struct EveningBooking: Encodable, Sendable {
     /// The proposed round.
     let held: [Meeting]
     let booked: [Meeting]
+    /// The meetings whose teacher has left or whose booking parent's rights end, while their slots are kept.
+    let suspended: [Meeting]
     /// The teachers who can be ticked.
     let choices: [Child]
     let isChoosing: Bool
@@ -87,7 +91,9 @@ extension EveningBooking {
         }
         self.init(
             held: family.meetings.filter { $0.heldUntil != nil }.compactMap(rows.meeting),
-            booked: family.meetings.filter { $0.heldUntil == nil }.compactMap(rows.meeting),
+            booked: family.meetings.filter { $0.heldUntil == nil && $0.suspension == nil }.compactMap(rows.meeting),
+            suspended: family.meetings.filter { $0.heldUntil == nil && $0.suspension != nil && $0.slot.lowerBound > now }
+                .compactMap(rows.meeting),
             choices: family.children.map { child in
                 Child(
                     name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),
@@ -144,7 +150,8 @@ extension EveningBooking {
                     ? nil
                     : FormRenderer(for: form.visit, typed: nil).field(
                         MeetingInputs.time, among: others.map { (value: $0, title: $0.text) },
-                        id: "time-\(meeting.id.text)"), isAhead: meeting.slot.lowerBound > now)
+                        id: "time-\(meeting.id.text)"), isAhead: meeting.slot.lowerBound > now,
+                mayKeep: meeting.suspension == .parent)
         }
     }
 }

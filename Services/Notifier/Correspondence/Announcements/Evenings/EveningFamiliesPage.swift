@@ -24,7 +24,7 @@ struct EveningFamiliesPage: Page {
     static let reminded: Input<Int?> = Input.whole("reminded", in: 0...100_000).optional
     static let template = "evenings/families"
     let title: String
-    let section = "announcements"
+    var section = "announcements"
     let about: String
     let evening: String
     let when: String
@@ -40,10 +40,20 @@ struct EveningFamiliesPage: Page {
     /// The address that reminds the silent; nil if there are none, booking is over, or that was lately done.
     let reminder: String?
     let cancellation: Confirmation?
+    /// Whom the school has named to lead it in its author's place.
+    let leader: String?
+    /// Only for the school's management, until the evening is over.
+    let leaderForm: LeaderForm?
 }
 
 extension EveningFamiliesPage {
-    init(for visit: Visit, in tx: borrowing Transaction) throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
+        self = try await database.read { try EveningFamiliesPage(form, in: $0) }
+    }
+
+    private init(_ form: FormRenderer, in tx: borrowing Transaction) throws {
+        let visit: Visit = form.visit
         let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
         guard !evening.isCancelled, try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
         let pupils: [ChildRecord] = try evening.pupils(in: tx)
@@ -78,7 +88,9 @@ extension EveningFamiliesPage {
                 silent: names(own.filter { !evening.answered.contains($0.id) }))
         }
         let booked: Int = pupils.count { answered.contains($0.id) }
-        let question: Question? = try Announcement.one(evening.id, by: visit.viewer.personID, in: tx)?.question
+        let told: Announcement? = try Announcement.one(evening.id, by: visit.viewer.personID, in: tx)
+        let leaders: LeaderForm.Choice? = try told.flatMap { try LeaderForm.Choice(for: $0, visit.viewer, in: tx) }
+        let question: Question? = told?.question
         let mayRemind: Bool = question?.mayRemind(at: visit.now) == true
         self.init(
             title: visit.tr("Who has booked"), about: evening.title, evening: evening.address,
@@ -96,6 +108,10 @@ extension EveningFamiliesPage {
                     id: "cancel", button: visit.tr("Cancel the evening"), heading: visit.tr("Cancel all the meetings?"),
                     sentence: visit.tr("Families and teachers are told. This cannot be undone."),
                     action: Routes.address("/notifier/evenings/{evening}/end", evening.id),
-                    decision: visit.tr("Cancel the evening")) : nil)
+                    decision: visit.tr("Cancel the evening")) : nil,
+            leader: try evening.ledBy.flatMap { try Directory.person($0, in: tx) }?.name.full,
+            leaderForm: (evening.isAhead(at: visit.now) ? leaders : nil).map {
+                LeaderForm($0, at: Routes.address("/notifier/evenings/{evening}/leader", evening.id), form)
+            })
     }
 }

@@ -13,6 +13,8 @@ struct EveningListPage: Page {
         let pupil: String?
         /// Whether he is booked then at another evening.
         let isElsewhere: Bool
+        /// Whether the slot is kept for a suspended meeting, to which nobody is expected.
+        let isSuspended: Bool
     }
 
     static let template = "evenings/list"
@@ -46,9 +48,10 @@ extension EveningListPage {
         let evening: Evening = try Evening.one(visit.uuid("evening"), in: tx)
         guard !evening.isCancelled, try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
         let offer: EveningOffer = try EveningOffers(at: [evening.id], in: tx).of(teacher, at: evening.id)
-        let meetings: [EveningMeeting] = try EveningMeeting.standing(
+        let booked: [EveningMeeting] = try EveningMeeting.standing(
             with: [teacher], orAbout: [], onDayOf: evening, at: visit.now, in: tx
         ).filter { $0.heldUntil == nil }
+        let meetings: [EveningMeeting] = booked.filter { $0.suspension == nil }
         let waiting: [UUID] = try EveningWait.all(at: [evening.id], in: tx).filter { $0.pair.teacher == teacher }
             .map(\.pair.child)
         let children: [ChildRecord] = try Directory.children(meetings.map(\.pair.child) + waiting, in: tx)
@@ -76,7 +79,8 @@ extension EveningListPage {
                 Slot(
                     time: evening.time(slot.lowerBound), isOffered: !offer.closedSlots.contains(slot.lowerBound),
                     pupil: pupils(in: slot),
-                    isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) })
+                    isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) },
+                    isSuspended: booked.contains { $0.suspension != nil && $0.slot.overlaps(slot) })
             }, waiting: waiting.map(name).joined(separator: "; "),
             offer: evening.isAhead(at: visit.now)
                 ? Routes.address("/notifier/evenings/{evening}/offer", evening.id) : nil,

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -32,13 +33,25 @@ struct EveningMeeting: Sendable {
     var heldUntil: Date?
     /// The walking time of its evening, as it was read.
     var walkMinutes = 0
+    /// The parent on whose rights it rests.
+    var bookedBy: UUID?
+    /// Why it does not hold, as it was read. A suspended meeting still takes up its slot and counts for its family's limit.
+    var suspension: MeetingSuspension?
+    /// When `SuspendMeetings` found it suspended.
+    var suspendedAt: Date?
+    var isSuspensionTold = false
 
-    /// Returns an evening's confirmed meetings in the order of time.
+    /// Returns an evening's confirmed meetings that hold, in the order of time.
     static func all(of evening: Evening, in tx: borrowing Transaction) throws -> [EveningMeeting] {
+        try booked(at: evening, in: tx).filter { $0.suspension == nil }
+    }
+
+    /// Returns an evening's confirmed meetings in the order of time, suspended ones too.
+    static func booked(at evening: Evening, in tx: borrowing Transaction) throws -> [EveningMeeting] {
         try found("m.evening_id = \(evening.id) and m.held_until is null", in: tx)
     }
 
-    /// Returns what is booked or still held with these teachers or about these children, at any evening of a day.
+    /// Returns what is booked, suspended or still held with these teachers or about these children, at any evening of a day.
     static func standing(
         with teachers: [UUID], orAbout children: [UUID], onDayOf evening: Evening, at now: Date,
         in tx: borrowing Transaction
@@ -56,15 +69,18 @@ struct EveningMeeting: Sendable {
         try tx.records(
             """
             select m.id, m.evening_id, m.child_id, m.teacher_person_id, m.starts_at, m.ends_at, m.held_until,
-                e.walk_minutes
-            from evening_meeting m join evening e on e.id = m.evening_id where \(condition) order by m.starts_at, m.id
+                e.walk_minutes, m.booked_by, \(Invitation.suspension) as suspension, m.suspended_at, m.is_suspension_told
+            from evening_meeting m join evening e on e.id = m.evening_id join announcement a on a.id = e.id
+            where \(condition) order by m.starts_at, m.id
             """
         ) { row in
             try EveningMeeting(
                 id: row["id"], eveningID: row["evening_id"],
                 pair: MeetingPair(child: row["child_id"], teacher: row["teacher_person_id"]),
                 slot: row["starts_at", as: Date.self]..<row["ends_at", as: Date.self], heldUntil: row["held_until"],
-                walkMinutes: row["walk_minutes"])
+                walkMinutes: row["walk_minutes"], bookedBy: row["booked_by"],
+                suspension: row["suspension", as: String?.self].flatMap(MeetingSuspension.init(rawValue:)),
+                suspendedAt: row["suspended_at"], isSuspensionTold: row["is_suspension_told"])
         }
     }
 
@@ -72,9 +88,9 @@ struct EveningMeeting: Sendable {
     func take(in tx: borrowing Transaction) throws -> Bool {
         try tx.execute(
             """
-            insert into evening_meeting (id, evening_id, teacher_person_id, child_id, starts_at, ends_at, held_until)
+            insert into evening_meeting (id, evening_id, teacher_person_id, child_id, starts_at, ends_at, held_until, booked_by)
             values (\(id), \(eveningID), \(pair.teacher), \(pair.child), \(slot.lowerBound), \(slot.upperBound),
-                \(heldUntil))
+                \(heldUntil), \(bookedBy))
             on conflict do nothing
             """) == 1
     }
@@ -108,24 +124,32 @@ struct EveningMeeting: Sendable {
 struct EveningWait: Sendable {
     let eveningID: UUID
     let pair: MeetingPair
+    /// The parent on whose rights it rests.
+    var askedBy: UUID?
 
     /// Returns the waiting lists of some evenings; whoever asked first stands first.
-    static func all(at evenings: [UUID], in tx: borrowing Transaction) throws -> [EveningWait] {
+    ///
+    /// - Parameter withSuspended: whether places count whose pupil is away on the evening's day, or whose parent has no rights then.
+    static func all(at evenings: [UUID], withSuspended: Bool = false, in tx: borrowing Transaction) throws -> [EveningWait] {
         try tx.rows(
             """
-            select evening_id, child_id, teacher_person_id from evening_wait where evening_id = any(\(evenings))
-            order by asked_at, child_id, teacher_person_id
-            """, as: UUID.self, UUID.self, UUID.self
-        ).map { evening, child, teacher in
-            EveningWait(eveningID: evening, pair: MeetingPair(child: child, teacher: teacher))
+            select w.evening_id, w.child_id, w.teacher_person_id, w.asked_by
+            from evening_wait w join evening e on e.id = w.evening_id join announcement a on a.id = e.id
+            where w.evening_id = any(\(evenings)) and (\(withSuspended) or \(Invitation.includes("w.child_id", on: "e.day"))
+                and \(Directory.giverHasRights("w.asked_by", about: "w.child_id", on: "e.day")))
+            order by w.asked_at, w.child_id, w.teacher_person_id
+            """, as: UUID.self, UUID.self, UUID.self, UUID?.self
+        ).map { evening, child, teacher, parent in
+            EveningWait(eveningID: evening, pair: MeetingPair(child: child, teacher: teacher), askedBy: parent)
         }
     }
 
     func begin(at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            insert into evening_wait (evening_id, teacher_person_id, child_id, asked_at)
-            values (\(eveningID), \(pair.teacher), \(pair.child), \(now)) on conflict do nothing
+            insert into evening_wait (evening_id, teacher_person_id, child_id, asked_at, asked_by)
+            values (\(eveningID), \(pair.teacher), \(pair.child), \(now), \(askedBy))
+            on conflict (evening_id, teacher_person_id, child_id) do update set asked_by = excluded.asked_by
             """)
     }
 

@@ -25,12 +25,36 @@ struct EveningMessages: Sendable {
     ) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
-            // The evening's page is closed to a family that is no longer invited.
             let reason: String =
-                details.isInvited
-                ? words.tr("The teacher cannot meet you at this time.") + link(to: evening)
-                : words.tr("The child is now in another class, and these meetings are for the former one.")
+                switch meeting.suspension {
+                // The evening's page may be closed to a family that is no longer invited.
+                case .pupil: words.tr("On that day the child is in another class, and these meetings are for the former one.")
+                case .parent:
+                    words.tr("The parent who booked it has no access to the child on that day. You can keep this time for yourself.")
+                        + link(to: evening)
+                case .teacher, nil: words.tr("The teacher cannot meet you at this time.") + link(to: evening)
+                }
             return (words.tr("Your meeting with the teacher is cancelled"), details.line(words) + "\n" + reason)
+        }
+    }
+
+    /// Tells a family that a meeting of whose suspension it was told takes place after all.
+    func tell(restored meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
+        let details = try Details(of: meeting, at: evening, now: now, in: tx)
+        try send(evening, from: evening.leaderID, to: details.parents, at: now, in: tx) { words in
+            (words.tr("Your meeting with the teacher holds again"), details.line(words) + link(to: evening))
+        }
+    }
+
+    /// Tells one child's family which meetings it has lost to an order that was cancelled too late.
+    func tell(released meetings: [EveningMeeting], at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
+        var all: [Details] = []
+        for meeting in meetings { all.append(try Details(of: meeting, at: evening, now: now, in: tx)) }
+        try send(evening, from: evening.leaderID, to: all.flatMap(\.parents), at: now, in: tx) { words in
+            let reason: String = words.tr("The school has cancelled an order, but these times had already been released.")
+            let advice: String = evening.takesBookings(at: now) ? " " + words.tr("You can book again.") : ""
+            let lines: [String] = all.map { $0.line(words) } + [reason + advice]
+            return (words.tr("Your meetings with teachers were not kept"), lines.joined(separator: "\n") + link(to: evening))
         }
     }
 
@@ -38,7 +62,6 @@ struct EveningMessages: Sendable {
 
     private struct Details {
         let parents: [UUID]
-        let isInvited: Bool
         private let child: String
         private let day: Day
         private let time: String
@@ -46,9 +69,8 @@ struct EveningMessages: Sendable {
 
         init(of meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
             let pair: MeetingPair = meeting.pair
-            parents = try Question.answerers(for: [pair.child], on: evening.zone.day(of: now), in: tx)
+            parents = try Question.answerers(for: [pair.child], on: max(evening.day, evening.zone.day(of: now)), in: tx)
             let pupil: ChildRecord? = try Directory.children([pair.child], in: tx).first
-            isInvited = pupil.map(evening.invites) ?? true
             child = pupil?.name?.given ?? ""
             day = evening.day
             time = evening.time(meeting.slot.lowerBound)

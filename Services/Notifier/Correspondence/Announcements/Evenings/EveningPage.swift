@@ -37,7 +37,8 @@ extension EveningPage {
             of: viewer, [.answerQuestions, .readMessages], at: visit.now, in: tx)
         let evening: Evening = evenings[0]
         let id: UUID = evening.id
-        let books: Bool = allowed[0].contains(where: evening.invites)
+        let own: [ChildRecord] = allowed[0].filter { !evening.lostChildren.contains($0.id) }
+        let books: Bool = own.contains(where: evening.invites)
         let reads: Bool = allowed[1].contains(where: evening.invites)
         let teaches: Bool = try evening.isTaught(by: viewer.personID, in: tx)
         let organises: Bool = try evening.isOrganised(by: viewer, in: tx)
@@ -55,18 +56,25 @@ extension EveningPage {
             case .partly, nil: nil
             }
         let partly: String = visit.tr("Not every teacher has a time that fits. You can join their waiting lists below.")
-        let other: Evening? = evenings.dropFirst().first { allowed[0].contains(where: $0.invites) }
+        let other: Evening? = evenings.dropFirst().first { own.contains(where: $0.invites) }
+        var obstacle: String?
+        if !books, evening.isAhead(at: visit.now), allowed[0].contains(where: evening.addresses) {
+            obstacle =
+                allowed[0].contains(where: evening.invites)
+                ? visit.tr("Your access to the child ends before that day, so you cannot answer.")
+                : visit.tr("By that day the child will have left the class that is invited.")
+        }
         self.init(
             title: evening.title, text: evening.text,
             state: evening.takesBookings(at: visit.now)
                 ? visit.tr("Booking is open through %@.", visit.format.date(evening.deadline))
                 : visit.tr("Booking is over."), isCancelled: evening.isCancelled,
             remaining: evening.isCancelled ? other?.address : nil, done: done,
-            warning: form.errors.messages.values.min() ?? (outcome == .partly ? partly : nil),
+            warning: form.errors.messages.values.min() ?? (outcome == .partly ? partly : obstacle),
             booking: books && !evening.isCancelled
                 ? try EveningBooking(
-                    FamilyEvening(of: allowed[0], at: evenings, now: visit.now, in: tx), at: id, form, in: tx) : nil,
-            onlyReads: reads && !books,
+                    FamilyEvening(of: own, at: evenings, now: visit.now, in: tx), at: id, form, in: tx) : nil,
+            onlyReads: reads && !books && obstacle == nil,
             list: teaches && !evening.isCancelled ? Routes.address("/notifier/evenings/{evening}/list", id) : nil,
             families: organises && !evening.isCancelled
                 ? Routes.address("/notifier/evenings/{evening}/families", id) : nil)

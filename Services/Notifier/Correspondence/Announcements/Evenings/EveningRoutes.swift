@@ -54,8 +54,11 @@ struct EveningRoutes: Sendable {
             "/notifier/evenings/{evening}/families", .writeAnnouncements, about: .anySchool,
             inputs: EveningFamiliesPage.reminded
         ) { visit in
-            try await database.read { try EveningFamiliesPage(for: visit, in: $0) }
+            try await EveningFamiliesPage(for: visit, database)
         }
+        book.form(
+            "/notifier/evenings/{evening}/leader", .writeAnnouncements, about: .anySchool, inputs: Leadership.input,
+            again: { try await EveningFamiliesPage(for: $0, database, errors: $1) }, { try await staff.nameLeader($0) })
         book.post("/notifier/evenings/{evening}/reminder", .writeAnnouncements, about: .anySchool) {
             try await staff.remind($0)
         }

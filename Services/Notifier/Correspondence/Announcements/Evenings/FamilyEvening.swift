@@ -18,7 +18,7 @@ struct FamilyEvening: Sendable {
     let evenings: [Evening]
     let options: [Option]
     let offers: EveningOffers
-    /// What is booked or held about these children.
+    /// What is booked or held about these children, except at an evening that no longer invites the child.
     let meetings: [EveningMeeting]
     let planner: MeetingPlanner
     /// The same with their siblings', to whose meetings one of their parents goes as well.
@@ -37,7 +37,7 @@ struct FamilyEvening: Sendable {
         taken = try EveningMeeting.standing(
             with: teachers.all.sorted(), orAbout: siblings, onDayOf: all[0], at: now, in: tx)
         ofSiblings = taken.filter { siblings.contains($0.pair.child) }
-        meetings = ofSiblings.filter { ids.contains($0.pair.child) }
+        meetings = ofSiblings.filter { ids.contains($0.pair.child) && $0.suspension != .pupil }
         let walk: Int = (evenings.map(\.walkMinutes) + ofSiblings.map(\.walkMinutes)).max() ?? 0
         planner = MeetingPlanner(walk: TimeInterval(walk * 60))
         options = children.flatMap { child -> [Option] in
@@ -74,8 +74,9 @@ struct FamilyEvening: Sendable {
     /// Returns the slots after a moment that the teacher has free and that fit the family's other meetings.
     func slots(for pair: MeetingPair, at evening: Evening, after moment: Date) -> [Range<Date>] {
         let offer: EveningOffer = offers.of(pair.teacher, at: evening.id)
-        let busy: [EveningMeeting] = taken.filter { $0.pair.teacher == pair.teacher && $0.pair != pair }
-        let others: [EveningMeeting] = ofSiblings.filter { $0.pair != pair }
+        let own: UUID? = meeting(pair)?.id
+        let busy: [EveningMeeting] = taken.filter { $0.pair.teacher == pair.teacher && $0.id != own }
+        let others: [EveningMeeting] = ofSiblings.filter { $0.id != own }
         return evening.slots.filter { slot in
             slot.lowerBound > moment && offer.offers(slot) && !busy.contains { $0.slot.overlaps(slot) }
                 && others.allSatisfy {

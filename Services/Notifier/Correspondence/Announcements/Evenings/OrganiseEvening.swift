@@ -151,12 +151,13 @@ struct OrganiseEvening: Sendable {
         let lost: [EveningMeeting] = try EveningMeeting.standing(
             with: [offer.teacher], orAbout: [], onDayOf: evening, at: now, in: tx
         ).filter { $0.eveningID == evening.id && $0.slot.upperBound > now && !offer.offers($0.slot) }
-        try EveningMeeting.cancel(lost, in: tx)
-        for meeting in lost where meeting.heldUntil == nil {
+        try SuspendMeetings.release(lost.filter { $0.suspension != nil }, at: now, in: tx)
+        try EveningMeeting.cancel(lost.filter { $0.suspension == nil }, in: tx)
+        for meeting in lost where meeting.heldUntil == nil && meeting.suspension == nil {
             try messages.tell(lost: meeting, at: evening, from: offer.teacher, now: now, in: tx)
         }
         guard offer.isAway else { return }
-        for wait in try EveningWait.all(at: [evening.id], in: tx) where wait.pair.teacher == offer.teacher {
+        for wait in try EveningWait.all(at: [evening.id], withSuspended: true, in: tx) where wait.pair.teacher == offer.teacher {
             try wait.end(in: tx)
             try EveningMeeting.reopen(evening.id, for: wait.pair.child, in: tx)
         }
@@ -171,6 +172,19 @@ struct OrganiseEvening: Sendable {
             return children
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id, query: ["reminded": count]))
+    }
+
+    func nameLeader(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let reader: FormReader = try await visit.formReader()
+        let copies: SendCopies = messages.copies
+        try await database.transaction { tx in
+            guard try Self.locked(id, in: tx).isAhead(at: visit.now), let told = try Announcement.one(id, by: UUID(), in: tx) else {
+                throw Problem.notFound
+            }
+            _ = try Leadership.name(from: reader, for: told, copies, in: tx)
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id))
     }
 
     func cancel(_ visit: Visit) async throws -> Answer {

@@ -17,7 +17,7 @@ struct SettleEvenings: ScheduledJob {
     let messages: EveningMessages
     var pause: Duration { .seconds(60) }
 
-    /// - Returns: how many slots were freed or given.
+    /// - Returns: how many meetings were changed or given.
     @discardableResult
     func round(at now: Date) async throws -> Int {
         let messages: EveningMessages = messages
@@ -46,32 +46,8 @@ struct SettleEvenings: ScheduledJob {
                 and (m.held_until <= \(now) or a.withdrawn_at is not null or q.is_cancelled)
             """)
         let evenings: [Evening] = try Evening.ahead(at: school, now: now, in: tx)
-        for evening in evenings { count += try freeLeavers(of: evening, messages, at: now, in: tx) }
+        for evening in evenings { count += try SuspendMeetings(evening: evening, messages: messages, now: now).follow(in: tx) }
         return try count + serveWaiting(at: evenings, messages, at: now, in: tx)
-    }
-
-    /// Frees the meetings of pupils who are no longer invited, and of teachers who no longer work at the school.
-    private static func freeLeavers(
-        of evening: Evening, _ messages: EveningMessages, at now: Date, in tx: borrowing Transaction
-    ) throws -> Int {
-        let meetings: [EveningMeeting] = try EveningMeeting.all(of: evening, in: tx)
-        guard !meetings.isEmpty else { return 0 }
-        let children: [ChildRecord] = try Directory.children(Set(meetings.map(\.pair.child)).sorted(), in: tx)
-        let gone: Set<UUID> = Set(children.filter { !evening.invites($0) }.map(\.id))
-        let staff: Set<UUID> = Set(
-            try tx.rows(
-                "select held.person_id from \(Directory.rolesHeld) held where held.school_id = \(evening.schoolID)",
-                as: UUID.self))
-        // A school without staff is a copy that is being filled again.
-        let freed: [EveningMeeting] = meetings.filter {
-            gone.contains($0.pair.child) || !staff.isEmpty && !staff.contains($0.pair.teacher)
-        }
-        try EveningMeeting.cancel(freed, in: tx)
-        let left: Set<UUID> = Set(children.filter { $0.hasLeft || $0.schoolID != evening.schoolID }.map(\.id))
-        for meeting in freed where !left.contains(meeting.pair.child) && meeting.slot.lowerBound > now {
-            try messages.tell(lost: meeting, at: evening, from: evening.writtenBy, now: now, in: tx)
-        }
-        return freed.count
     }
 
     /// Gives each free slot to the first family on its teacher's list that it fits.
@@ -89,11 +65,7 @@ struct SettleEvenings: ScheduledJob {
             var taken: [EveningMeeting] = try EveningMeeting.standing(
                 with: Set(own.map(\.pair.teacher)).sorted(), orAbout: [], onDayOf: evening, at: now, in: tx)
             for wait in own {
-                guard let child = children.first(where: { $0.id == wait.pair.child }) else { continue }
-                guard evening.invites(child) else {
-                    try wait.end(in: tx)
-                    continue
-                }
+                guard let child = children.first(where: { $0.id == wait.pair.child }), evening.invites(child) else { continue }
                 // Most teachers with a list are full, which is seen without reading the family.
                 let offer: EveningOffer = offers.of(wait.pair.teacher, at: evening.id)
                 let busy: [Range<Date>] = taken.filter { $0.pair.teacher == wait.pair.teacher }.map(\.slot)
@@ -115,7 +87,7 @@ struct SettleEvenings: ScheduledJob {
             let slot = family.slots(for: wait.pair, at: evening, after: now + notice).first
         else { return nil }
         let meeting = EveningMeeting(
-            id: .v7(at: now), eveningID: evening.id, pair: wait.pair, slot: slot)
+            id: .v7(at: now), eveningID: evening.id, pair: wait.pair, slot: slot, bookedBy: wait.askedBy)
         guard try meeting.take(in: tx) else { return nil }
         try wait.end(in: tx)
         return meeting

@@ -18,12 +18,15 @@ struct AnswerTrip: Sendable {
         let childID: UUID = try visit.uuid("child")
         let parent: UUID = visit.viewer.personID
         try await database.transaction { tx in
-            guard let trip = try Trip.locked(id, in: tx), !trip.announcement.isWithdrawn,
+            guard let trip = try Trip.locked(id, by: parent, in: tx), !trip.announcement.isWithdrawn,
                 let child = try Directory.child(childID, in: tx), trip.asks(about: child)
             else { throw Problem.notFound }
             try places.settle(trip, at: visit.now, in: tx)
             let consent: TripConsent = try TripConsent.all(of: trip, for: [childID], in: tx)[childID] ?? TripConsent()
             let isYes: Bool = try reader.read(Self.inputs.isYes)
+            guard !trip.lostChildren.contains(childID) else {
+                throw FieldErrors(Self.inputs.isYes, visit.tr("Your access to the child ends before that day, so you cannot answer."))
+            }
             if let refusal = Self.refusal(of: isYes, reader, trip, consent) {
                 throw FieldErrors(Self.inputs.isYes, refusal)
             }

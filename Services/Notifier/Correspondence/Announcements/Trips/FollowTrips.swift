@@ -6,7 +6,7 @@ import Service
 
 /// The scheduled job that lets trips follow what happens outside their own pages.
 ///
-/// A pupil leaves, a parent's rights end, or an older Notifier withdraws the announcement.
+/// An order about a pupil or a parent is entered or cancelled, or an older Notifier withdraws the announcement.
 struct FollowTrips: RepeatedWork {
     static let name = "trips"
 

@@ -28,12 +28,14 @@ struct LostTripPlace: Sendable {
         try tx.execute(
             "delete from announcement_reading where announcement_id = \(trip.id) and person_id = any(\(readers))")
         let isAsked: Bool = trip.asks(about: child)
+        let isStillInClass: Bool = child.schoolID == told.schoolID && told.addresses(child)
         var said = SendCopies.Said(
             id: news(version), kind: .announcement, title: told.title, text: told.text, from: school.name,
-            school: school.id, place: isAsked ? told.address : "/")
+            school: school.id, place: isStillInClass ? told.address : "/")
         said.heading = { $0.tr("%@ does not take part: %@", name, $1) }
         said.note = { words in
-            guard isAsked else { return words.tr("The child has left the class that goes.") }
+            guard isStillInClass else { return words.tr("The child has left the class that goes.") }
+            guard isAsked else { return words.tr("By that day the child will have left the class that goes.") }
             return consent.standing == .refused
                 ? words.tr("A refusal came after the consent.")
                 : words.tr("The consent that was given no longer counts.")

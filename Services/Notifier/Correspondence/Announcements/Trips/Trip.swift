@@ -94,6 +94,8 @@ struct Trip: Sendable {
     /// The number of its present dates, place and price.
     let terms: Int
     let zone: SchoolZone
+    /// The children to whom the rights of the reader for whom it was read end before its first day.
+    var lostChildren: Set<UUID> = []
 
     /// For so many days after its end a trip that did not take place can still be cancelled.
     static let daysToCancel = 7
@@ -123,27 +125,30 @@ struct Trip: Sendable {
 
     /// Returns a trip, without a check that the reader may see it.
     static func one(_ id: UUID, by reader: UUID = UUID(), in tx: borrowing Transaction) throws -> Trip? {
-        let stored: [(plan: TripPlan, terms: Int)] = try tx.records(
-            "select \(TripPlan.columns), t.terms from trip t where t.announcement_id = \(id)"
-        ) { row in try (TripPlan(row: row), row["terms"]) }
+        let stored: [(plan: TripPlan, terms: Int, lost: [UUID])] = try tx.records(
+            """
+            select \(TripPlan.columns), t.terms, \(Invitation.lostChildren(of: "\(reader)", by: "t.from_on")) as lost_children
+            from trip t where t.announcement_id = \(id)
+            """
+        ) { row in try (TripPlan(row: row), row["terms"], row["lost_children"]) }
         guard let own = stored.first, let announcement = try Announcement.one(id, by: reader, in: tx),
             let question = announcement.question
         else { return nil }
         return Trip(
             announcement: announcement, question: question, plan: own.plan, terms: own.terms,
-            zone: try Directory.zone(of: announcement.schoolID, in: tx))
+            zone: try Directory.zone(of: announcement.schoolID, in: tx), lostChildren: Set(own.lost))
     }
 
     /// Returns a trip as the last writer left it, and keeps all others out until the transaction ends.
-    static func locked(_ id: UUID, in tx: borrowing Transaction) throws -> Trip? {
+    static func locked(_ id: UUID, by reader: UUID = UUID(), in tx: borrowing Transaction) throws -> Trip? {
         try tx.execute("select from trip where announcement_id = \(id) for no key update")
-        return try one(id, in: tx)
+        return try one(id, by: reader, in: tx)
     }
 }
 
 /// What a member of staff may do about a trip.
 struct TripStaff: Sendable {
-    /// Whether he made it, or may announce to its whole school.
+    /// Whether he is its leader, or may announce to its whole school.
     let leads: Bool
     /// The classes whose answers he keeps as their class teacher.
     let classes: Set<UUID>
@@ -154,7 +159,7 @@ struct TripStaff: Sendable {
         let places = try Directory.places(of: viewer, .writeAnnouncements, in: tx).filter {
             $0.schoolID == told.schoolID
         }
-        leads = places.contains { $0.classID == nil || told.writtenBy == viewer.personID }
+        leads = places.contains { $0.classID == nil || told.leaderID == viewer.personID }
         classes = Set(places.compactMap(\.classID).filter { told.audiences.contains(Audience(.classTeachers, $0)) })
         guard leads || !classes.isEmpty && !told.isWithdrawn else { return nil }
     }

@@ -7,9 +7,9 @@ import Postgres
 struct TripAnswer: Sendable, Equatable {
     enum State: String, Sendable {
         case holds
-        /// Its parent has lost the right to answer.
+        /// Its parent has lost the right to answer, or loses it before the trip.
         case lapsed
-        /// The pupil is in none of the trip's classes.
+        /// The pupil is in none of the trip's classes, today or on the trip's day.
         case away
         /// A paper that was entered by mistake, or a lapsed answer after which the family has answered anew.
         case void
@@ -41,18 +41,19 @@ struct TripAnswer: Sendable, Equatable {
             """)
     }
 
-    /// The state that `trip_answer w` of `announcement a` has by today's classes and rights.
+    /// The state that `trip_answer w` of `trip t` and `announcement a` has by the places and rights of today and of the trip's day.
     static func presentState(at now: Date) -> SQL {
         """
         case when not exists (
             select from \(Directory.pupilsOfRegisters) p left join \(Directory.pupilsInClasses) c using (person_id)
             where p.person_id = w.child_id and p.school_id = a.school_id
-                and a.audiences && array['guardians ' || p.person_id, 'guardians ' || c.class_id]) then 'away'
+                and a.audiences && array['guardians ' || p.person_id, 'guardians ' || c.class_id])
+            or not \(Invitation.includes("w.child_id", on: "t.from_on")) then 'away'
         when w.is_on_paper or exists (
             select from \(Directory.childrenOfGuardians) g
             join \(Directory.representatives) r using (guardian_id, child_id)
             where g.guardian_id = w.answered_by and g.child_id = w.child_id and (g.until_on is null
-                or g.until_on >= (\(now)::timestamptz at time zone g.time_zone)::date)) then 'holds'
+                or g.until_on >= greatest(t.from_on, (\(now)::timestamptz at time zone g.time_zone)::date))) then 'holds'
         else 'lapsed' end
         """
     }

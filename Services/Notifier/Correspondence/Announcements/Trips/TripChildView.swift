@@ -21,7 +21,9 @@ struct TripFamily: Sendable {
 
     init(of viewer: Viewer, _ powers: Powers, on trip: Trip, in tx: borrowing Transaction) throws {
         let ids: [UUID] = viewer.isPupil ? [viewer.personID] : powers.children(for: .readMessages)
-        let own: [ChildRecord] = try Directory.children(ids, in: tx).filter(trip.asks(about:))
+        let own: [ChildRecord] = try Directory.children(ids, in: tx).filter {
+            $0.schoolID == trip.announcement.schoolID && trip.announcement.addresses($0)
+        }
         guard !own.isEmpty, !trip.announcement.isWithdrawn else { return }
         let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: own.map(\.id), in: tx)
         let answerable: [UUID] = powers.children(for: .answerQuestions)
@@ -38,7 +40,7 @@ struct TripFamily: Sendable {
             contacts = try TripContact.offered(to: viewer.personID, for: own.map(\.id), on: trip.id, in: tx)
         }
         let answerers: [UUID] = consents.values.flatMap(\.voices).map(\.answeredBy)
-        people = try Directory.people(answerers + [trip.announcement.writtenBy], in: tx)
+        people = try Directory.people(answerers + [trip.announcement.writtenBy, trip.announcement.leaderID], in: tx)
     }
 }
 
@@ -82,7 +84,7 @@ extension TripChildView {
             }
         self.init(
             name: child.record.name?.given ?? "", accent: child.record.accent.rawValue,
-            standing: trip.isCancelled ? visit.tr("Does not take part") : standing,
+            standing: trip.isCancelled || !trip.asks(about: child.record) ? visit.tr("Does not take part") : standing,
             voices: (child.mayAnswer ? consent.voices : []).map {
                 let signature: String = visit.signature(of: $0, on: trip, family.people)
                 return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
@@ -97,6 +99,10 @@ extension TripChildView {
     private static func explanation(_ child: TripFamily.Child, _ trip: Trip, _ visit: Visit) -> String? {
         guard !trip.isCancelled, !trip.hasBegun(at: visit.now) else { return nil }
         let consent: TripConsent = child.consent
+        guard trip.asks(about: child.record) else { return visit.tr("By that day the child will have left the class that goes.") }
+        guard !trip.lostChildren.contains(child.record.id) else {
+            return visit.tr("Your access to the child ends before that day, so you cannot answer.")
+        }
         guard child.mayAnswer else {
             return consent.standing == .silent ? visit.tr("A parent or legal guardian gives the answer.") : nil
         }
@@ -133,6 +139,7 @@ extension TripChildView.Buttons {
         let visit: Visit = form.visit
         guard child.mayAnswer, !trip.isCancelled, !trip.hasBegun(at: visit.now) else { return nil }
         let id: UUID = child.record.id
+        guard trip.asks(about: child.record), !trip.lostChildren.contains(id) else { return nil }
         let own: Bool? = child.consent.answer(of: visit.viewer.personID)?.isYes
         let isOpen: Bool = trip.question.isOpen(at: visit.now)
         let goes: Bool = child.consent.standing == .agreed

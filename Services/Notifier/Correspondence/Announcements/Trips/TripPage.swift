@@ -32,6 +32,10 @@ struct TripPage: Page {
     let terms: Int
     let children: [TripChildView]
     let answers: TripAnswersView?
+    /// Whom the school has named to lead it in its author's place.
+    let leader: String?
+    /// Only for the school's management, while the trip can be changed.
+    let leaderForm: LeaderForm?
 
     static func after(_ outcome: Outcome, _ trip: UUID) -> Answer {
         .seeOther(Routes.address("/notifier/trips/{trip}", trip, query: ["done": outcome.rawValue]))
@@ -45,6 +49,8 @@ extension TripPage {
         let roll: TripRoll?
         let isTold: Bool
         let author: String?
+        let leader: String?
+        let leaders: LeaderForm.Choice?
 
         init(for visit: Visit, in tx: borrowing Transaction) throws {
             let viewer: Viewer = visit.viewer
@@ -62,6 +68,8 @@ extension TripPage {
             family = try TripFamily(of: viewer, powers, on: trip, in: tx)
             roll = try staff.map { try TripRoll(of: trip, for: $0, at: visit.now, in: tx) }
             author = try Directory.person(told.writtenBy, in: tx)?.name.full
+            leader = try trip.question.ledBy.flatMap { try Directory.person($0, in: tx) }?.name.full
+            leaders = try staff != nil && trip.mayChange(at: visit.now) ? LeaderForm.Choice(for: told, viewer, in: tx) : nil
         }
     }
 
@@ -76,6 +84,7 @@ extension TripPage {
         let fresh = FormRenderer(for: visit, typed: nil)
         // A refused answer names its child in the path; a refused paper names none.
         let refused: UUID? = try? visit.uuid("child")
+        let isOfLeader: Bool = sent.errors[Leadership.input] != nil
         let seesPrice: Bool = read.roll != nil || read.family.children.contains { $0.mayAnswer || $0.seesMoney }
         let price: Money = trip.plan.price
         self.init(
@@ -93,7 +102,10 @@ extension TripPage {
             children: read.family.children.map {
                 TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh)
             },
-            answers: read.roll.map { TripAnswersView($0, refused == nil ? sent : fresh) })
+            answers: read.roll.map { TripAnswersView($0, refused == nil && !isOfLeader ? sent : fresh) }, leader: read.leader,
+            leaderForm: read.leaders.map {
+                LeaderForm($0, at: Routes.address("/notifier/trips/{trip}/leader", trip.id), isOfLeader ? sent : fresh)
+            })
     }
 
     private static func sentence(_ outcome: Outcome, _ visit: Visit) -> String {

@@ -28,7 +28,7 @@ struct TripPlaces: Sendable {
             let present: SQL = TripAnswer.presentState(at: now)
             try tx.execute(
                 """
-                update trip_answer w set state = \(present) from announcement a
+                update trip_answer w set state = \(present) from announcement a join trip t on t.announcement_id = a.id
                 where w.trip_id = \(trip.id) and a.id = w.trip_id and w.state not in ('void', \(present))
                 """)
         }
@@ -91,9 +91,10 @@ struct TripPlaces: Sendable {
         try tx.records(
             """
             select p.id, p.version, p.trip_id, p.child_id, p.goes, p.owed_kopecks, p.answered_by, p.changed_at,
-                a.school_id, a.title, a.written_by, t.destination, t.from_on, t.until_on, t.leaves_at, t.returns_at,
-                t.cancels_meals
+                a.school_id, a.title, coalesce(q.led_by, a.written_by) as leader_id, t.destination, t.from_on, t.until_on,
+                t.leaves_at, t.returns_at, t.cancels_meals
             from trip_place p join trip t on t.announcement_id = p.trip_id join announcement a on a.id = p.trip_id
+            join question q on q.announcement_id = a.id
             where \(condition) order by p.id limit \(limit)
             """
         ) { row in
@@ -101,7 +102,7 @@ struct TripPlaces: Sendable {
                 placeID: row["id"], version: row["version"], tripID: row["trip_id"], schoolID: row["school_id"],
                 personID: row["child_id"], title: row["title"], destination: row["destination"], from: row["from_on"],
                 until: row["until_on"], leavesAt: row["leaves_at"], returnsAt: row["returns_at"],
-                owed: row["owed_kopecks"], cancelsMeals: row["cancels_meals"], leaderID: row["written_by"],
+                owed: row["owed_kopecks"], cancelsMeals: row["cancels_meals"], leaderID: row["leader_id"],
                 answeredBy: row["answered_by"], at: row["changed_at"], ended: !row["goes", as: Bool.self])
         }
     }

@@ -36,6 +36,9 @@ struct TripRoutes: Sendable {
             try await writing.remind($0)
         }
         book.form(
+            "/notifier/trips/{trip}/leader", .writeAnnouncements, about: .anySchool, inputs: Leadership.input,
+            again: { try await TripPage(for: $0, database, errors: $1) }, { try await writing.nameLeader($0) })
+        book.form(
             "/notifier/trips/{trip}/paper", .writeAnnouncements, about: .anySchool, inputs: AnswerTrip.paperInputs,
             again: { try await TripPage(for: $0, database, errors: $1) }, { try await answering.enterPaper($0) })
         book.form(

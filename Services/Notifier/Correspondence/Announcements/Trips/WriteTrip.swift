@@ -31,8 +31,10 @@ struct WriteTrip: Sendable {
                 asksConfirmation: false,
                 publishedAt: visit.now, lastDay: draft.plan.until, isWithdrawn: false, readAt: nil, confirmedAt: nil,
                 kind: .trip)
-            try asking.ask(announcement, until: draft.closesAt, at: visit.now, in: tx)
+            // Who is asked depends on the trip's day, so that is stored first.
+            try announcement.publish(in: tx)
             try draft.plan.store(id, terms: 1, zone: school.zone, in: tx)
+            try asking.ask(announcement, until: draft.closesAt, at: visit.now, in: tx)
         }
         return TripPage.after(.published, id)
     }
@@ -99,7 +101,7 @@ struct WriteTrip: Sendable {
             id: .v7(at: now), kind: .announcement, title: told.title, text: told.text, from: school.name,
             school: school.id, place: told.address,
             note: { $0.tr("The hours have changed. Answers that were given still count.") })
-        try asking.copies.send(said, to: told.people(on: trip.zone.day(of: now), in: tx), at: now, in: tx)
+        try asking.copies.send(said, to: told.people(on: trip.zone.day(of: now), withAbsentees: false, in: tx), at: now, in: tx)
     }
 
     func cancel(_ visit: Visit) async throws -> Answer {
@@ -117,6 +119,22 @@ struct WriteTrip: Sendable {
         guard try Trip.locked(id, in: tx)?.mayCancel(at: now) == true else { return }
         try asking.cancel(id, at: now, in: tx)
         if let trip = try Trip.one(id, in: tx) { try places.settle(trip, at: now, in: tx) }
+    }
+
+    /// Names another leader, and publishes the places with him.
+    func nameLeader(_ visit: Visit) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let id: UUID = try visit.uuid("trip")
+        try await database.transaction { tx in
+            let before: Trip = try Self.led(id, by: visit, in: tx)
+            guard before.mayChange(at: visit.now) else { throw Problem.tripIsOver }
+            // A place that an order has just ended gets its own letter first.
+            try places.settle(before, at: visit.now, in: tx)
+            guard try Leadership.name(from: reader, for: before.announcement, asking.copies, in: tx), let trip = try Trip.one(id, in: tx)
+            else { return }
+            try places.settle(trip, isChanged: true, at: visit.now, in: tx)
+        }
+        return TripPage.after(.saved, id)
     }
 
     func remind(_ visit: Visit) async throws -> Answer {

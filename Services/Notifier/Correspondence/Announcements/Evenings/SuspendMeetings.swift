@@ -1,0 +1,89 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// Whose order keeps a booked meeting from holding. `Invitation.suspension` computes it.
+enum MeetingSuspension: String, Sendable {
+    /// The pupil is in no invited class on the evening's day.
+    case pupil
+    /// The teacher has no role at the school.
+    case teacher
+    /// The rights of the parent who booked end before the evening's day.
+    case parent
+}
+
+/// Follows the orders that suspend an evening's meetings: notes since when, releases the slots, and tells the families.
+///
+/// The transaction holds the lock of the evening's school.
+struct SuspendMeetings: Sendable {
+    /// For how long a suspended meeting keeps its slot, so that a wrong order can be cancelled without a loss.
+    static let grace: TimeInterval = 7 * 86_400
+
+    let evening: Evening
+    let messages: EveningMessages
+    let now: Date
+
+    /// - Returns: how many meetings were suspended, restored, released or reported as lost.
+    func follow(in tx: borrowing Transaction) throws -> Int {
+        var count: Int = 0
+        for meeting in try EveningMeeting.booked(at: evening, in: tx) {
+            switch (meeting.suspension, meeting.suspendedAt) {
+            case (let cause?, nil): try suspend(meeting, for: cause, in: tx)
+            case (.some, let since?) where since + Self.grace <= now: try Self.release([meeting], at: now, in: tx)
+            case (nil, .some): try restore(meeting, in: tx)
+            default: continue
+            }
+            count += 1
+        }
+        return try count + tellOfLosses(in: tx)
+    }
+
+    /// Frees the slots of suspended meetings, and remembers the meetings in case their order is cancelled.
+    static func release(_ meetings: [EveningMeeting], at now: Date, in tx: borrowing Transaction) throws {
+        guard !meetings.isEmpty else { return }
+        try tx.execute(
+            """
+            insert into evening_released_meeting (id, evening_id, teacher_person_id, child_id, booked_by, starts_at, ends_at, released_at)
+            select id, evening_id, teacher_person_id, child_id, booked_by, starts_at, ends_at, \(now) from evening_meeting
+            where id = any(\(meetings.map(\.id))) and held_until is null
+            """)
+        try EveningMeeting.cancel(meetings, in: tx)
+    }
+
+    /// A family whose child has left the school by that day expects no meeting there, and gets no message.
+    private func suspend(_ meeting: EveningMeeting, for cause: MeetingSuspension, in tx: borrowing Transaction) throws {
+        let child: ChildRecord? = try Directory.children([meeting.pair.child], on: evening.day, in: tx).first
+        let isTold: Bool = meeting.slot.lowerBound > now && child?.hasLeft == false && child?.schoolID == evening.schoolID
+        try tx.execute("update evening_meeting set suspended_at = \(now), is_suspension_told = \(isTold) where id = \(meeting.id)")
+        if isTold { try messages.tell(lost: meeting, at: evening, from: evening.leaderID, now: now, in: tx) }
+    }
+
+    private func restore(_ meeting: EveningMeeting, in tx: borrowing Transaction) throws {
+        try tx.execute("update evening_meeting set suspended_at = null, is_suspension_told = false where id = \(meeting.id)")
+        guard meeting.isSuspensionTold, meeting.slot.lowerBound > now else { return }
+        try messages.tell(restored: meeting, at: evening, now: now, in: tx)
+    }
+
+    /// Tells each family once of its released meetings that would hold again, unless it has booked that teacher anew.
+    private func tellOfLosses(in tx: borrowing Transaction) throws -> Int {
+        let lost: [EveningMeeting] = try tx.records(
+            """
+            update evening_released_meeting m set told_at = \(now) from evening e join announcement a on a.id = e.id
+            where m.evening_id = \(evening.id) and e.id = m.evening_id and m.told_at is null and \(Invitation.suspension) is null
+                and not exists (
+                    select from evening_meeting again where again.evening_id = m.evening_id and again.child_id = m.child_id
+                        and again.teacher_person_id = m.teacher_person_id)
+            returning m.id, m.child_id, m.teacher_person_id, m.starts_at, m.ends_at
+            """
+        ) { row in
+            try EveningMeeting(
+                id: row["id"], eveningID: evening.id, pair: MeetingPair(child: row["child_id"], teacher: row["teacher_person_id"]),
+                slot: row["starts_at", as: Date.self]..<row["ends_at", as: Date.self])
+        }
+        for own in Dictionary(grouping: lost, by: \.pair.child).values {
+            try messages.tell(released: own.sorted { $0.slot.lowerBound < $1.slot.lowerBound }, at: evening, now: now, in: tx)
+        }
+        return lost.count
+    }
+}
