@@ -24,7 +24,7 @@ import Web
         let payers = TellPayer(
             pages: parts.pages, publicAddress: parts.publicAddress, sendsMail: MailSettings(parts.configuration) != nil)
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
-            + [WhatIsKept.hearing, WhenYearChanges.hearing, payers.hearing]
+            + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing]
     }
 

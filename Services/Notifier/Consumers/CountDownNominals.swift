@@ -57,8 +57,9 @@ struct CountDownNominals: ScheduledJob {
                 returning child_id, nominal_kopecks
                 """, as: UUID.self, Money.self)
             let until = Self.lastDay(ofMonthWith: today)
+            let departures = try Departures(of: children.map { child, _ in child }, in: tx)
             try Notice.tell(
-                children.map { child, nominal in
+                children.filter { child, _ in !departures.hasLeft(child, by: until + 1) }.map { child, nominal in
                     Notice(
                         id: .derived(from: child, "nominal \(step)"), childID: child, schoolID: school, day: today, at: now,
                         audience: .guardians, topic: .certificate,

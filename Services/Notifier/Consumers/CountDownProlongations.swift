@@ -37,7 +37,12 @@ struct CountDownProlongations: ScheduledJob {
                 uniquingKeysWith: { first, _ in first })
             let due = waiting.compactMap { Self.reminder(of: $0, at: now, in: $0.schoolID.flatMap { zones[$0] } ?? .moscow) }
             let known = Set(try Notice.these(due.map(\.id), in: tx).map(\.id))
-            let new = due.filter { !known.contains($0.id) }
+            let unsent = due.filter { !known.contains($0.id) }
+            let departures = try Departures(of: unsent.map(\.childID), in: tx)
+            let new = unsent.filter { reminder in
+                guard case .prolongationReminder(_, let until) = reminder.facts else { return true }
+                return !departures.hasLeft(reminder.childID, by: until + 1)
+            }
             try Notice.tell(new, in: tx)
             try PlanAlerts.plan(new, at: now, in: tx)
             return new.count

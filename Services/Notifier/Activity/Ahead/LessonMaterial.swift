@@ -31,8 +31,6 @@ struct LessonMaterial: Sendable {
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
     private let groups: [UUID: [UUID: String]]
-    /// What stands in their place in choosing lessons, for a child who waits for the change of year.
-    private let comingGroups: [UUID: [UUID: String]]
     /// By child, his class on that day.
     private let homes: [UUID: UUID]
 
@@ -52,8 +50,12 @@ struct LessonMaterial: Sendable {
         self.day = day
         groups = try Directory.groups(beside: ids, on: day, in: tx)
         let groupIDs: Set<UUID> = Set(groups.values.flatMap(\.keys))
-        published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
-        let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(Array(groupIDs))))"
+        let published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
+        self.published = published
+        let others: [Itinerary.Place] = ids.flatMap { published.itinerary(of: $0).others }.filter { Self.isNear($0, day) }
+        let allClasses: [UUID] = classes + others.map(\.classID)
+        let allGroups: [UUID] = Array(groupIDs.union(others.flatMap { ($0.groups ?? [:]).keys }))
+        let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
@@ -87,7 +89,6 @@ struct LessonMaterial: Sendable {
         }
         self.homework = homework
         self.taught = taught
-        comingGroups = try published.groupsAfterTurn(of: children, in: tx)
         tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, summer, in: tx)
     }
 
@@ -123,19 +124,38 @@ struct LessonMaterial: Sendable {
     /// The days of a child's class, oldest first: the day itself, the seven after it, and the next one with lessons.
     func days(of child: ChildRecord) -> [ClassDay] { published.days(of: child.id, in: homes[child.id]) }
 
+    /// Where a child is on the days that he does not spend in his present class.
+    func itinerary(of child: ChildRecord) -> Itinerary { published.itinerary(of: child.id) }
+
+    /// A child's groups beside his class on a day, with what is learned there.
+    private func groups(of child: UUID, on day: Day) -> [UUID: String] {
+        published.itinerary(of: child).groups(on: day) ?? groups[child] ?? [:]
+    }
+
+    /// The class and the groups whose lessons and homework are a child's on a day.
+    private func places(of child: ChildRecord, on day: Day) -> [UUID] {
+        let itinerary: Itinerary = itinerary(of: child)
+        guard !itinerary.isAtHome(on: day) else { return [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys }
+        guard let other = itinerary.other(on: day), Self.isNear(other, self.day) else { return [] }
+        return [other.classID] + (other.groups ?? [:]).keys
+    }
+
+    /// Whether a child comes to a class soon enough for its present homework to be his. After a summer it has other pupils.
+    private static func isNear(_ place: Itinerary.Place, _ day: Day) -> Bool { (place.from ?? day) <= day + WhatComes.reach }
+
     /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
-    func learns(_ child: UUID, _ subject: String, in group: UUID?) -> Bool {
-        let own: [UUID: String] = comingGroups[child] ?? groups[child] ?? [:]
+    func learns(_ child: UUID, _ subject: String, in group: UUID?, on day: Day) -> Bool {
+        let own: [UUID: String] = groups(of: child, on: day)
         return group.map { own[$0] != nil } ?? true || !own.values.contains(subject)
     }
 
-    func own(_ lessons: [LessonSlot], of child: UUID) -> [LessonSlot] {
-        lessons.filter { learns(child, $0.subject, in: $0.groupID) }
+    func own(_ lessons: [LessonSlot], of child: UUID, on day: Day) -> [LessonSlot] {
+        lessons.filter { learns(child, $0.subject, in: $0.groupID, on: day) }
     }
 
     /// A child's lessons that are held on a day, in the order in which they begin.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id).filter { !$0.isCancelled }
+        own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day).filter { !$0.isCancelled }
             .sorted { $0.startsAt < $1.startsAt }
     }
 
@@ -161,8 +181,9 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter atSchool: whether those of his own school are meant or those elsewhere; nil for all.
     func clubs(of child: ChildRecord, on day: Day, atSchool: Bool? = nil) -> [LessonSlot] {
-        (groups[child.id] ?? [:]).keys.sorted().flatMap { published.days[$0] ?? [] }
-            .filter { one in one.day == day && atSchool.map { $0 == (one.school == child.schoolID) } ?? true }
+        let school: UUID = itinerary(of: child).school(of: child, on: day)
+        return groups(of: child.id, on: day).keys.sorted().flatMap { published.days[$0] ?? [] }
+            .filter { one in one.day == day && atSchool.map { $0 == (one.school == school) } ?? true }
             .flatMap(\.lessons).filter { !$0.isCancelled }
     }
 
@@ -173,8 +194,7 @@ struct LessonMaterial: Sendable {
 
     /// The lessons of a child's class and groups that are written down, in their order.
     func taught(to child: ChildRecord) -> [TaughtLesson] {
-        let places: [UUID] = [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys
-        return places.flatMap { taught[$0] ?? [] }.sorted {
+        places(of: child, on: day).flatMap { taught[$0] ?? [] }.sorted {
             ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
         }
     }
@@ -183,7 +203,10 @@ struct LessonMaterial: Sendable {
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
 
-    func menu(of school: UUID, on day: Day) -> [MenuMeal] { published.menus[school]?[day] ?? [] }
+    /// What the kitchen of the school that a child attends on a day offers.
+    func menu(for child: ChildRecord, on day: Day) -> [MenuMeal] {
+        published.menus[itinerary(of: child).school(of: child, on: day)]?[day] ?? []
+    }
 
     /// Whether the parents' notes cover all of a child's lessons of a coming day.
     func isExcused(_ child: ChildRecord, on day: Day) -> Bool {
@@ -192,17 +215,21 @@ struct LessonMaterial: Sendable {
         }
     }
 
-    /// What was set last for a child in a subject, be it by his class's teacher or by that of his group.
+    /// What was set last in a subject for a child's next school day, in the class or the group that he has then.
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
-        let places = [homes[child.id], child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
+        let places: [UUID] = places(of: child, on: nextSchoolDay(of: child) ?? day) + [child.id]
         return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.
     func tasks(of child: ChildRecord, on due: Day) -> [Task] {
-        let places = [homes[child.id], child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
-        return tasks.filter { task in task.due == due && (task.isForAll ? places.contains(task.group) : task.pupils.contains(child.id)) }
+        let places: [UUID] = places(of: child, on: due) + [child.id]
+        let isAtHome: Bool = itinerary(of: child).isAtHome(on: due)
+        return tasks.filter { task in
+            let isHis: Bool = task.isForAll || task.pupils.contains(child.id)
+            return task.due == due && isHis && (places.contains(task.group) || !task.isForAll && isAtHome)
+        }
     }
 }

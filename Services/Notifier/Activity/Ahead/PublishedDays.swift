@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 
 /// What other services have published of a day and the week after it, for some children, and their outings.
-/// It is read in one statement.
+/// It is read in one statement, and in a few more when one of the children changes class.
 struct PublishedDays: Sendable {
     /// A day of a class, or of a club, course or programme.
     struct ClassDay: Sendable, Codable {
@@ -16,6 +16,12 @@ struct PublishedDays: Sendable {
         let moves: [LessonMove]
         let termName: String?
         let termStarts: Day?
+
+        /// The JSON of a row of `class_day`.
+        fileprivate static let json: SQL = """
+            jsonb_build_object('day', day, 'school', school_id, 'lessons', lessons, 'moves', coalesce(moves, '[]'),
+                'termName', term_name, 'termStarts', term_starts)
+            """
     }
 
     private struct Hours: Sendable, Codable {
@@ -28,15 +34,8 @@ struct PublishedDays: Sendable {
         let meals: [MenuMeal]
     }
 
-    /// Where a scheduled change of year takes a child.
-    struct NextPlace: Sendable, Codable {
-        let day: Day
-        /// Nil for a child who leaves.
-        let classID: UUID?
-    }
-
     private enum Row: Sendable {
-        case turn(NextPlace)
+        case place(Itinerary.Place)
         case day(ClassDay)
         case calendar(SchoolDaysChanged)
         case hours(Hours)
@@ -51,8 +50,8 @@ struct PublishedDays: Sendable {
     private(set) var menus: [UUID: [Day: [MenuMeal]]] = [:]
     /// By child.
     private(set) var notes: [UUID: [AbsenceNote]] = [:]
-    /// By child.
-    private(set) var turns: [UUID: NextPlace] = [:]
+    /// By child; a child who stays where he is has none.
+    private var itineraries: [UUID: Itinerary] = [:]
     /// By child; `told(to:isRepresentative:at:)` says who may know of them.
     private(set) var outings: [UUID: [Outing]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
@@ -67,35 +66,33 @@ struct PublishedDays: Sendable {
         in tx: borrowing Transaction
     ) throws {
         let schools: [UUID] = Array(Set(children.map(\.schoolID)))
+        let isOfSchools: SQL = "school_id = any(\(schools)::uuid[] || array(select school_id from other))"
         let last: Day = day + WhatComes.reach
         let rows: [(owner: UUID, row: Row)] = try tx.records(
             """
-            with coming as materialized (
-                select person_id, day, class_id from \(Directory.comingPlaces) p
-                where school_id = any(\(schools)) and person_id = any(\(children.map(\.id))))
-            select 'day' as part, class_id as owner, day, jsonb_build_object(
-                'day', day, 'school', school_id, 'lessons', lessons, 'moves', coalesce(moves, '[]'),
-                'termName', term_name, 'termStarts', term_starts) as body
+            with place as materialized (\(Itinerary.rows(of: children.map(\.id), on: day))),
+                other as materialized (select class_id, school_id from place where kind <> 'last')
+            select 'day' as part, class_id as owner, day, \(ClassDay.json) as body
             from (
-                select * from class_day where class_id = any(\(classes + groups)::uuid[] || array(select class_id from coming))
+                select * from class_day where class_id = any(\(classes + groups)::uuid[] || array(select class_id from other))
                     and day between \(earliest ?? day) and \(last)
                 union all
-                select later.* from (select unnest(\(classes)::uuid[]) union select class_id from coming) as wanted (id)
+                select later.* from (select unnest(\(classes)::uuid[]) union select class_id from other) as wanted (id)
                 cross join lateral (
                     select * from class_day where class_id = wanted.id and day > \(day)
                         and lessons @? '$[*] ? (@.isCancelled == false && @.isClub == false)'
                     order by day limit 1) as later
                 where later.day > \(last)) as known
             union all
-            select 'turn', person_id, null, jsonb_build_object('day', day, 'classID', class_id) from coming
+            select 'place', person_id, from_on, \(Itinerary.Place.json) from place
             union all
-            select 'calendar', school_id, null, days from \(Directory.calendars) c where school_id = any(\(schools))
+            select 'calendar', school_id, null, days from \(Directory.calendars) c where \(isOfSchools)
             union all
             select 'hours', school_id, null, jsonb_build_object('holidays', holidays, 'changedBells', changed_bells)
-            from school_hours where school_id = any(\(schools))
+            from school_hours where \(isOfSchools)
             union all
             select 'menu', school_id, day, jsonb_build_object('day', day, 'meals', meals) from published_menu
-            where school_id = any(\(schools)) and day > \(day) and day <= \(last) and not ended
+            where \(isOfSchools) and day > \(day) and day <= \(last) and not ended
             union all
             select 'note', child_id, null, jsonb_build_object(
                 'from', from_on, 'until', until_on, 'lessons', jsonb_build_object('first', first_lesson, 'last', last_lesson))
@@ -109,7 +106,7 @@ struct PublishedDays: Sendable {
             let read: Row =
                 switch try row["part", as: String.self] {
                 case "day": try .day(row["body", as: JSON<ClassDay>.self].value)
-                case "turn": try .turn(row["body", as: JSON<NextPlace>.self].value)
+                case "place": try .place(row["body", as: JSON<Itinerary.Place>.self].value)
                 case "calendar": try .calendar(row["body", as: JSON<SchoolDaysChanged>.self].value)
                 case "hours": try .hours(row["body", as: JSON<Hours>.self].value)
                 case "menu": try .menu(row["body", as: JSON<Menu>.self].value)
@@ -121,7 +118,7 @@ struct PublishedDays: Sendable {
         for (owner, row) in rows {
             switch row {
             case .day(let one): days[owner, default: []].append(one)
-            case .turn(let turn): turns[owner] = turn
+            case .place(let place): itineraries[owner, default: Itinerary()].add(place)
             case .calendar(let told): calendars[owner] = SchoolDays(told)
             case .hours(let told): hours[owner] = told
             case .menu(let menu): menus[owner, default: [:]][menu.day, default: []] += menu.meals
@@ -129,47 +126,62 @@ struct PublishedDays: Sendable {
             case .outing(let outing): outings[owner, default: []].append(outing)
             }
         }
+        try readOtherGroups(known: groups, on: (earliest ?? day)...last, in: tx)
     }
 
-    /// Returns the days of a child's class, and from the day of a scheduled change of year on those of his next one.
+    /// Reads the groups that children have in their other classes, and the days of those groups that are not known yet.
+    private mutating func readOtherGroups(known: [UUID], on wanted: ClosedRange<Day>, in tx: borrowing Transaction) throws {
+        var asked: [Day: [(child: UUID, place: Int)]] = [:]
+        for (child, itinerary) in itineraries {
+            for (index, place) in itinerary.others.enumerated() {
+                guard let first = days[place.classID]?.first(where: { place.includes($0.day) && !$0.lessons.isEmpty }) else { continue }
+                // From the day of a move on, Directory names the groups of the new class.
+                asked[place.kind == .begun ? first.day - 1 : first.day, default: []].append((child, index))
+            }
+        }
+        var found: Set<UUID> = []
+        for (day, places) in asked {
+            let groups: [UUID: [UUID: String]] = try Directory.groups(beside: places.map(\.child).sorted(), on: day, in: tx)
+            for (child, index) in places { itineraries[child]?.others[index].groups = groups[child] ?? [:] }
+            found.formUnion(groups.values.flatMap(\.keys))
+        }
+        let unknown: [UUID] = found.subtracting(known).sorted()
+        guard !unknown.isEmpty else { return }
+        let rows: [(UUID, JSON<ClassDay>)] = try tx.rows(
+            """
+            select class_id, \(ClassDay.json) from class_day
+            where class_id = any(\(unknown)) and day between \(wanted.lowerBound) and \(wanted.upperBound) order by day
+            """, as: UUID.self, JSON<ClassDay>.self)
+        for (group, one) in rows { days[group, default: []].append(one.value) }
+    }
+
+    /// Returns where a child is on the days that he does not spend in his present class.
+    func itinerary(of child: UUID) -> Itinerary { itineraries[child] ?? Itinerary() }
+
+    /// Returns a child's days, oldest first, each from the class that he is in on that day.
     func days(of child: UUID, in home: UUID?) -> [ClassDay] {
         let present: [ClassDay] = home.flatMap { days[$0] } ?? []
-        guard let turn = turns[child] else { return present }
-        let next: [ClassDay] = turn.classID.flatMap { days[$0] } ?? []
-        return present.filter { $0.day < turn.day } + next.filter { $0.day >= turn.day }
-    }
-
-    /// Returns the children's subgroups in their next class, for those whose old class has no lessons left.
-    func groupsAfterTurn(of children: [ChildRecord], in tx: borrowing Transaction) throws -> [UUID: [UUID: String]] {
-        var waiting: [UUID: NextPlace] = [:]
-        for child in children {
-            guard let turn = turns[child.id] else { continue }
-            let isOver: Bool = days(of: child.id, in: child.classID).allSatisfy { $0.day >= turn.day || $0.lessons.isEmpty }
-            if isOver { waiting[child.id] = turn }
+        guard let itinerary = itineraries[child] else { return present }
+        let others: [ClassDay] = itinerary.others.flatMap { place in
+            (days[place.classID] ?? []).filter { itinerary.other(on: $0.day) == place }
         }
-        guard !waiting.isEmpty else { return [:] }
-        let all: [(key: UUID, value: NextPlace)] = Array(waiting)
-        // `Directory.groups(beside:)` knows only the groups of a pupil's present class.
-        let rows: [(UUID, UUID, String)] = try tx.rows(
-            """
-            select s.person_id, s.group_id, coalesce(s.subject, '') as subject
-            from unnest(\(all.map(\.key))::uuid[], \(all.map(\.value.classID))::uuid[], \(all.map(\.value.day))::date[])
-                as turn (person_id, class_id, day)
-            join \(Directory.subgroupPlaces) s on s.person_id = turn.person_id and turn.class_id = any(s.class_ids)
-            where s.until_on is null or s.until_on >= turn.day
-            """, as: UUID.self, UUID.self, String.self)
-        return rows.reduce(into: waiting.mapValues { _ in [:] }) { $0[$1.0]?[$1.1] = $1.2 }
+        return (present.filter { itinerary.isAtHome(on: $0.day) } + others).sorted { $0.day < $1.day }
     }
 
-    /// Returns a child's changed bells, holidays and first day back. Those after he has left are nothing to him.
+    /// Returns a child's changed bells, holidays and first day back, each by the class and school that he has on that day.
     func unusualDays(
         of child: ChildRecord, in home: UUID?, from day: Day, hours: (Day) -> (begins: TimeOfDay, ends: TimeOfDay)?
     ) -> [UnusualDay] {
-        let turn: NextPlace? = turns[child.id]
-        guard let home: UUID = home ?? turn?.classID else { return [] }
-        let all: [UnusualDay] = calendar(of: home, at: child.schoolID).unusualDays(from: day, hours: hours)
-        guard let turn, turn.classID == nil else { return all }
-        return all.filter { $0.day < turn.day }
+        let itinerary: Itinerary = itinerary(of: child.id)
+        var all: [UnusualDay] = []
+        if let home {
+            all = calendar(of: home, at: child.schoolID).unusualDays(from: day, hours: hours).filter { itinerary.isAtHome(on: $0.day) }
+        }
+        for place in itinerary.others {
+            all += calendar(of: place.classID, at: place.schoolID).unusualDays(from: day, hours: hours)
+                .filter { itinerary.other(on: $0.day) == place }
+        }
+        return all.sorted { $0.day < $1.day }
     }
 
     private func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {

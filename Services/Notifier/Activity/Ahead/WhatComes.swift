@@ -65,7 +65,7 @@ extension WhatComes {
         let today: Day = material.day
         var next: SchoolDay? = material.nextSchoolDay(of: child).flatMap { Self.schoolDay($0, of: child, sharing, material) }
         if let day = next, sharing.meals, modules.has(.canteen), !day.isExcused {
-            next?.menu = material.menu(of: child.schoolID, on: day.day)
+            next?.menu = material.menu(for: child, on: day.day)
         }
         let last: Day = next?.day ?? today + Self.reach
         let changed: [LessonMaterial.ClassDay] = material.days(of: child).filter { today < $0.day && $0.day <= last }
@@ -105,13 +105,13 @@ extension WhatComes {
         on stored: LessonMaterial.ClassDay, of child: ChildRecord, _ material: LessonMaterial
     ) -> [Change] {
         let day: Day = stored.day
-        let inPlace: [Change] = material.own(stored.lessons, of: child.id).compactMap { lesson -> Change? in
+        let inPlace: [Change] = material.own(stored.lessons, of: child.id, on: day).compactMap { lesson -> Change? in
             let held: Change.Kind? = lesson.isAdded == true ? .added : lesson.insteadOf.map { .replaces(subject: $0) }
             guard let kind: Change.Kind = lesson.isCancelled ? .cancelled : held else { return nil }
             return Change(lessonID: lesson.lessonID, day: day, number: lesson.number, subject: lesson.subject, kind: kind)
         }
         let moved: [Change] = stored.moves.compactMap { move -> Change? in
-            guard material.learns(child.id, move.subject, in: move.groupID) else { return nil }
+            guard material.learns(child.id, move.subject, in: move.groupID, on: day) else { return nil }
             let leaves: Bool = move.from.day == day
             return Change(
                 lessonID: move.lessonID, day: day, number: leaves ? move.from.number : move.to.number,

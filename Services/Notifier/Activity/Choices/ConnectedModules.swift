@@ -34,7 +34,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
         case .parentRights: nil
         case .termRisk, .unusualDay, .studyCertificateReady, .newYear: nil
-        case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: nil
+        case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil
         }
     }
 

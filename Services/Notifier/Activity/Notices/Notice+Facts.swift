@@ -51,6 +51,8 @@ extension Notice {
         case newYear(NewYearNews)
         /// The office has ended the other parent's rights, or has cancelled that entry.
         case parentRights(ParentRightsNews)
+        /// The clubs, courses and programmes whose seats had been released when an order about the pupil was cancelled.
+        case seatsLost(titles: [String])
         case loanReminder(LoanReminder, title: String, dueOn: Day)
         /// The state of a pupil's sign-up for a course; an offered place waits for his answer until `answerBy`.
         case course(CourseState, title: String, answerBy: Date?)
@@ -83,6 +85,7 @@ extension Notice {
             case .service, .documentEnds, .mealChangedByPupil: .service
             case .transfer, .studyCertificateReady, .newYear: .transfer
             case .parentRights: .transfer
+            case .seatsLost: .transfer
             case .loanReminder: .loan
             case .course: .course
             case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate: .enrolment

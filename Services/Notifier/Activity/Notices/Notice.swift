@@ -182,6 +182,7 @@ struct Notice: Sendable, Equatable {
         let waiting = all.reversed().filter { notice in
             switch notice.facts {
             case .certificate(.splitWaits), .studyCertificateReady: true
+            case .seatsLost: true
             case .enrolment(.prolonged, _, let until?): until >= day
             case .documentEnds(_, let lastDay): lastDay >= day
             case .termRisk(let risk): risk.lastDay >= day

@@ -59,6 +59,7 @@ struct StoredFacts: Codable, Sendable {
     private var category: String?
     private var causes: [RecountCause]?
     private var since: Day?
+    private var lostSeats: [String]?
     private var isStanding: Bool?
     private var isWanted: Bool?
     private var newYear: NewYearNews?
@@ -110,6 +111,7 @@ struct StoredFacts: Codable, Sendable {
         case .studyCertificateReady: value = "studyCertificate"
         case .newYear(let news): newYear = news
         case .parentRights(let news): parentRights = news
+        case .seatsLost(let titles): lostSeats = titles
         case .loanReminder(let reminder, let title, let dueOn): (value, text, until) = (reminder.rawValue, title, dueOn)
         case .course(let state, let title, let answerBy): (value, text, self.answerBy) = (state.rawValue, title, answerBy)
         case .enrolment(let state, let programme, let objectionUntil): (value, text, until) = (state.rawValue, programme, objectionUntil)
@@ -210,6 +212,7 @@ struct StoredFacts: Codable, Sendable {
                 isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
         case .transfer where parentRights != nil: try .parentRights(required(parentRights))
+        case .transfer where lostSeats != nil: try .seatsLost(titles: required(lostSeats))
         case .transfer where newYear != nil: try .newYear(required(newYear))
         case .transfer where value == "studyCertificate": .studyCertificateReady
         case .transfer: try .transfer(state(), destination: required(place), firstDay: movedOn)

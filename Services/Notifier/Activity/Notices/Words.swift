@@ -78,6 +78,9 @@ struct Words: Sendable {
         case .studyCertificateReady: return tr("The certificate of study is ready: collect it from the secretary")
         case .newYear(let news): return sentences(news).joined(separator: ". ")
         case .parentRights(let news): return headline(news)
+        case .seatsLost(let titles):
+            let names: String = titles.map { "«\($0)»" }.joined(separator: ", ")
+            return tr("The order is cancelled, but these places had already been released: %@", names)
         case .loanReminder(.overdue, let title, let dueOn): return tr("«%@» was due back at the library on %@", title, format.date(dueOn))
         case .loanReminder(.soon, let title, let dueOn): return tr("«%@» is due back at the library by %@", title, format.date(dueOn))
         case .course(let state, let title, let answerBy): return course(state, title, answerBy: answerBy)

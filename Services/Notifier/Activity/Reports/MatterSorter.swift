@@ -93,7 +93,7 @@ struct MatterSorter {
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
         case .studyCertificateReady: return .answer
-        case .loanReminder(.overdue, _, _), .course(.offered, _, _), .certificate(.splitWaits): return .answer
+        case .loanReminder(.overdue, _, _), .course(.offered, _, _), .certificate(.splitWaits), .seatsLost: return .answer
         case .documentEnds(_, let until), .prolongationReminder(_, let until), .enrolment(.prolonged, _, let until?):
             return until >= today ? .answer : .other
         case .transfer, .newYear, .course, .enrolment, .certificate(.requestDeclined), .certificate(.reserveRefused):
@@ -125,6 +125,7 @@ struct MatterSorter {
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .studyCertificateReady: return words.tr("the certificate of study is ready")
         case .newYear: return words.tr("the new school year")
+        case .seatsLost: return words.tr("places in clubs or courses were not kept")
         case .documentEnds: return words.tr("the document for free meals ends")
         case .certificate(.splitWaits): return words.tr("the contract waits for your yes")
         default:

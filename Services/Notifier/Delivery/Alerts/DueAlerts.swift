@@ -23,6 +23,8 @@ struct DueAlerts: Sendable {
     private let reach: AlertChannel.Reach
     private let consents: LetterConsents
     private let balances: [UUID: Money]
+    /// By notice, the school at which its child began that day, where an order has moved him to another since.
+    private let formerSchools: [UUID: UUID]
 
     init(
         _ alerts: [(person: UUID, notice: UUID, kind: String)], by channel: AlertChannel, at now: Date, in tx: borrowing Transaction
@@ -39,6 +41,7 @@ struct DueAlerts: Sendable {
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
         let ids = Array(Set(notices.values.map(\.childID)))
         children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
+        formerSchools = try Self.formerSchools(of: notices, children, in: tx)
         let today = SchoolZone.moscow.day(of: now)
         grants = Dictionary(grouping: try Directory.grants(of: people, on: today, in: tx), by: \.guardianID)
             .mapValues { Dictionary($0.map { ($0.childID, $0.topics) }, uniquingKeysWith: { $1 }) }
@@ -61,6 +64,23 @@ struct DueAlerts: Sendable {
                 select person_id, max(ended_at) from alert where person_id = any(\(people)) and state = 'told' and channel = 'email' group by 1
                 """, as: UUID.self, Date.self), uniquingKeysWith: { $1 })
     }
+
+    private static func formerSchools(
+        of notices: [UUID: Notice], _ children: [UUID: ChildRecord], in tx: borrowing Transaction
+    ) throws -> [UUID: UUID] {
+        let foreign: [UUID] = notices.values.filter { $0.schoolID != nil && $0.schoolID != children[$0.childID]?.schoolID }.map(\.id)
+        guard !foreign.isEmpty else { return [:] }
+        let rows: [(UUID, UUID)] = try tx.rows(
+            """
+            select n.id, b.school_id from notice n
+            join \(Directory.begunDays) b on b.person_id = n.child_id and b.day = n.day and b.school_id = n.school_id
+            where n.id = any(\(foreign))
+            """, as: UUID.self, UUID.self)
+        return Dictionary(rows) { $1 }
+    }
+
+    /// The school whose alert a notice is.
+    private func school(of notice: Notice) -> UUID? { formerSchools[notice.id] ?? children[notice.childID]?.schoolID }
 
     /// Adds to each notice of a low balance how long that money lasts.
     private static func withForecasts(_ notices: [Notice], in tx: borrowing Transaction) throws -> [Notice] {
@@ -98,7 +118,7 @@ struct DueAlerts: Sendable {
     func zone(of person: UUID) -> SchoolZone { zones[person] ?? .moscow }
 
     /// Returns the person's address for a notice: one that may get alerts from the child's school.
-    func address(of person: UUID, for notice: Notice) -> String? { reach.addresses[person]?.of(children[notice.childID]?.schoolID) }
+    func address(of person: UUID, for notice: Notice) -> String? { reach.addresses[person]?.of(school(of: notice)) }
 
     func words(for person: UUID, _ catalogue: Catalogue) -> Words {
         Words(catalogue: catalogue, language: languages[person] ?? .russian, zone: zone(of: person))
@@ -138,7 +158,7 @@ struct DueAlerts: Sendable {
     /// Whether the notice is still valid and recent, and the person may and can still be told of it.
     private func isWanted(_ notice: Notice, _ kind: AlertKind?, by person: UUID, at now: Date) -> Bool {
         guard let kind, AlertKind(notice) == kind, !notice.isEnded, now < kind.expiry(of: notice),
-            reach.gets(person, from: children[notice.childID]?.schoolID),
+            reach.gets(person, from: school(of: notice)),
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
         else { return false }

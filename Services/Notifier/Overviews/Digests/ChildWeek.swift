@@ -166,15 +166,18 @@ struct ChildWeek: Sendable {
         }
         // A lesson that is written down was held, whatever the timetable says.
         let held = planned + records.filter { $0.day <= material.week.upperBound }.map { ($0.day, $0.number, $0.subject, nil) }
+        // What his present class is set for a day after he has left it is not his.
+        let itinerary: Itinerary = material.itinerary(of: child)
         let homework = records.compactMap { record -> Coming? in
             guard let text = record.homework, !text.isEmpty else { return nil }
             let later = held.filter { $0.subject == record.subject && ($0.day, $0.number) > (record.day, record.number) }
-            return (record.due ?? later.map(\.day).min()).map { Coming(day: $0, subject: record.subject, text: text) }
+            guard let due = record.due ?? later.map(\.day).min(), record.isCarried || itinerary.isAtHome(on: due) else { return nil }
+            return Coming(day: due, subject: record.subject, text: text)
         }
         let works = planned.compactMap { lesson in
             lesson.work.map { Coming(day: lesson.day, subject: lesson.subject, text: $0, isWork: true) }
         }
-        let extra = tasks.map { task in
+        let extra = tasks.filter { itinerary.isAtHome(on: $0.due) }.map { task in
             Coming(day: task.due, subject: task.subject, text: task.text, files: task.files.map { (task.id, $0) })
         }
         // The sort is stable: a day begins with its control works.

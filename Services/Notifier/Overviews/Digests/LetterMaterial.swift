@@ -84,11 +84,14 @@ struct LetterMaterial: Sendable {
     /// and however its notices came.
     func changed(of child: Child, since: Date, week: ClosedRange<Day>?) -> [Notice] {
         let modules = modules(of: child)
+        func tells(_ notice: Notice) -> Bool {
+            if case .day(let material) = days { material.tells(notice, of: child.record) } else { modules.tells(notice) }
+        }
         return (changes[child.record.id] ?? []).filter { notice, changedAt in
             changedAt > since || !notice.isEnded && week?.contains(notice.day) == true
         }.map(\.notice).filter {
             // What came and was taken back between two letters was never told of.
-            child.sharing.shows($0) && modules.tells($0) && (!$0.isEnded || $0.at <= since)
+            child.sharing.shows($0) && tells($0) && (!$0.isEnded || $0.at <= since)
         }.map(child.sharing.told)
     }
 

@@ -14,6 +14,8 @@ struct WeekMaterial: Sendable {
         let topic: String?
         let homework: String?
         let due: Day?
+        /// Whether it was set before the summer, so that it follows the child into his next class.
+        var isCarried = false
     }
 
     /// Homework that was set beside that of a lesson.
@@ -41,8 +43,6 @@ struct WeekMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// ``groups`` as of the week's first day; read only for children whose club met before the last day.
     private let earlierGroups: [UUID: [UUID: String]]
-    /// The groups after a scheduled change of year, for children whose old class has no lessons left.
-    private let comingGroups: [UUID: [UUID: String]]
     /// By child, his first day in the present class, where he has been in another.
     private let moves: [UUID: Day]
     /// The day on which the letters are sent.
@@ -73,7 +73,6 @@ struct WeekMaterial: Sendable {
             Dictionary(days.map { ($0.day, $0.lessons) }) { $1 }
         }
         self.lessons = lessons
-        comingGroups = try published.groupsAfterTurn(of: children, in: tx)
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
         let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
@@ -146,6 +145,8 @@ struct WeekMaterial: Sendable {
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
 
+    func itinerary(of child: ChildRecord) -> Itinerary { published.itinerary(of: child.id) }
+
     func notes(of child: ChildRecord) -> [AbsenceNote] { published.notes[child.id] ?? [] }
 
     /// Changed bells, holidays and the first day back, of the days ahead.
@@ -169,20 +170,27 @@ struct WeekMaterial: Sendable {
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.
     private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
-        let own = groups[child.id] ?? [:]
-        let halves: [UUID: String] = comingGroups[child.id] ?? own
+        let others: [UUID: String]? = itinerary(of: child).groups(on: day)
+        let own: [UUID: String] = others ?? groups[child.id] ?? [:]
         let held: [LessonSlot] = published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
         let ofClass = held.filter { lesson in
-            lesson.groupID.map { halves[$0] != nil } ?? true || !halves.values.contains(lesson.subject)
+            lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }
         // A club that he joined during the week may have met without him.
-        let clubs = own.keys.filter { day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil }
+        let clubs = own.keys.filter { others != nil || day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil }
         return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
     /// Returns the lesson records of the child's class and groups, in chronological order.
     func records(of child: ChildRecord) -> [Record] {
         let places = [child.classID, child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
-        return places.flatMap { records[$0] ?? [] }.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
+        let all: [Record] = places.flatMap { place in
+            (records[place] ?? []).map { record in
+                var record: Record = record
+                record.isCarried = place == child.id
+                return record
+            }
+        }
+        return all.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
     }
 }

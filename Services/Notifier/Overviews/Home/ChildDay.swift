@@ -29,6 +29,8 @@ struct ChildDay: Sendable {
     let zone: SchoolZone
     /// What his school has connected (SC-03).
     let modules: ConnectedModules
+    /// Where he is on the days that he does not spend in his present class.
+    let itinerary: Itinerary
     let notices: [Notice]
     /// Remarks of the days before, and lessons missed then without a reason or a note; newest first.
     let earlier: [Notice]
@@ -86,7 +88,8 @@ struct ChildDay: Sendable {
         self.zone = zone
         let modules = material.modules(of: child.schoolID)
         self.modules = modules
-        notices = material.notices(of: child.id).filter { sharing.shows($0) && modules.tells($0) && $0.kind != .unusualDay }
+        itinerary = material.lessons.itinerary(of: child)
+        notices = material.notices(of: child.id).filter { sharing.shows($0) && material.tells($0, of: child) && $0.kind != .unusualDay }
             .map(sharing.told)
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []

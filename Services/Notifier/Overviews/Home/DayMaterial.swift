@@ -48,9 +48,11 @@ struct DayMaterial: Sendable {
         thresholds = told.thresholds
         waitingNotices = told.waiting
         standings = try Self.standings(of: ids, on: day, readers: readers, in: tx)
-        lessons = try LessonMaterial(
+        let lessons = try LessonMaterial(
             of: children, on: day, isPast: isPast, topicsSince: readers.isEmpty ? nil : day - 7, in: tx)
-        let schools = try Directory.schools(Array(Set(children.map(\.schoolID))), in: tx)
+        self.lessons = lessons
+        let attended: [UUID] = children.map { lessons.itinerary(of: $0).school(of: $0, on: day) }
+        let schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended)), in: tx)
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
     }
@@ -100,6 +102,10 @@ struct DayMaterial: Sendable {
     func forecast(of child: UUID) -> MoneyForecast? {
         guard let standing = standings[child], let account = standing.account else { return nil }
         return MoneyForecast(free: account.balance - account.held, purchases: standing.purchases, today: day)
+    }
+    /// Whether a notice's module is connected at the child's school, or at the one where he began the day.
+    func tells(_ notice: Notice, of child: ChildRecord) -> Bool {
+        [child.schoolID, lessons.itinerary(of: child).school(of: child, on: day)].contains { modules(of: $0).tells(notice) }
     }
     func zone(of school: UUID) -> SchoolZone { zones[school] ?? .moscow }
     func modules(of school: UUID) -> ConnectedModules { modules[school] ?? ConnectedModules([]) }

@@ -226,11 +226,25 @@ extension HomePage {
         var leavers: [LeaverView] = []
     }
 
+    /// Returns the children who learn somewhere, and those who began today at school before an order withdrew them.
+    private static func attending(of family: [ChildRecord], _ visit: Visit, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        var gone: Set<UUID> = []
+        for (school, leavers) in Dictionary(grouping: family.filter(\.hasLeft), by: \.schoolID) {
+            let today: Day = try Directory.zone(of: school, in: tx).day(of: visit.now)
+            let finishing: [UUID] = try tx.rows(
+                "select person_id from \(Directory.begunDays) b where person_id = any(\(leavers.map(\.id))) and day = \(today)",
+                as: UUID.self)
+            gone.formUnion(Set(leavers.map(\.id)).subtracting(finishing))
+        }
+        return family.filter { !gone.contains($0.id) }
+    }
+
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         let read = try await database.read(keepingPlans: true) { tx -> Read in
             // This brings a pupil's own record along.
             let family = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx)
-            let children = try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : family.filter { !$0.hasLeft }
+            let children =
+                try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : HomePage.attending(of: family, visit, in: tx)
             var materials: [Day: DayMaterial] = [:]
             let days = try children.map { child in
                 let today = try Directory.zone(of: child.schoolID, in: tx).day(of: visit.now)
@@ -262,6 +276,7 @@ extension HomePage {
             WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
             + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.parentRights(read.waiting, of: zip(days, kids), words)
+            + WaitsForReader.lostSeats(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.studyCertificates(read.waiting, of: zip(days, kids), words)
         let failed: [WaitsForReader] = WaitsForReader.failedPeriods(

@@ -90,7 +90,7 @@ extension WaitsForReader {
             var categories: Set<String> = []
             for notice in waiting.reversed() where notice.childID == day.child.id && notice.schoolID == day.child.schoolID {
                 guard case .documentEnds(let category, let lastDay) = notice.facts, day.sharing.shows(notice), day.modules.tells(notice),
-                    categories.insert(category).inserted
+                    day.itinerary.isAtSchool(of: day.child, on: lastDay + 1), categories.insert(category).inserted
                 else { continue }
                 let headline = words.tr("the document for free meals ends")
                 let title = day.sharing.benefitGrounds == true ? "«\(category)», " : ""
@@ -136,6 +136,19 @@ extension WaitsForReader {
             return WaitsForReader(
                 text: "\(kid.childName): \(headline), \(detail)", action: words.tr("Certificates of study"),
                 address: "/identity/family/study-certificates", child: kid.named, headline: headline, detail: detail)
+        }
+    }
+
+    /// Returns a line for each notice of the last week that names seats lost to an order.
+    static func lostSeats(_ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words) -> [WaitsForReader] {
+        children.flatMap { day, kid in
+            waiting.filter { $0.childID == day.child.id && day.isToday && day.sharing.shows($0) }.compactMap { notice -> WaitsForReader? in
+                guard case .seatsLost = notice.facts else { return nil }
+                let detail: String = words.line(notice, isWoman: day.isWoman, showsMoney: false)
+                return WaitsForReader(
+                    text: "\(kid.childName). \(detail).", action: words.tr("Open the diary"), address: kid.diaryPath, child: kid.named,
+                    headline: words.tr("places in clubs or courses were not kept"), detail: detail)
+            }
         }
     }
 

@@ -129,6 +129,7 @@ struct StoredNoticeSample: Sendable {
         Self(
             "transfer", #"{"place": "7 «А»", "value": "confirmed", "movedOn": "2026-12-26"}"#,
             .transfer(.confirmed, destination: "7 «А»", firstDay: day)),
+        Self("transfer", #"{"lostSeats": ["Шахматы"]}"#, .seatsLost(titles: ["Шахматы"])),
         Self("course", #"{"text": "Шахматы", "value": "signedUp"}"#, .course(.signedUp, title: "Шахматы", answerBy: nil)),
         Self(
             "course", #"{"text": "Шахматы", "value": "offered", "answerBy": 820000000.5}"#,

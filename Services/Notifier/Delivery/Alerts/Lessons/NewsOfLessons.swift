@@ -50,7 +50,7 @@ struct NewsOfLessons {
     }
 
     private func tell(in tx: borrowing Transaction) throws {
-        let pupils = try Directory.pupilIDs(ofClasses: [changes.event.classID], in: tx)
+        let pupils: [UUID] = try Itinerary.pupils(in: changes.event.classID, on: max(changes.event.day, today), in: tx)
         let earlier = try Notice.of(pupils, kind: .lesson, since: today - Self.memory, in: tx)
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored

@@ -1,0 +1,92 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// Where a child is on the days that he does not spend in his present class: after an order dated ahead, an accepted transfer or a
+/// scheduled change of year, and on the day that he began in another class.
+struct Itinerary: Sendable {
+    /// Some days in one class. Both days are included, and either may be open.
+    struct Place: Sendable, Codable, Equatable {
+        enum Kind: String, Sendable, Codable {
+            /// The present stay, or a leaver's last one.
+            case last
+            case coming
+            /// A day that he began in a class from which an order of that day has moved him.
+            case begun
+        }
+
+        let kind: Kind
+        let schoolID: UUID
+        let classID: UUID
+        let from: Day?
+        let until: Day?
+        /// His groups beside that class, with what is learned there; nil until they are read.
+        var groups: [UUID: String]?
+
+        /// The JSON of one of `Itinerary.rows`.
+        static let json: SQL =
+            "jsonb_build_object('kind', kind, 'schoolID', school_id, 'classID', class_id, 'from', from_on, 'until', until_on)"
+
+        func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
+    }
+
+    /// His last day in the present class; nil while nothing ends it.
+    private(set) var lastDay: Day?
+    /// The day that he began elsewhere, then his coming stays.
+    var others: [Place] = []
+
+    /// Returns the rows `person_id, kind, school_id, class_id, from_on, until_on` of these children's places, seen from a day.
+    static func rows(of children: [UUID], on day: Day) -> SQL {
+        """
+        select asked.id as person_id, own.* from unnest(\(children.withoutRepeats)::uuid[]) as asked (id) cross join lateral (
+            select * from (
+                select 'last' as kind, school_id, class_id, from_on, until_on from \(Directory.allStays) s
+                where person_id = asked.id and not is_coming order by until_on desc nulls first limit 1) latest
+            where until_on is not null
+            union all
+            select 'coming', school_id, class_id, from_on, until_on from \(Directory.allStays) s where person_id = asked.id and is_coming
+            union all
+            select 'begun', school_id, class_id, day, day from \(Directory.begunDays) b where person_id = asked.id and day = \(day)
+            offset 0) own
+        """
+    }
+
+    /// Returns the pupils who spend a day in a class, which for a pupil who is moved on that day is the class where he began it.
+    static func pupils(in schoolClass: UUID, on day: Day, in tx: borrowing Transaction) throws -> [UUID] {
+        try tx.rows(
+            """
+            select s.person_id from \(Directory.allStays) s
+            left join \(Directory.begunDays) b on b.person_id = s.person_id and b.day = \(day)
+            where s.class_id = \(schoolClass) and b.person_id is null
+                and \(day) between coalesce(s.from_on, '-infinity') and coalesce(s.until_on, 'infinity')
+            union
+            select s.person_id from \(Directory.allStays) s
+            join \(Directory.begunDays) b on b.person_id = s.person_id and b.day = \(day) and b.class_id = s.class_id
+            where s.class_id = \(schoolClass)
+            """, as: UUID.self)
+    }
+
+    mutating func add(_ place: Place) {
+        switch place.kind {
+        case .last: lastDay = place.until
+        case .begun: others.insert(place, at: 0)
+        case .coming: others.append(place)
+        }
+    }
+
+    /// Returns his place on a day that he spends in another class.
+    func other(on day: Day) -> Place? { others.first { $0.includes(day) } }
+
+    /// Whether he spends a day in his present class.
+    func isAtHome(on day: Day) -> Bool { day <= lastDay ?? day && other(on: day) == nil }
+
+    /// Returns his groups on a day; nil where those of his present class hold.
+    func groups(on day: Day) -> [UUID: String]? { isAtHome(on: day) ? nil : other(on: day)?.groups ?? [:] }
+
+    /// Returns the school that he attends on a day, or his last one.
+    func school(of child: ChildRecord, on day: Day) -> UUID { other(on: day)?.schoolID ?? child.schoolID }
+
+    /// Whether he is at his present school on a day.
+    func isAtSchool(of child: ChildRecord, on day: Day) -> Bool { isAtHome(on: day) || other(on: day)?.schoolID == child.schoolID }
+}

@@ -1,0 +1,109 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+/// It is Friday, 20 November 2026. Маша is in 7 «Б»; a second school has a class that learns chemistry.
+@Suite("Each day comes from the child's place on that day", .database(NotifierService.migrations)) struct PlaceOfDayTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private let other: UUID = .v7()
+    private let otherClass: UUID = .v7()
+    private var monday: Day { school.day + 3 }
+
+    private func open() async throws {
+        try await school.open()
+        let days: [Received<ClassDayChanged>] = [
+            day(monday, of: school.schoolClass, at: school.school, "География"), day(monday, of: otherClass, at: other, "Химия"),
+            day(school.day, of: otherClass, at: other, "Черчение"),
+        ]
+        let gymnasium: SchoolChanged = SchoolChanged(
+            schoolID: other, version: 1, name: "Гимназия", timeZone: "Europe/Moscow", modules: ["wallet"], contacts: [])
+        let home: ClassChanged = ClassChanged(classID: otherClass, schoolID: other, version: 1, grade: 7, letter: "А")
+        try await school.database.transaction { [school] tx in
+            try Directory.apply([Told(gymnasium)], in: tx)
+            try Directory.apply([Told(home)], in: tx)
+            try NotifierHearings.remember(days: days, at: school.at(7), in: tx)
+        }
+    }
+
+    private func day(
+        _ day: Day, of schoolClass: UUID, at place: UUID, _ subject: String, version: Int64 = 1, isCancelled: Bool = false
+    ) -> Received<ClassDayChanged> {
+        let lesson: LessonSlot = LessonSlot(
+            lessonID: .derived(from: schoolClass, day.iso), number: 1, startsAt: TimeOfDay.midnight.adding(minutes: 540),
+            endsAt: TimeOfDay.midnight.adding(minutes: 585), subject: subject, room: nil, isCancelled: isCancelled, isClub: false)
+        return Received(
+            ClassDayChanged(classDayID: .v7(), classID: schoolClass, schoolID: place, day: day, version: version, lessons: [lesson]))
+    }
+
+    private func order(_ moves: [ComingMove], version: Int64) async throws {
+        let pupil: PupilChanged = PupilChanged(
+            personID: school.masha, version: version, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", pastClasses: [], comingMoves: moves)
+        try await school.database.transaction { try Directory.apply([Told(pupil)], in: $0) }
+    }
+
+    /// Маша's subjects on Friday and on Monday.
+    private func subjects() async throws -> [String?] {
+        try await school.database.read { [school, monday] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            let material: LessonMaterial = try LessonMaterial(of: [child], on: school.day, in: tx)
+            let week: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            #expect(week.lessons(of: child, on: monday) == material.lessons(of: child, on: monday))
+            return [school.day, monday].map { material.lessons(of: child, on: $0).first?.subject }
+        }
+    }
+
+    @Test("An order dated ahead changes the next school day, and its cancellation changes it back") func ahead() async throws {
+        try await open()
+        try await order([ComingMove(day: monday, schoolID: other, classID: otherClass)], version: 2)
+        try await expectEqual(subjects(), ["Алгебра", "Химия"])
+        try await order([ComingMove(day: monday, schoolID: school.school)], version: 3)
+        try await expectEqual(subjects(), ["Алгебра", nil])
+        let departures: Departures = try await school.database.read { [school] in try Departures(of: [school.masha], in: $0) }
+        #expect(departures.hasLeft(school.masha, by: monday) && !departures.hasLeft(school.masha, by: monday - 1))
+        try await order([], version: 4)
+        try await expectEqual(subjects(), ["Алгебра", "География"])
+    }
+
+    @Test("A cancelled lesson is not told to a pupil who will have left by then") func cancelledLesson() async throws {
+        try await open()
+        try await order([ComingMove(day: monday, schoolID: school.school)], version: 2)
+        let cancelled: Received<ClassDayChanged> = day(
+            monday, of: school.schoolClass, at: school.school, "География", version: 2, isCancelled: true)
+        try await school.database.transaction { [school] in try NotifierHearings.remember(days: [cancelled], at: school.at(15), in: $0) }
+        try await expectEqual(school.database.rows("select child_id from notice where kind = 'lesson'", as: UUID.self), [school.egor])
+    }
+
+    @Test("A day that has begun ends at the old school, after a transfer or a withdrawal at noon", arguments: [false, true])
+    func noon(isWithdrawn: Bool) async throws {
+        try await open()
+        try await school.enter()
+        let school: SchoolOfTests = school
+        let moved: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: isWithdrawn ? school.school : other,
+            classID: isWithdrawn ? school.schoolClass : otherClass, accountNumber: "0000000000", pupilCode: "I0", since: school.day,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: school.day - 1)],
+            begunDays: [BegunDay(day: school.day, schoolID: school.school, classID: school.schoolClass)], ended: isWithdrawn)
+        let exit: PassageRecorded = PassageRecorded(
+            passageID: .v7(), personID: school.masha, schoolID: school.school, deviceID: .v7(), place: "главный вход", direction: .left,
+            occurredAt: school.at(12, 30), receivedAt: school.at(12, 30), day: school.day, repaired: false)
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(moved)], in: tx)
+            try NotifierHearings.tell([Received(exit)], in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
+        }
+        try await expectEqual(subjects(), ["Алгебра", isWithdrawn ? nil : "Химия"])
+        try await school.withClient { client in
+            let (_, home) = try await school.get(client, "/notifier/home", school.mother)
+            #expect(home.contains("в 12:30"))
+            #expect(home.contains("<b>Маша</b><small>") == isWithdrawn)
+        }
+    }
+}
