@@ -40,7 +40,8 @@ extension ArrivalsPage {
             rows: notices.map { notice in
                 Row(
                     id: notice.id, kind: notice.kind.rawValue, time: words.format.moment(notice.at, now: visit.now), line: words.line(notice, names),
-                    href: notice.classID == nil && notice.kind != .leaves ? Routes.address("/identity/transfers/{transfer}", notice.transferID) : nil)
+                    href: notice.classID == nil && ![.leaves, .stays].contains(notice.kind)
+                        ? Routes.address("/identity/transfers/{transfer}", notice.transferID) : nil)
             },
             empty: notices.isEmpty
                 ? .empty(visit.tr("Nobody comes or goes"), visit.tr("Here stands who asks for a place, who comes and who leaves.")) : nil)

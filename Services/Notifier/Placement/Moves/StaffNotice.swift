@@ -9,6 +9,8 @@ import Postgres
 struct StaffNotice: Sendable, Equatable {
     enum Kind: String, Sendable, Codable, CaseIterable {
         case asked, comes, leaves, refused, withdrawn, arrived
+        /// A transfer whose first day was told is called off.
+        case stays
     }
 
     let id: UUID
@@ -35,34 +37,38 @@ struct StaffNotice: Sendable, Equatable {
 
     /// What a state of a transfer tells the staff, on both sides.
     ///
-    /// The school that is left learns of it when it has happened: until the confirmation nothing has changed (D-09). Its class
+    /// The school that is left learns of it once the first day is set: until then nothing has changed (D-09). Its class
     /// teacher reads that the pupil leaves, not where to.
-    static func notices(of transfer: TransferChanged, at moment: Date) -> [StaffNotice] {
+    ///
+    /// - Parameter wasAccepted: whether a first day was told, so that all who read it learn that it is called off.
+    static func notices(of transfer: TransferChanged, at moment: Date, wasAccepted: Bool = false) -> [StaffNotice] {
         func notice(_ kind: Kind, school: UUID, class own: UUID?, about: UUID?) -> StaffNotice {
             StaffNotice(
                 id: .derived(from: transfer.transferID, "\(kind.rawValue) \(own == nil ? "school" : "class")"), schoolID: school, classID: own,
                 roles: own == nil ? deciders : [.classTeacher], childID: transfer.personID, transferID: transfer.transferID,
-                kind: kind, aboutClassID: about, movedOn: transfer.movedOn, at: moment)
+                kind: kind, aboutClassID: about, movedOn: transfer.firstDay, at: moment)
         }
         func receivers(_ kind: Kind, andTeacher: Bool) -> [StaffNotice] {
             let school = notice(kind, school: transfer.toSchoolID, class: nil, about: transfer.toClassID)
             guard andTeacher else { return [school] }
             return [school, notice(kind, school: transfer.toSchoolID, class: transfer.toClassID, about: transfer.toClassID)]
         }
-        switch transfer.state {
-        case .asked: return receivers(.asked, andTeacher: false)
-        case .refused: return receivers(.refused, andTeacher: false)
-        case .withdrawn: return receivers(.withdrawn, andTeacher: false)
-        case .done: return receivers(.arrived, andTeacher: true)
-        case .confirmed:
-            var told = receivers(.comes, andTeacher: true)
+        func leavers(_ kind: Kind) -> [StaffNotice] {
+            var told: [StaffNotice] = []
             if let left = transfer.fromClassID {
-                told.append(notice(.leaves, school: transfer.fromSchoolID, class: left, about: left))
+                told.append(notice(kind, school: transfer.fromSchoolID, class: left, about: left))
             }
             if transfer.fromSchoolID != transfer.toSchoolID {
-                told.append(notice(.leaves, school: transfer.fromSchoolID, class: nil, about: transfer.fromClassID))
+                told.append(notice(kind, school: transfer.fromSchoolID, class: nil, about: transfer.fromClassID))
             }
             return told
+        }
+        switch transfer.step {
+        case .asked: return receivers(.asked, andTeacher: false)
+        case .refused: return receivers(.refused, andTeacher: wasAccepted) + (wasAccepted ? leavers(.stays) : [])
+        case .withdrawn: return receivers(.withdrawn, andTeacher: wasAccepted) + (wasAccepted ? leavers(.stays) : [])
+        case .done: return receivers(.arrived, andTeacher: true)
+        case .confirmed: return receivers(.comes, andTeacher: true) + leavers(.leaves)
         }
     }
 
@@ -71,7 +77,8 @@ struct StaffNotice: Sendable, Equatable {
     /// Writes notices; one that is there stays as it is, so a repeat is told to nobody twice.
     ///
     /// - Parameter isOld: said again to fill this service: known from now on, but news to nobody.
-    static func tell(_ notices: [StaffNotice], isOld: Bool, in transaction: borrowing Transaction) throws {
+    /// - Parameter isCorrection: the first day has changed, so the notices that are there are told anew with it.
+    static func tell(_ notices: [StaffNotice], isOld: Bool, isCorrection: Bool = false, in transaction: borrowing Transaction) throws {
         for told in notices {
             try transaction.execute(
                 """
@@ -80,7 +87,9 @@ struct StaffNotice: Sendable, Equatable {
                 values (\(told.id), \(told.schoolID), \(told.classID), \(told.roles.map(\.rawValue)), \(told.childID), \(told.transferID),
                     \(told.kind.rawValue), \(told.aboutClassID), \(told.movedOn), \(told.at),
                     case when \(isOld) then \(told.at) else clock_timestamp() end)
-                on conflict do nothing
+                on conflict (id) do update set class_id = excluded.class_id, about_class_id = excluded.about_class_id,
+                    moved_on = excluded.moved_on, happened_at = excluded.happened_at, changed_at = excluded.changed_at
+                where \(isCorrection)
                 """)
         }
         try DueLetters.lookAgain(atStaffOf: notices.map(\.schoolID), in: transaction)
@@ -144,4 +153,12 @@ struct StaffNotice: Sendable, Equatable {
             roles.contains(where: notice.isFor) && told.insert(Happening(transfer: notice.transferID, kind: notice.kind)).inserted
         }
     }
+}
+
+extension TransferChanged {
+    /// The state as people are told of it: a transfer that is accepted for a later day reads as confirmed from that day.
+    var step: TransferState { state == .asked && acceptedFrom != nil ? .confirmed : state }
+
+    /// The first day in the new place, once it is set.
+    var firstDay: Day? { step == .confirmed ? movedOn ?? acceptedFrom : movedOn }
 }

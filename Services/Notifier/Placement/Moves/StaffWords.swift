@@ -29,6 +29,7 @@ extension Words {
         case .leaves: tr("%@ leaves %@ from %@", name, place, day)
         case .refused: tr("%@: no place in %@, the request is refused", name, place)
         case .withdrawn: tr("%@: the request for %@ is withdrawn", name, place)
+        case .stays: tr("%@: the transfer from %@ is called off", name, place)
         case .arrived: tr("%@: account, cards, meals and diary have arrived in %@", name, place)
         }
     }

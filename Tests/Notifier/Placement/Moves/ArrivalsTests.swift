@@ -112,6 +112,59 @@ import Testing
         }
     }
 
+    private func accepted(from day: Day, version: Int64) -> TransferChanged {
+        TransferChanged(
+            transferID: transfer, version: version, personID: school.masha, fromSchoolID: school.school, fromClassID: school.schoolClass,
+            toSchoolID: other, toClassID: otherClass, state: .asked, acceptedFrom: day, at: school.at(11))
+    }
+
+    @Test("SC-01, SC-02: the first day of an accepted transfer is told once, and again when it changes or is called off")
+    func acceptedAhead() async throws {
+        try await open()
+        func lastNews() async throws -> [Date] {
+            try await school.database.rows(
+                "select max(changed_at) from notice union all select max(changed_at) from staff_notice", as: Date.self)
+        }
+        try await hear(event(.asked, version: 1))
+        for (version, days, told) in [(Int64(2), 3, "с 23"), (4, 5, "с 25"), (6, 3, "с 23")] {
+            let before: [Date] = try await lastNews()
+            try await hear(accepted(from: school.day + days, version: version))
+            let after: [Date] = try await lastNews()
+            #expect(zip(before, after).allSatisfy { $0 < $1 })
+            // Neither the same day said again nor a late message with another day is news.
+            try await hear(accepted(from: school.day + days, version: version + 1))
+            try await hear(accepted(from: school.day + 9, version: version))
+            try await expectEqual(lastNews(), after)
+            try await expectEqual(school.notices().count, 2)
+            try await expect(page("/notifier/home", school.mother).1.contains("Гимназия, \(told)"))
+            for person in [teacher, curator, newTeacher, newCurator] {
+                try await expect(page("/notifier/arrivals", person).1.contains(told))
+            }
+        }
+        try await expect(school.database.read { [other] in try StaffNotice.undecided(at: [other], in: $0) }.isEmpty)
+        try await hear(event(.withdrawn, version: 8))
+        for person in [teacher, curator] { try await expect(page("/notifier/arrivals", person).1.contains("перевод отменён")) }
+        try await expect(page("/notifier/arrivals", newTeacher).1.contains("заявление отозвано"))
+    }
+
+    @Test("SC-01: carrying an accepted transfer out on its first day does not tell that day again") func carriedOut() async throws {
+        try await open()
+        try await hear(accepted(from: school.day, version: 2))
+        let sql: SQL = "select changed_at from notice union all select changed_at from staff_notice order by 1"
+        let before: [Date] = try await school.database.rows(sql, as: Date.self)
+        try await hear(event(.confirmed, version: 3))
+        try await expectEqual(school.database.rows(sql, as: Date.self), before)
+    }
+
+    @Test("Seats that were lost to a cancelled order are named to the family once") func lostSeats() async throws {
+        try await open()
+        let loss = SeatsLost(personID: school.masha, schoolID: school.school, titles: ["Шахматы", "Хор"], at: school.at(11) - 86_400)
+        for _ in 1...2 { try await school.database.transaction { try WhenSeatsAreLost.tell(Received(loss), in: $0) } }
+        try await expectEqual(school.database.rows("select count(*) from notice", as: Int.self), [1])
+        try await expect(page("/notifier/home", school.mother).1.contains("освобождены: «Шахматы», «Хор»"))
+        try await expect(!page("/notifier/home", school.aunt).1.contains("Шахматы"))
+    }
+
     @Test("SC-02: for every holder of every role the page and the rule agree on who reads a notice", arguments: TransferState.allCases)
     func audience(state: TransferState) throws {
         let notices = StaffNotice.notices(of: event(state, version: 1), at: school.at(9))
