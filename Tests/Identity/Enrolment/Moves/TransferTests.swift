@@ -52,7 +52,7 @@ struct TwoSchools: Sendable {
     func confirm(_ id: UUID, by: String) async throws {
         let command = ConfirmTransfer(id: id, by: try await school.id(by), now: school.now)
         let outbox = school.outbox
-        try await school.database.transaction { try command.run(in: $0, outbox) }
+        _ = try await school.database.transaction { try command.run(in: $0, outbox) }
     }
 
     func refuse(_ id: UUID, because reason: String, by: String) async throws {
