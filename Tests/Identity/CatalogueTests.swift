@@ -50,7 +50,8 @@ import Web
             if case .kept(let why) = record.end { texts.append(why) }
         }
         texts += [LoginRefused.tooShort, .tooLong, .hasSigns, .isTaken].map(\.text)
-        texts += [InvitationRefused.unknown, .used, .expired, .revoked, .belowRole].map(\.text)
+        texts += [InvitationRefused.unknown, .used, .expired, .revoked, .belowRole, .rightsEnded].map(\.text)
+        texts += RightsEnding.PaperKind.allCases.map(\.title)
         texts += InvitationKind.allCases.map(\.text)
         texts += NameRule.Fault.allCases.map(\.text)
         texts += TransferRefused.allCases.map(\.text) + TransferRoutes.done.values

@@ -52,6 +52,18 @@ import Testing
         #expect(plan.nextClasses.map(plan.teachers) == [[], plan.classes[0].teachers, plan.classes[1].teachers, plan.classes[3].teachers])
     }
 
+    @Test("The teacher of a fourth class is proposed for a first class, by letter first, until the school chooses otherwise")
+    func fourthClass() throws {
+        let proposed: YearPlan = try plan(["1Б", "1Г", "4А", "4Б", "4В", "5А"])
+        let fourth: [[UUID]] = proposed.classes.filter { $0.name.grade == 4 }.map(\.teachers)
+        let names: [ClassName] = ["1Б", "1Г", "5А", "5Б", "5В"].compactMap { ClassName($0) }
+        #expect(names.map(proposed.teachers) == [fourth[1], fourth[0], [], [], fourth[2]])
+        #expect(Set(names).isSubset(of: proposed.neededClasses))
+        let chosen = YearPlan(
+            day: proposed.day, classes: proposed.classes, pupils: proposed.moves.map(\.pupil), chosenTeachers: [names[3]: fourth[1]])
+        #expect(names.map(chosen.teachers) == [[], fourth[0], [], fourth[1], fourth[2]])
+    }
+
     @Test("An emptied class gets the staff of the one that arrives, unless somebody was appointed to it since")
     func emptied() throws {
         let day: Day = try #require(Day("2027-09-01"))
