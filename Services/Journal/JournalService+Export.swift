@@ -40,13 +40,13 @@ extension JournalService {
             quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark
             quiz_list course_offer course_period
             """,
-            .records: "absent_teacher closed_period period_opening closed_year",
+            .records: "absent_teacher load_handover closed_period period_opening closed_year",
             .settings: """
             assessment_rule timetable_name bell_variant variant_bell short_day week_count homework_limit archive_terms
             organisation programme_time plan_use
             """,
             .working: """
-            trip_place
+            load_handover_row trip_place
             timetable_slot class_day past_place gate_passage discrepancy term_standing meal_cut_off school_hours
             school_days calendar_event marks_stamp timetable_stamp pupil_average stale_average certificate_account
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil

@@ -103,6 +103,9 @@ enum WhatIsKept {
         KeptTable("lesson_plan", about: [], signed: ["made_by"], .kept("A plan belongs to the lessons, without a name.")),
         KeptTable("lesson_change", about: [], merely: ["changed_by"], .kept(classJournal)),
         KeptTable("absent_teacher", about: ["person_id"], merely: ["noted_by"], .deleted),
+        KeptTable(
+            "load_handover", about: ["from_person_id", "to_person_id"], merely: ["made_by"],
+            hides: ["are_offers_moved"], .kept(classJournal)),
         KeptTable("timetable_file", about: [], merely: ["brought_by"], .deleted),
         KeptTable("quiz", about: [], merely: ["made_by"], .kept(ofTests)),
         KeptTable("assigned_quiz", about: [], merely: ["assigned_by"], .kept(ofTests)),

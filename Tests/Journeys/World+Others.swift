@@ -296,6 +296,12 @@ extension World {
                 insert into timetable_line (id, school_id, group_id, weekday, number, subject)
                 values (\(line), \(world.school), \(world.ownClass), 1, 1, 'Секретина')
                 """)
+            let handover = UUID.v7()
+            try await database.execute(
+                """
+                insert into load_handover (id, school_id, from_person_id, to_person_id, from_on, group_ids, offer_ids, made_by, made_at)
+                values (\(handover), \(world.school), \(colleague), \(UUID.v7()), current_date, '{}', '{}', \(colleague), now())
+                """)
             let debt = UUID.v7()
             try await database.execute(
                 """
@@ -437,7 +443,7 @@ extension World {
                     "offer": offer, "copy": copy,
                     "list": list, "achievement": achievement, "remark": remark, "task": task, "person": world.child, "work": work, "note": note,
                     "link": link, "volume": volume,
-                    "pupil": world.child, "lesson": lesson, "absence": absence, "line": line, "release": release,
+                    "pupil": world.child, "lesson": lesson, "absence": absence, "line": line, "handover": handover, "release": release,
                     "file": path.contains("/achievements/")
                         ? diploma : path.contains("/absence/") ? certificate : path.contains("homework/") ? sheet
                         : path.contains("/questions/") ? picture : file,

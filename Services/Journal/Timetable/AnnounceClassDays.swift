@@ -26,7 +26,7 @@ package struct AnnounceClassDays {
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let timetable = try SchoolTimetable.of(school: school, in: transaction)
-        let names = try TeacherNames(of: timetable, in: transaction)
+        let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
         let (from, to) = (today - 6, today + 7)
         let stored = try transaction.records(
             """

@@ -65,5 +65,6 @@ package struct FollowTimetable {
             try transaction.rows("update study_group_teacher t set until_on = \(today - 1) where \(gone) returning group_id", as: UUID.self)
         )
         try GroupStates.changed(changed, in: transaction)
+        try LoadHandover.followOffers(at: school, on: today, in: transaction)
     }
 }

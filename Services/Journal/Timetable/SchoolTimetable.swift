@@ -249,6 +249,11 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// The lessons about which something is otherwise on a day.
     func changed(on day: Day) -> Set<UUID> { Set((changes[day] ?? []).map(\.lesson)) }
 
+    /// The changes whose lessons are held, or would have been, within some days.
+    func changes(heldWithin days: ClosedRange<Day>) -> [LessonChange] {
+        changes.keys.filter(days.contains).sorted().flatMap { day in (changes[day] ?? []).filter { $0.held.day == day } }
+    }
+
     /// Who has lessons of his own only on single days, or those of others.
     func substitutes(from: Day, to: Day) -> Set<UUID> { Set((from...to).flatMap { changes[$0] ?? [] }.flatMap(\.now.teachers)) }
 
@@ -277,7 +282,7 @@ package struct SchoolTimetable: Sendable, Equatable {
         guard slot.isHeld || slot.change?.isCancelled == true, let bell = bell(slot.number, of: schoolClass, on: day) else { return nil }
         return LessonSlot(
             lessonID: slot.key(in: schoolClass, on: day).lessonID, number: slot.number, startsAt: bell.starts, endsAt: bell.ends,
-            subject: slot.subject, room: slot.room, teacher: names.of(slot), isCancelled: !slot.isHeld, isClub: false,
+            subject: slot.subject, room: slot.room, teacher: names.of(slot, on: day, at: school), isCancelled: !slot.isHeld, isClub: false,
             groupID: slot.part.flatMap { $0.isWhole ? nil : $0.id },
             insteadOf: slot.change?.was.flatMap { $0.subject == slot.subject ? nil : $0.subject },
             isAdded: slot.change?.kind == .added ? true : nil)

@@ -7,6 +7,8 @@ import Postgres
 /// Few pages show them, so they are read apart from it.
 struct TeacherNames: Sendable {
     let byID: [UUID: String]
+    /// Who has left, and the first day for whose lessons they are not named; nil where everybody is.
+    private var hidden: (former: FormerTeachers, from: Day)?
 
     init(_ people: [UUID: PersonRecord]) { byID = people.mapValues(\.name.initials) }
 
@@ -14,9 +16,21 @@ struct TeacherNames: Sendable {
         self.init(try Directory.people(timetable.teacherIDs, in: transaction))
     }
 
+    /// Returns the same names without those who have left the school, for the lessons from today on.
+    func hidingFormer(from today: Day, in transaction: borrowing Transaction) throws -> TeacherNames {
+        var names: TeacherNames = self
+        names.hidden = (try FormerTeachers(among: Set(byID.keys), in: transaction), today)
+        return names
+    }
+
+    /// Whether somebody will not hold the lessons of a day, because his roles at the school have ended.
+    func hasLeft(_ teacher: UUID, on day: Day, at school: UUID) -> Bool {
+        hidden.map { $0.from <= day && $0.former.includes(teacher, at: school) } ?? false
+    }
+
     /// The names of those who teach a lesson.
-    func of(_ slot: SchoolTimetable.Slot) -> String? {
-        let names = slot.teachers.compactMap { byID[$0] }
+    func of(_ slot: SchoolTimetable.Slot, on day: Day, at school: UUID) -> String? {
+        let names = slot.teachers.filter { !hasLeft($0, on: day, at: school) }.compactMap { byID[$0] }
         return names.isEmpty ? nil : names.joined(separator: ", ")
     }
 }

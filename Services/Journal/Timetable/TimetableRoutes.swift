@@ -15,6 +15,21 @@ package enum TimetableRoutes {
         TimetableImporter(database: database, outbox: outbox).addRoutes(to: &book)
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
+        addHandovers(to: &book, database, outbox)
+    }
+
+    private static func addHandovers(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+        let forms = HandoverForms(database: database, outbox: outbox)
+        let school = RouteSubject.school(parameter: "school")
+        let handovers = "/journal/schools/{school}/handovers"
+        let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await HandoverPage(for: visit, database, errors: errors) }
+        book.page(handovers, .manageTimetable, about: school, inputs: HandoverForms.inputs.teacher.and(Input.saved)) {
+            try await HandoverPage(for: $0, database)
+        }
+        book.form(handovers, .manageTimetable, about: school, inputs: HandoverForms.inputs, again: again) { try await forms.handOver($0) }
+        book.form(handovers + "/{handover}/undo", .manageTimetable, about: school, inputs: Input.anyway, again: again) {
+            try await forms.undo($0)
+        }
     }
 
     private static func addYear(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

@@ -160,7 +160,7 @@ extension GradebookPage {
                     where: { learners.allow($0) && (wanted == nil || $0.subject == wanted) })
             else { throw Problem.notFound }
             let own = { [learners] (other: SchoolTimetable.Slot) in
-                other.subject == slot.subject && learners.allow(other)
+                learners.only == nil && other.subject == slot.subject && learners.allow(other)
             }
             // A substitute knows this lesson alone.
             let term =

@@ -64,7 +64,7 @@ enum SchoolEvents {
         _ zone: SchoolZone, cancelled: (String) -> String, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
         guard let from = days.first, let to = days.last else { return [] }
-        let names = try TeacherNames(of: timetable, in: transaction)
+        let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
         let written = isOpen ? try WrittenLesson.of(schoolClass, from: from, to: to, in: transaction) : [:]
         let groups = try OwnGroups.of([child.id], in: transaction)
         let due = isOpen ? try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction) : nil

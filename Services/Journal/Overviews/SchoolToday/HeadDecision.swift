@@ -36,6 +36,14 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: next.open.allSatisfy { $0.absence == first.absence } ? next.address(of: first) : next.address, isMain: true)
     }
 
+    /// Returns a line for the lessons and groups whose teachers work at the school no more.
+    static func teachers(_ unstaffed: [UnstaffedLoad], of school: UUID, _ visit: Visit) -> HeadDecision? {
+        guard let first = unstaffed.first else { return nil }
+        return HeadDecision(
+            text: visit.tr("Lessons and groups without a teacher"), detail: unstaffed.map(\.name).joined(separator: ", "),
+            action: visit.tr("Hand over a load"), address: unstaffed.count == 1 ? first.address : HandoverPage.address(school))
+    }
+
     /// Returns a line for the pupils who lack a subject because they are in none of its subgroups.
     static func placement(_ unplaced: UnplacedPupils, of school: UUID, _ visit: Visit) -> HeadDecision? {
         let lacking: [UnplacedPupils.Division] = unplaced.lacking

@@ -30,7 +30,7 @@ struct LessonNeeds {
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.id, in: tx)
             let needs = LessonNeeds(timetable: timetable, classes: classes, visit: visit)
             return [
-                (.year, needs.year), (.bells, needs.bells), (.timetable, needs.week),
+                (.year, needs.year), (.bells, needs.bells), (.timetable, try needs.week ?? needs.teachers(in: tx)),
                 (.groups, try needs.groups(in: tx)),
             ]
         }
@@ -82,6 +82,14 @@ struct LessonNeeds {
         }
         return .init(
             missing, at: Routes.address("/journal/schools/{school}/timetable-files", school), needing: .manageTimetable)
+    }
+
+    private func teachers(in tx: borrowing Transaction) throws -> SchoolNeeds.Gap? {
+        let unstaffed: [UnstaffedLoad] = try UnstaffedLoad.all(timetable, today: visit.today, in: tx)
+        guard !unstaffed.isEmpty else { return nil }
+        return .init(
+            visit.tr("Teachers who have left and whose load is not handed over: %@.", unstaffed.count),
+            at: HandoverPage.address(school, teacher: unstaffed.count == 1 ? unstaffed[0].teacher : nil), needing: .manageTimetable)
     }
 
     private func groups(in tx: borrowing Transaction) throws -> SchoolNeeds.Gap? {

@@ -71,6 +71,7 @@ extension SchoolTodayPage {
         let administers: Bool
         let seesNeeds: Bool
         let unplaced: UnplacedPupils
+        let unstaffed: [UnstaffedLoad]
 
         init(_ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
             let day = visit.today
@@ -95,6 +96,7 @@ extension SchoolTodayPage {
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
             rules = try AssessmentRules.of(school: school, in: tx)
             unplaced = try UnplacedPupils(timetable, today: day, in: tx)
+            unstaffed = try UnstaffedLoad.all(timetable, today: day, in: tx)
         }
     }
 
@@ -119,7 +121,7 @@ extension SchoolTodayPage {
             address: Routes.address("/identity/schools/{school}/year-change", id))
         newYear = read.timetable.calendar.yearThatEnds(on: visit.today) == nil ? nil : unready
         decisions = [
-            HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit),
+            HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.teachers(read.unstaffed, of: id, visit),
             HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
         ].compactMap(\.self)
         otherDecisions = Part(

@@ -256,7 +256,8 @@ extension ClassGroupsPage {
         }
 
         func names(of people: [UUID]) -> String {
-            people.compactMap { self.people[$0]?.name.initials }.joined(separator: ", ")
+            people.indices.filter { people.firstIndex(of: people[$0]) == $0 }
+                .compactMap { self.people[people[$0]]?.name.initials }.joined(separator: ", ")
         }
     }
 }

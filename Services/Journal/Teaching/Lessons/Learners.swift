@@ -22,7 +22,7 @@ package struct Learners: Sendable {
     let roll: Roll
     /// Whom the page lists, by surname: today's pupils, unless ``listing(_:in:)`` has named others.
     private(set) var pupils: [ChildRecord]
-    /// The substitution, when the user may write only that one lesson; nil for a regular teacher.
+    /// The substitution or `FormerLesson`, when the user may write only that one lesson; nil for a regular teacher.
     let only: LessonChange?
     /// Who will have come by a future lesson. Until then nothing is written about them here, and only their names are shown.
     private(set) var awaited: [ChildRecord] = []
@@ -32,7 +32,7 @@ package struct Learners: Sendable {
 
     /// Reads the class or group that the path names by `{class}` or `{group}`, or by a substitute's `{lesson}`.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
-        only = try (try? visit.uuid("lesson")).flatMap { try LessonChange.find(held: $0, in: transaction) }
+        only = try (try? visit.uuid("lesson")).flatMap { try Self.single($0, visit, in: transaction) }
         let id = try only?.group ?? (try? visit.uuid("class")) ?? visit.uuid("group")
         guard let group = try Directory.group(id, in: transaction) else { throw Problem.notFound }
         // Who comes from all of the school has no place in a class's journal.
@@ -102,7 +102,9 @@ package struct Learners: Sendable {
     /// Whether the lesson belongs to this class or group and the user may write in it.
     func allow(_ slot: SchoolTimetable.Slot) -> Bool {
         guard slot.part?.id == part else { return false }
-        return only.map { $0.lesson == slot.change?.lesson } ?? may.allows(slot)
+        guard let only else { return may.allows(slot) }
+        // A slot has no day, so the caller looks for an unchanged lesson on its day alone.
+        return slot.change.map { $0.lesson == only.lesson } ?? (only.isNothing && slot.number == only.held.number)
     }
 
     /// The day and number of the lesson that the request's path names.
@@ -136,9 +138,13 @@ package struct Learners: Sendable {
         return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/homework", id, day, number, query: query)
     }
 
-    /// Allows a route to the substitute of the lesson that the path names, as long as he works at its school.
+    private static func single(_ lesson: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws -> LessonChange? {
+        try LessonChange.find(held: lesson, in: transaction) ?? FormerLesson.find(lesson, for: visit, in: transaction)
+    }
+
+    /// Allows a route to the substitute or former teacher of the lesson that the path names, as long as he works at its school.
     package static let substitute = RouteSubject.resolved { visit, transaction in
-        guard let change = try LessonChange.find(held: try visit.uuid("lesson"), in: transaction), !change.isCancelled,
+        guard let change = try single(try visit.uuid("lesson"), visit, in: transaction), !change.isCancelled,
             change.now.teachers.contains(visit.viewer.personID), let group = try Directory.group(change.group, in: transaction)
         else { return nil }
         return try Directory.workplaces(of: visit.viewer, .enterLessons, in: transaction).contains(group.schoolID) ? .oneself : nil

@@ -43,6 +43,10 @@ struct SubstitutionsPage: Page {
     let hasRows: Bool
     let missing: [Missing]
     let hasMissing: Bool
+    let unstaffed: [UnstaffedLoad]
+    /// The day's lessons whose teacher works here no more.
+    let vacant: [Lesson]
+    let handover: String
     let absence: [Field]
     let absenceAddress: String
     let hours: String
@@ -82,13 +86,15 @@ extension SubstitutionsPage {
         let planner: Planner
         let present: SchoolDay
         let absences: [AbsentTeacher]
+        let unstaffed: [UnstaffedLoad]
 
-        init(school: UUID, day: Day, in tx: borrowing Transaction) throws {
+        init(school: UUID, day: Day, today: Day, in tx: borrowing Transaction) throws {
             self.school = school
             self.day = day
             planner = try Planner(school, in: tx)
             absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
             present = try planner.day(day, in: tx)
+            unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)
         }
 
         func address(of meeting: SchoolTimetable.Meeting) -> String {
@@ -102,7 +108,7 @@ extension SubstitutionsPage {
         let isAdding = form.typed != nil && !visit.path.hasSuffix("/absent-teachers")
         let typedDay = form.reader?[isAdding ? LessonEdit.inputs.day : SubstitutionForms.absence.days.first]
         let day = typedDay ?? visit.query(Self.query.day) ?? visit.today
-        let read = try await database.read { tx in try Reading(school: school, day: day, in: tx) }
+        let read = try await database.read { tx in try Reading(school: school, day: day, today: visit.today, in: tx) }
         let planner = read.planner
         let present = read.present
         let format = visit.format
@@ -120,6 +126,9 @@ extension SubstitutionsPage {
         hasRows = !rows.isEmpty
         missing = Self.absentTeachers(read, visit)
         hasMissing = !missing.isEmpty
+        unstaffed = read.unstaffed
+        vacant = day < visit.today ? [] : Self.vacantLessons(read, visit)
+        handover = HandoverPage.address(school)
         let inputs = SubstitutionForms.absence
         let absent = form.ifSent(!isAdding)
         absence = [
@@ -190,6 +199,14 @@ extension SubstitutionsPage {
                 days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
                 open: open == 0 ? nil : visit.trn(open, "%d lesson without a substitute", "%d lessons without a substitute"),
                 address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", read.school, absence.id))
+        }
+    }
+
+    private static func vacantLessons(_ read: Reading, _ visit: Visit) -> [Lesson] {
+        read.present.meetings.filter { meeting in read.unstaffed.contains { meeting.isHeld(by: $0.teacher) } }.map { meeting in
+            Lesson(
+                title: "\(meeting.slot.number). \(read.planner.who(meeting)) \(meeting.slot.subject)",
+                detail: visit.tr("needs a teacher"), address: read.address(of: meeting))
         }
     }
 

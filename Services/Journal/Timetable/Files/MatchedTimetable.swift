@@ -18,6 +18,8 @@ struct MatchedTimetable: Sendable {
 
     /// The current teachers of each group and subject, used when the file names no teachers at all.
     private var known: [Taught: [UUID]] = [:]
+    /// Whether the file names no teachers, so that the present ones go on.
+    let namesNoTeachers: Bool
     /// The names that could not be resolved, each with the number of its lessons.
     private(set) var unknown: [NameIndex.Name: Int] = [:]
     /// The number of lessons whose class is unknown.
@@ -30,7 +32,8 @@ struct MatchedTimetable: Sendable {
     init(_ file: FileTimetable, _ names: NameIndex, school: UUID, in transaction: borrowing Transaction) throws {
         groups = try NeededGroups(school, in: transaction)
         // A table that hangs in the hall says what is learned, not always with whom: whoever teaches it now goes on.
-        if file.lessons.allSatisfy(\.teachers.isEmpty) {
+        namesNoTeachers = file.lessons.allSatisfy(\.teachers.isEmpty)
+        if namesNoTeachers {
             // After a change of year those are the teachers who were accepted for it.
             let accepted = try transaction.rows(
                 """
@@ -109,6 +112,7 @@ struct TakeTimetable {
         try matched.groups.make(school: school, from: from, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from).run(at: today, in: transaction)
+        if matched.namesNoTeachers { try HandOverLoad.repeatUntilReturn(at: school, from: from, today: today, in: transaction) }
         try FollowTimetable(school: school).run(at: now, in: transaction)
     }
 }

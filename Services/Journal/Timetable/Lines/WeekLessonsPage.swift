@@ -56,6 +56,7 @@ struct WeekLessonsPage: Page {
     let files: String
     /// A warning that the week has a lesson number 0, before the first (LS-9).
     let warning: String?
+    let unstaffed: [UnstaffedLoad]
     let adding: [Field]
     let subjects: [String]
     let address: String
@@ -75,6 +76,7 @@ extension WeekLessonsPage {
         let lines: [TimetableLine]
         let clashes: LineClashes
         let groups: [GroupRecord]
+        let unstaffed: [UnstaffedLoad]
 
         init(school: UUID, schoolClass asked: UUID?, today: Day, in tx: borrowing Transaction) throws {
             let planner = try Planner(school, in: tx)
@@ -86,6 +88,7 @@ extension WeekLessonsPage {
             lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { first <= $0.until ?? first }
             clashes = try LineClashes(planner.timetable, from: first, in: tx)
             groups = try planner.groups(of: chosen.id, in: tx)
+            unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)
         }
     }
 
@@ -115,6 +118,7 @@ extension WeekLessonsPage {
         }
         title = visit.tr("Change the timetable")
         name = chosen.name.text
+        unstaffed = read.unstaffed
         classes = LinkRow(
             visit.tr("Classes"),
             planner.classes.map { .init($0.name.text, link($0.id), isCurrent: $0.id == chosen.id) })

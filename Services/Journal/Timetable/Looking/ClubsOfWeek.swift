@@ -9,7 +9,6 @@ struct ClubsOfWeek: Sendable {
     private let timetable: ClubTimetable
     private let week: ClosedRange<Day>
     private var teachers: [GroupPeople.Teacher]
-    private var names: [UUID: String] = [:]
     private(set) var meetings: [Day: [ClubTimetable.Meeting]] = [:]
 
     init(school: UUID, monday: Day, in transaction: borrowing Transaction) throws {
@@ -43,16 +42,23 @@ struct ClubsOfWeek: Sendable {
             for day in week { meetings[day] = timetable.meetings(on: day) { !$0.isClosed }.filter { $0.room == room } }
         case .schoolClass, .nobody: return
         }
-        let shown = Set(meetings.values.joined().map(\.group.id))
-        let people = Set(teachers.filter { shown.contains($0.groupID) }.map(\.personID))
-        names = try Directory.people(Array(people), in: transaction).mapValues(\.name.initials)
     }
 
+    /// Whoever teaches, or has taught, one of the groups whose meetings are shown.
+    var shownTeachers: Set<UUID> {
+        let shown = Set(meetings.values.joined().map(\.group.id))
+        return Set(teachers.filter { shown.contains($0.groupID) }.map(\.personID))
+    }
+
+    /// Leaves out the meetings of some days.
+    mutating func clear(where isCleared: (Day) -> Bool) { meetings = meetings.filter { !isCleared($0.key) } }
+
     /// The teachers and the room of a meeting, without the one whose timetable this is.
-    func detail(of meeting: ClubTimetable.Meeting, for choice: TimetableChoice) -> String {
+    func detail(of meeting: ClubTimetable.Meeting, for choice: TimetableChoice, _ names: TeacherNames) -> String {
         let teaching = teachers.filter { $0.groupID == meeting.group.id && $0.isThere(on: meeting.day) && choice != .teacher($0.personID) }
+            .filter { !names.hasLeft($0.personID, on: meeting.day, at: meeting.group.schoolID) }
         let room = meeting.room.flatMap { choice == .room($0) ? nil : $0 }
-        return [teaching.compactMap { names[$0.personID] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
+        return [teaching.compactMap { names.byID[$0.personID] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
             separator: " · ")
     }
 }

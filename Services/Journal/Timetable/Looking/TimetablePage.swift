@@ -73,6 +73,8 @@ struct TimetablePage: Page {
     let hasHolidays: Bool
     /// The links to the pages that edit the timetable; nil for a user who may not.
     let tools: LinkRow?
+    /// The loads that need a teacher; empty for a user who may not edit the timetable.
+    let unstaffed: [UnstaffedLoad]
     /// The child whose timetable it is.
     let shownChild: UUID?
 }
@@ -140,6 +142,7 @@ extension TimetablePage {
         }
         hasHolidays = !holidays.isEmpty
         tools = read.mayManage ? read.school.map { Self.tools($0, choice, visit) } : nil
+        unstaffed = read.unstaffed
     }
 
     private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
@@ -176,7 +179,8 @@ extension TimetablePage {
         func clubs(on day: Day) -> [Club] {
             (read.clubs?.meetings[day] ?? []).map { meeting in
                 Club(
-                    time: meeting.hours, subject: meeting.group.title, detail: read.clubs?.detail(of: meeting, for: choice) ?? "",
+                    time: meeting.hours, subject: meeting.group.title,
+                    detail: read.clubs?.detail(of: meeting, for: choice, read.names) ?? "",
                     isNow: meeting.isRunning(at: time, on: today))
             }
         }
@@ -188,7 +192,7 @@ extension TimetablePage {
                 let bell = lesson.classes.first.flatMap { timetable?.bell(lesson.slot.number, of: $0, on: day) }
                 return Row(
                     number: lesson.slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "",
-                    subject: lesson.slot.subject, detail: read.detail(of: lesson, for: choice),
+                    subject: lesson.slot.subject, detail: read.detail(of: lesson, on: day, for: choice, visit),
                     isNow: lesson.slot.isHeld && day == today && bell.map { $0.starts <= time && time < $0.ends } ?? false,
                     change: ChangeNote(lesson.slot, on: day, visit))
             }
@@ -203,12 +207,14 @@ extension TimetablePage {
     /// The links for whoever edits the timetable; the first opens the class that is shown, if a class is.
     private static func tools(_ school: UUID, _ choice: TimetableChoice, _ visit: Visit) -> LinkRow {
         let schoolClass: UUID? = if case .schoolClass(let id) = choice { id } else { nil }
+        let teacher: UUID? = if case .teacher(let id) = choice { id } else { nil }
         return LinkRow(
             visit.tr("For whoever makes the timetable"),
             [
                 .init(
                     visit.tr("Change the timetable"),
                     Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass])),
+                .init(visit.tr("Hand over a load"), HandoverPage.address(school, teacher: teacher)),
                 .init(visit.tr("Bring in a timetable"), Routes.address("/journal/schools/{school}/timetable-files", school)),
                 .init(visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school)),
             ])

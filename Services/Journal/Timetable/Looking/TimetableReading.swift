@@ -14,7 +14,7 @@ struct TimetableReading: Sendable {
     /// The user's own timetables: his children's, his lessons, his class. The first is the default.
     let own: [TimetableChoice]
     let classes: [ClassRecord]
-    let teachers: [PersonRecord]
+    private(set) var teachers: [PersonRecord]
     let rooms: [String]
     private(set) var lessons: [Day: [SchoolTimetable.Meeting]] = [:]
     /// Nil for somebody who belongs to no school yet.
@@ -22,7 +22,9 @@ struct TimetableReading: Sendable {
     /// The timetable of the other school, for each day on which the child attended one.
     private var elsewhere: [Day: SchoolTimetable] = [:]
     /// The teachers' names for all timetables that are shown.
-    private var names = TeacherNames([:])
+    private(set) var names = TeacherNames([:])
+    /// The loads that need a teacher; empty unless the reader makes the timetable.
+    private(set) var unstaffed: [UnstaffedLoad] = []
     /// Whether the reader makes the timetable.
     let mayManage: Bool
     private let children: [ChildRecord]
@@ -76,29 +78,45 @@ struct TimetableReading: Sendable {
         self.choice = choice
         self.own = own
         self.classes = classes
-        let people = try Directory.people(Array(taught.union(timetable.teacherIDs)), in: tx)
-        teachers = taught.compactMap { people[$0] }.sortedByName { NameOrder($0.name, id: $0.id) }
-        rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if case .teacher(let id) = choice, !taught.contains(id) { throw Problem.notFound }
         try clubs.choose(choice, for: viewer, today: today, in: tx)
+        var people = try Directory.people(Array(taught.union(timetable.teacherIDs).union(clubs.shownTeachers)), in: tx)
+        teachers = taught.compactMap { people[$0] }.sortedByName { NameOrder($0.name, id: $0.id) }
+        rooms = Set(used.flatMap(\.rooms)).union(clubs.rooms).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         self.clubs = clubs
-        names = TeacherNames(people)
         // Old weeks of a pupil who has moved are those of his old class, and coming ones of his next.
         if case .child(let id) = choice, let child = children.first(where: { $0.id == id }),
             let places = try PupilPlaces(of: child, in: tx)
         {
-            try readWeek(of: id, in: places, at: named, timetable, from: monday, teachers: people, in: tx)
+            try readWeek(of: id, in: places, at: named, timetable, from: monday, teachers: &people, in: tx)
         } else {
             for day in monday...(monday + 6) { lessons[day] = Self.lessons(choice, on: day, timetable, classes.map(\.id)) }
         }
+        try name(people, timetable, today: today, in: tx)
+    }
+
+    /// Keeps the teachers' names. Only whoever makes the timetable sees the coming lessons of one who has left as his.
+    private mutating func name(
+        _ people: [UUID: PersonRecord], _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
+    ) throws {
+        let names: TeacherNames = try TeacherNames(people).hidingFormer(from: today, in: tx)
+        self.names = names
+        if mayManage {
+            unstaffed = try UnstaffedLoad.all(timetable, today: today, in: tx)
+            return
+        }
+        let choice: TimetableChoice = choice
+        teachers.removeAll { choice != .teacher($0.id) && names.hasLeft($0.id, on: today, at: timetable.school) }
+        guard case .teacher(let id) = choice else { return }
+        lessons = lessons.filter { !names.hasLeft(id, on: $0.key, at: timetable.school) }
+        clubs?.clear { names.hasLeft(id, on: $0, at: timetable.school) }
     }
 
     /// Reads a child's lessons, each day from the class and school that the child was in on that day.
     private mutating func readWeek(
         of child: UUID, in places: PupilPlaces, at school: UUID, _ timetable: SchoolTimetable, from monday: Day,
-        teachers: [UUID: PersonRecord], in tx: borrowing Transaction
+        teachers people: inout [UUID: PersonRecord], in tx: borrowing Transaction
     ) throws {
-        var people = teachers
         let groups = try OwnGroups.of([child], in: tx)
         var known = [school: timetable]
         for day in monday...(monday + 6) {
@@ -113,7 +131,6 @@ struct TimetableReading: Sendable {
                 SchoolTimetable.Meeting($0, of: place.classID, on: day)
             }
         }
-        names = TeacherNames(people)
     }
 
     /// Returns the timetable that applied on a day, with its bells and days off.
@@ -149,10 +166,12 @@ struct TimetableReading: Sendable {
     }
 
     /// A lesson's class, group, teacher and room, without the one whose timetable is shown.
-    func detail(of lesson: SchoolTimetable.Meeting, for choice: TimetableChoice) -> String {
+    func detail(of lesson: SchoolTimetable.Meeting, on day: Day, for choice: TimetableChoice, _ visit: Visit) -> String {
         let slot = lesson.slot
         let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
-        let teacher = self.names.of(slot)
+        guard let school = timetable(on: day)?.school else { return "" }
+        let teacher = self.names.of(slot, on: day, at: school)
+        let isUnstaffed: Bool = mayManage && slot.isHeld && slot.teachers.contains { self.names.hasLeft($0, on: day, at: school) }
         let parts: [String?] =
             switch choice {
             case .child, .schoolClass: [slot.part?.title, teacher, slot.room]
@@ -160,6 +179,6 @@ struct TimetableReading: Sendable {
             case .room: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, teacher]
             case .nobody: []
             }
-        return parts.compactMap(\.self).joined(separator: " · ")
+        return (parts + [isUnstaffed ? visit.tr("needs a teacher") : nil]).compactMap(\.self).joined(separator: " · ")
     }
 }

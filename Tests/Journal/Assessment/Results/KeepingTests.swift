@@ -154,14 +154,14 @@ import Web
             #expect(imported.bad == [])
         }
         let kept = try await keeping(at: Self.lastWeek)
-        // She can write there no more: her lessons stay in her row, and nothing is due.
+        // The gradebook is another's now: her lessons stay in her row, and only they are left for her to finish.
         let gone = try #require(kept.teachers[school.biologist])
         let come = try #require(kept.teachers[school.stranger])
-        #expect(lessons(gone) == [5, 5, 5] && gone.count(.results) == 0 && gone.due.isEmpty)
+        #expect(lessons(gone) == [5, 5, 5] && gone.count(.results) == 0 && gone.due == JournalKeeping.Due(topics: 5, homework: 5))
         #expect(come.due == JournalKeeping.Due(results: 2, marks: 2, topics: 11, homework: 10))
         #expect(kept.nobody.count(.results) == 2 && kept.nobody.lessons.count == 6)
-        // Five class's hours and eight lessons of the first grade.
-        #expect(kept.teachers[school.classTeacher]?.due == JournalKeeping.Due(topics: 13))
+        // Five class's hours, eight lessons of the first grade, and the two of history that she held.
+        #expect(kept.teachers[school.classTeacher]?.due == JournalKeeping.Due(topics: 15, homework: 2))
         #expect(kept.whole.count(.results) == 4)
     }
 

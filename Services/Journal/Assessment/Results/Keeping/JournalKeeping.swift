@@ -173,8 +173,7 @@ struct JournalKeeping: Sendable {
         if lesson.teachers.isEmpty { nobody.lessons.append(lesson) }
         for teacher in lesson.teachers {
             teachers[teacher, default: Account()].lessons.append(lesson)
-            guard lesson.lacksTopic || lesson.lacksHomework, lesson.isOpen, lesson.slot.change != nil || isOwn(lesson, of: teacher)
-            else { continue }
+            guard lesson.lacksTopic || lesson.lacksHomework, lesson.isOpen else { continue }
             undone[teacher, default: Account()].lessons.append(lesson)
             if lesson.lacksTopic { teachers[teacher]?.due.topics += 1 }
             if lesson.lacksHomework { teachers[teacher]?.due.homework += 1 }

@@ -105,12 +105,15 @@ struct KeepingList: Sendable, Equatable {
         let columns =
             [TableColumn(visit.tr("Gradebook")), TableColumn(visit.tr("Date"), .figure), TableColumn(visit.tr("Lesson"), .figure)] + late
             + [TableColumn(visit.tr("Note"))]
+        let begin: Day = scope.timetable.calendar.firstDay(ofYearBegunBy: scope.today)
         let rows = lessons.map { lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let isOwn = scope.level != .own || scope.isHead || keeping.isOwn(lesson, of: visit.viewer.personID)
             let isTakenOver = lesson.slot.change.map { Set($0.was?.teachers ?? $0.now.teachers) != Set($0.now.teachers) } ?? false
             let notes = [isTakenOver ? visit.tr("taken over") : nil, lesson.isOpen ? nil : visit.tr("closed to teachers")]
+            // A former teacher opens only this year's lessons.
+            let single: String? = !isOwn && (lesson.slot.change != nil || begin <= lesson.day) ? lesson.substituteAddress : nil
             let place: [ReportCell] = [
-                .text(lesson.title).opening(isOwn ? lesson.address : lesson.substituteAddress), .day(lesson.day),
+                .text(lesson.title).opening(isOwn ? lesson.address : single), .day(lesson.day),
                 .number(lesson.slot.number),
             ]
             let days: [ReportCell] = kind == .late ? [.day(lesson.lateTopic), .day(lesson.lateMarks)] : []

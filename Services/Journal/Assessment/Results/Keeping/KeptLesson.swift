@@ -43,6 +43,6 @@ struct KeptLesson: Sendable {
         "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? record.name : nil, part: slot.part?.title)) \(slot.subject)"
     }
     var address: String { TeacherAddress.gradebook(record.id, slot.subject, day, slot.number, group: slot.part?.id) }
-    /// The address at which a substitute teacher records the lesson; nil for an unchanged lesson.
-    var substituteAddress: String? { slot.change.map { Routes.address("/journal/lessons/{lesson}", $0.heldID) } }
+    /// The address at which a substitute, or a teacher whose gradebook is another's now, records the lesson.
+    var substituteAddress: String { Routes.address("/journal/lessons/{lesson}", slot.key(in: record.id, on: day).lessonID) }
 }

@@ -42,8 +42,9 @@ extension CoursePage {
                 school_id = \(offer.schoolID) and id <> \(offer.id) and not ended and opens_at <= \(visit.now) and closes_at > \(visit.now)
                 """, in: tx
             ).filter { $0.isFor(pupil) }
+            let hasLeft = try FormerTeachers(among: [offer.teacherID], in: tx).includes(offer.teacherID, at: offer.schoolID)
             return Reading(
-                offer: offer, own: own, teacher: try Directory.person(offer.teacherID, in: tx)?.name.full,
+                offer: offer, own: own, teacher: try hasLeft ? nil : Directory.person(offer.teacherID, in: tx)?.name.full,
                 lists: try SignUpList.of([offer], in: tx), others: others)
         }
         let offer = read.offer

@@ -56,8 +56,9 @@ extension CoursesPage {
                 """, in: tx
             ).filter { offer in offer.isFor(pupil) || signUps.contains { $0.offerID == offer.id } }
             let lists = Dictionary(try SignUpList.of(offers, in: tx).map { ($0.periodID, $0) }, uniquingKeysWith: { $1 })
-            return Reading(
-                signUps: signUps, offers: offers, lists: lists, teachers: try Directory.people(offers.map(\.teacherID), in: tx))
+            let former = try FormerTeachers(among: Set(offers.map(\.teacherID)), in: tx)
+            let teachers = offers.filter { !former.includes($0.teacherID, at: $0.schoolID) }.map(\.teacherID)
+            return Reading(signUps: signUps, offers: offers, lists: lists, teachers: try Directory.people(teachers, in: tx))
         }
         title = visit.tr("Modular courses")
         own = read.signUps.compactMap { signUp in

@@ -29,14 +29,28 @@ final class ReportedSubject: Sendable {
     let held: Int
     /// Whether the user may open the subject's gradebook.
     let isOpen: Bool
+    private let shares: LessonShares
+    /// Those of ``teachers`` who taught it last in the period, and answer for its plan.
+    private let lastTeachers: Set<UUID>
 
     private init(
         schoolClass: ReportClass, group: UUID?, subject: String, title: String, teachers: [UUID], pupils: [PeriodResults.Pupil],
-        scheduled: Int, held: Int, isOpen: Bool
+        scheduled: Int, held: Int, isOpen: Bool, shares: LessonShares, lastTeachers: Set<UUID>
     ) {
+        self.shares = shares
+        self.lastTeachers = lastTeachers
         (self.schoolClass, self.group, self.subject, self.title) = (schoolClass, group, subject, title)
         (self.teachers, self.pupils, self.scheduled, self.held, self.isOpen) = (teachers, pupils, scheduled, held, isOpen)
     }
+
+    /// Returns the counts of the lessons that one of its teachers had; of all lessons for anybody else, and for nil.
+    func lessons(of teacher: UUID?) -> (held: Int, scheduled: Int) {
+        guard let teacher, teachers.contains(teacher) else { return (held, scheduled) }
+        return (shares.held[teacher] ?? 0, shares.scheduled[teacher] ?? 0)
+    }
+
+    /// Whether the figures of its plan stand in a teacher's row: not if he has handed the subject over.
+    func hasPlan(inRowOf teacher: UUID?) -> Bool { teacher.map { lastTeachers.contains($0) || !teachers.contains($0) } ?? true }
 
     /// The identifier of the group, or of the class if it learns as a whole.
     var learners: UUID { group ?? schoolClass.id }
@@ -67,7 +81,7 @@ final class ReportedSubject: Sendable {
             var lessons = scheduled(one, scope)
             for group in [one.id] + scope.timetable.partIDs(of: one.id) {
                 for subject in (held[one.id]?[group] ?? [:]).keys {
-                    lessons[Key(subject: subject, group: group == one.id ? nil : group), default: 0] += 0
+                    lessons[Key(subject: subject, group: group == one.id ? nil : group), default: []] += []
                 }
             }
             let pupils = results.pupils(of: [one])
@@ -87,12 +101,17 @@ final class ReportedSubject: Sendable {
                     let id = part?.id ?? one.id
                     let teachers = staffing.teachers(of: id, subject, in: one)
                     guard (scope.filter.group ?? id) == id, staffing.isShown(id, subject, taughtBy: teachers, in: one) else { continue }
+                    let planned: [LessonShares.Planned] = lessons[Key(subject: subject, group: part?.id)] ?? []
+                    let recorded: [Int] = held[one.id]?[id]?[subject] ?? []
+                    let appointed: [GroupPeople.Teacher] = staffing.appointments(of: id, subject, in: one)
                     all.append(
                         ReportedSubject(
                             schoolClass: one, group: part?.id, subject: subject,
                             title: "\(Learners.title(one.name, part: part?.title)) \(subject)",
-                            teachers: teachers, pupils: learners, scheduled: lessons[Key(subject: subject, group: part?.id)] ?? 0,
-                            held: held[one.id]?[id]?[subject] ?? 0, isOpen: staffing.mayOpen(id, subject)))
+                            teachers: teachers, pupils: learners, scheduled: planned.reduce(0) { $0 + $1.days.count },
+                            held: recorded.count, isOpen: staffing.mayOpen(id, subject),
+                            shares: LessonShares(planned, recorded: recorded, appointed: appointed, today: scope.today),
+                            lastTeachers: SubjectStaff.last(of: appointed, by: one.countingDay)))
                 }
             }
         }
@@ -106,22 +125,25 @@ final class ReportedSubject: Sendable {
         return own.min { ($0.from ?? day) < ($1.from ?? day) }?.groupID ?? parts.first(where: \.isWhole)?.id
     }
 
-    /// Returns the number of timetabled lessons through today for each subject and group of the period.
-    private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: Int] {
-        var counts: [Key: Int] = [:]
+    /// Returns the timetabled lessons through today for each subject and group of the period.
+    private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: [LessonShares.Planned]] {
+        var lessons: [Key: [LessonShares.Planned]] = [:]
         let days = one.days
         for alike in scope.timetable.alikeDays(of: one.id, within: days.starts...days.ends) {
-            let past: Int = alike.days.count { $0 <= scope.today }
-            for slot in alike.slots { counts[Key(subject: slot.subject, group: slot.part?.id), default: 0] += past }
+            let past: [Day] = alike.days.filter { $0 <= scope.today }
+            for slot in alike.slots {
+                lessons[Key(subject: slot.subject, group: slot.part?.id), default: []]
+                    .append(LessonShares.Planned(number: slot.number, teachers: slot.teachers, days: past))
+            }
         }
-        return counts
+        return lessons
     }
 
-    /// Returns the numbers of recorded lessons by class, then by group (or the class itself), then by subject.
+    /// Returns the hours of the recorded lessons by class, then by group (or the class itself), then by subject.
     ///
     /// A lesson that several classes share is stored in the journal of the first.
     private static func held(_ classes: [ReportClass], _ scope: ReportScope, in tx: borrowing Transaction) throws -> [UUID: [UUID: [String:
-        Int]]]
+        [Int]]]]
     {
         let asked = classes.flatMap { one in
             let firsts = scope.timetable.partIDs(of: one.id).compactMap { scope.timetable.part($0)?.classIDs.first }
@@ -129,18 +151,19 @@ final class ReportedSubject: Sendable {
                 (id: one.id, journal: $0, starts: one.days.starts, ends: min(one.days.ends, scope.today))
             }
         }
-        var held: [UUID: [UUID: [String: Int]]] = [:]
-        for (schoolClass, learners, subject, count) in try tx.rows(
+        var held: [UUID: [UUID: [String: [Int]]]] = [:]
+        for (schoolClass, learners, subject, hours) in try tx.rows(
             """
             select asked.id, coalesce(group_id, asked.journal), subject, lessons
             from unnest(\(asked.map(\.id)), \(asked.map(\.journal)), \(asked.map(\.starts)), \(asked.map(\.ends))) as asked (id, journal, starts, ends)
             cross join lateral (
-                select subject, group_id, count(*) as lessons from lesson
+                select subject, group_id, array_agg((day - date '1970-01-01') * \(LessonShares.hours)::integer + number) as lessons
+                from lesson
                 where class_id = asked.journal and day between asked.starts and asked.ends and number <> \(ClubLessons.number)
                 group by subject, group_id) held
-            """, as: UUID.self, UUID.self, String.self, Int.self)
+            """, as: UUID.self, UUID.self, String.self, [Int].self)
         {
-            held[schoolClass, default: [:]][learners, default: [:]][subject] = count
+            held[schoolClass, default: [:]][learners, default: [:]][subject] = hours
         }
         return held
     }
@@ -178,10 +201,19 @@ private struct SubjectStaff {
     }
 
     func teachers(of learners: UUID, _ subject: String, in one: ReportClass) -> [UUID] {
+        Set(appointments(of: learners, subject, in: one).map(\.personID)).sorted()
+    }
+
+    /// Returns those whose appointments reach furthest towards a day.
+    static func last(of appointed: [GroupPeople.Teacher], by day: Day) -> Set<UUID> {
+        let end: Day? = appointed.map { min($0.until ?? day, day) }.max()
+        return Set(appointed.filter { min($0.until ?? day, day) == end }.map(\.personID))
+    }
+
+    func appointments(of learners: UUID, _ subject: String, in one: ReportClass) -> [GroupPeople.Teacher] {
         let first = one.days.firstDay
         let last = max(one.days.firstDay, one.countingDay)
-        let then = (spans[learners] ?? []).filter { $0.subject == subject && ($0.from ?? last) <= last && first <= ($0.until ?? first) }
-        return Set(then.map(\.personID)).sorted()
+        return (spans[learners] ?? []).filter { $0.subject == subject && ($0.from ?? last) <= last && first <= ($0.until ?? first) }
     }
 
     func mayOpen(_ learners: UUID, _ subject: String) -> Bool { powers?.may(.enterLessons, learners, teaching: subject) ?? true }

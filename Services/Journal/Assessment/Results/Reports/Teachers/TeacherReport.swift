@@ -77,7 +77,8 @@ package struct TeacherReport: SchoolReport, Sendable {
 
     private func cells(of row: TeacherRows.Row) -> [ReportCell] {
         let gradebooks = row.gradebooks
-        let followed = gradebooks.compactMap { plans[$0.learners]?[$0.subject] }
+        let teacher: UUID? = row.filter.teacher ?? scope.filter.teacher
+        let followed = gradebooks.filter { $0.hasPlan(inRowOf: teacher) }.compactMap { plans[$0.learners]?[$0.subject] }
         var register: String? = scope.address(Self.self, row.filter(list: TeacherRows.list))
         var plan = register
         if row.filter.group != nil, let one = row.taught.first {
@@ -87,8 +88,8 @@ package struct TeacherReport: SchoolReport, Sendable {
         }
         let planned: Int? = followed.isEmpty ? nil : followed.map(\.planned).reduce(0, +)
         let behind: Int? = followed.isEmpty ? nil : followed.map(\.behind).reduce(0, +)
-        let held: Int = gradebooks.map(\.held).reduce(0, +)
-        let scheduled: Int = gradebooks.map(\.scheduled).reduce(0, +)
+        let held: Int = gradebooks.map { $0.lessons(of: teacher).held }.reduce(0, +)
+        let scheduled: Int = gradebooks.map { $0.lessons(of: teacher).scheduled }.reduce(0, +)
         let lessons: [ReportCell] = [
             ReportCell.number(missing(in: row).count).opening(scope.address(Self.self, row.filter(list: Self.missingList))),
             ReportCell.number(held).opening(register), ReportCell.number(scheduled).opening(register),

@@ -99,12 +99,14 @@ extension TeacherReportPage {
             report.taught.map { one in
                 let row = TeacherRows.Row(taught: [one], filter: one.filter)
                 let figures = report.figures(of: row)
+                let lessons = one.lessons(of: report.scope.filter.teacher)
                 func text(_ value: Int?) -> String { Figures.text(value, visit.language) }
                 return Row(
                     title: one.title,
                     address: TeacherAddress.results(one.schoolClass.id, group: one.group, query: ["subject": one.subject]),
                     counts: values.map { figures[$0] }, average: text(figures.mean), passed: text(figures.passed),
-                    quality: text(figures.quality), degree: text(figures.degree), lessons: visit.tr("%@ of %@", one.held, one.scheduled),
+                    quality: text(figures.quality), degree: text(figures.degree),
+                    lessons: visit.tr("%@ of %@", lessons.held, lessons.scheduled),
                     missing: MissingResults.words(report.missing(in: row).count, visit))
             }
         }

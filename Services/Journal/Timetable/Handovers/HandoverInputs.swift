@@ -1,0 +1,19 @@
+import Foundation
+import Kernel
+import Web
+
+/// The fields of the form that hands a teacher's load to another teacher.
+struct HandoverInputs: Inputs {
+    /// The form's idempotency token.
+    let token: Input<UUID?> = Input.identifier("id").optional
+    let teacher: Input<UUID> = Input.identifier("teacher", .tr("Whose load")).explained(.tr("Choose the teacher."))
+    let successor: Input<UUID> = Input.identifier("successor", .tr("Who takes it over")).explained(.tr("Choose the teacher."))
+    let from: Input<Day> = Input.nearDay("from", .tr("First day of the new teacher"), hint: .tr("Days before stay as they were."))
+    /// The teacher's first day back.
+    let back: Input<Day?> = Input.nearDay("return", .tr("Day of return"), hint: .tr("Leave it empty if it is not known.")).optional
+    /// The classes, groups and courses to hand over; none means all.
+    let only: Input<[UUID]> = Input.identifier("only").many
+    /// Shows what would move, and saves nothing.
+    let preview: Input<Bool> = Input.tick("preview")
+    let anyway: Input<Bool> = Input.anyway
+}

@@ -1,0 +1,170 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// «Передать нагрузку»: the form that gives a teacher's load to another, what it would move, and this year's handovers.
+struct HandoverPage: Page {
+    /// A class, a group or a course that can be handed over alone.
+    struct Part: Encodable, Sendable, Equatable {
+        let id: UUID
+        let title: String
+        let isChosen: Bool
+    }
+
+    /// What the form would do.
+    struct Preview: Encodable, Sendable, Equatable {
+        let heading: String
+        let moved: [String]
+        let clashes: [String]
+    }
+
+    /// A handover that stands.
+    struct Made: Encodable, Sendable, Equatable {
+        let title: String
+        let detail: String
+        let undo: String
+    }
+
+    static let template: String = "handovers/show"
+    let title: String
+    let section: String = "substitutions"
+    let address: String
+    let back: String
+    let unstaffed: [UnstaffedLoad]
+    let choice: Field
+    /// The teacher whose load is handed over; nil until one is chosen.
+    let teacher: UUID?
+    let name: String?
+    let fields: [Field]
+    let parts: [Part]
+    let formID: UUID
+    let preview: Preview?
+    let refusal: String?
+    /// Where an undo is sent again with consent; nil unless it has asked for that.
+    let insisting: String?
+    let made: [Made]
+    let saved: String?
+}
+
+extension HandoverPage {
+    static func address(_ school: UUID, teacher: UUID? = nil) -> String {
+        Routes.address("/journal/schools/{school}/handovers", school, query: ["teacher": teacher])
+    }
+
+    private struct Reading: Sendable {
+        let planner: Planner
+        let groups: TeacherLoad.Groups
+        let unstaffed: [UnstaffedLoad]
+        /// Those who have a load, by surname.
+        let teachers: [PersonRecord]
+        let people: [UUID: PersonRecord]
+        let load: TeacherLoad?
+        let handovers: [LoadHandover]
+        let preview: Preview?
+
+        /// - Parameter isPreview: whether the form's errors are thrown.
+        init(_ school: UUID, _ form: FormRenderer, isPreview: Bool, in tx: borrowing Transaction) throws {
+            let visit: Visit = form.visit
+            let today: Day = visit.today
+            let inputs: HandoverInputs = HandoverForms.inputs
+            let planner: Planner = try Planner(school, in: tx)
+            let year: LoadYear = LoadYear(planner.timetable.calendar, today: today)
+            let first: Day = max(year.days.lowerBound, min(today, form.reader?[inputs.from] ?? today))
+            let all: SchoolLoad = try SchoolLoad(planner.timetable, from: first, today: today, in: tx)
+            let groups: TeacherLoad.Groups = try TeacherLoad.Groups(ofSchool: school, in: tx)
+            let asked: UUID? = form.reader?[inputs.teacher] ?? visit.query(inputs.teacher)
+            let loaded: Set<UUID> = all.teachers
+            handovers = try LoadHandover.standing(at: school, since: year.days.lowerBound, in: tx)
+            let people: [UUID: PersonRecord] = try Directory.people(
+                loaded.union(handovers.flatMap { [$0.teacher, $0.successor] }).sorted(), in: tx)
+            self.planner = planner
+            self.groups = groups
+            self.people = people
+            unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)
+            teachers = loaded.compactMap { people[$0] }.sortedByName { NameOrder($0.name, id: $0.id) }
+            load = asked.flatMap { loaded.contains($0) ? TeacherLoad(of: $0, within: first...year.days.upperBound, all, groups) : nil }
+            guard let reader = form.reader, isPreview || form.errors["clash"] != nil else {
+                preview = nil
+                return
+            }
+            let plan: HandoverPlan = try HandoverPlan(HandoverPlan.Request(reader, school: school), planner, visit, in: tx)
+            if plan.isEmpty, isPreview { throw HandoverForms.nothingToMove(visit) }
+            preview = Preview(
+                heading: HandoverPage.words(plan.handover, people[plan.handover.teacher], to: planner.name(plan.handover.successor), visit),
+                moved: HandoverPage.moved(by: plan, visit),
+                clashes: try HandoverClashes(plan: plan, planner: planner, visit: visit).sentences(in: tx))
+        }
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, isPreview: Bool = false) async throws {
+        let school: UUID = try visit.uuid("school")
+        let inputs: HandoverInputs = HandoverForms.inputs
+        let typed: Form? = isPreview || errors != nil ? try await visit.formReader().form : nil
+        let form: FormRenderer = FormRenderer(for: visit, typed: typed, errors: errors)
+        let read: Reading = try await database.read { try Reading(school, form, isPreview: isPreview, in: $0) }
+        let chosen: UUID? = read.load?.teacher
+        title = visit.tr("Hand over a load")
+        address = Self.address(school)
+        back = Routes.address("/journal/schools/{school}/substitutions", school)
+        unstaffed = read.unstaffed
+        choice = form.field(inputs.teacher, chosen, among: read.teachers.map { ($0.id, $0.name.full) }, blank: visit.tr("choose"))
+        teacher = chosen
+        name = chosen.flatMap { read.people[$0]?.name.full }
+        let others: [(UUID, String)] = read.planner.staff.filter { $0.id != chosen }.map { ($0.id, $0.name.full) }
+        let hasLeft: Bool = read.unstaffed.contains { $0.teacher == chosen }
+        fields = [
+            form.field(inputs.successor, among: others, blank: visit.tr("choose")),
+            form.field(inputs.from, hasLeft ? visit.today : visit.today + 1), form.field(inputs.back),
+        ]
+        let ticked: [UUID] = form.reader?[inputs.only] ?? []
+        parts = (read.load?.parts ?? []).map { Part(id: $0.id, title: $0.title, isChosen: ticked.contains($0.id)) }
+        formID = .v7(at: visit.now)
+        preview = read.preview
+        let general: [String] = [HandoverForms.refusal, HandoverForms.undoRefusal, HandoverForms.undoQuestion, inputs.only.name]
+        refusal = general.compactMap { errors?[$0] }.first
+        insisting = errors?[HandoverForms.undoQuestion] == nil ? nil : visit.path
+        made = read.handovers.reversed().map { handover in
+            Made(
+                title: Self.words(
+                    handover, read.people[handover.teacher], to: read.people[handover.successor]?.name.initials ?? "…", visit),
+                detail: read.groups.sorted(handover.groups).map(read.groups.title(of:)).joined(separator: "; "),
+                undo: Routes.address("/journal/schools/{school}/handovers/{handover}/undo", school, handover.id))
+        }
+        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    /// Returns `А. П. Ветрова → И. П. Чужих, с 23 ноября`.
+    private static func words(_ handover: LoadHandover, _ teacher: PersonRecord?, to successor: String, _ visit: Visit) -> String {
+        let days: String =
+            handover.until.map { visit.format.days(handover.from, $0) } ?? visit.tr("since %@", visit.format.date(handover.from))
+        return "\(teacher?.name.initials ?? "…") → \(successor), \(days)"
+    }
+
+    /// Returns a line for each gradebook, group and course that would move, and for the lessons of single days.
+    private static func moved(by plan: HandoverPlan, _ visit: Visit) -> [String] {
+        let load: TeacherLoad = plan.load
+        let appointments: [SchoolLoad.Appointment] = load.appointments.filter { one in !load.offers.contains { $0.id == one.offer } }
+        var rows: [String] = load.groups.sorted(plan.handover.groups).flatMap { group -> [String] in
+            let lines: [TimetableLine] = load.lines.filter { $0.group == group }
+            let appointed: [String] = appointments.map(\.teacher).filter { $0.groupID == group }.map(\.subject)
+            return Set(lines.map(\.subject) + appointed).sorted().map { subject in
+                let title: String = load.groups.title(of: group, learning: subject)
+                let hours: Int = TeacherLoad.weeklyHours(lines.filter { $0.subject == subject })
+                return hours == 0 ? title : "\(title): \(visit.trn(hours, "%d lesson a week", "%d lessons a week"))"
+            }
+        }
+        rows += load.offers.map(\.title).sorted()
+        let coming: [LessonChange] = plan.changes.filter { visit.today <= $0.held.day }
+        let own: Int = coming.count { !$0.isCancelled && $0.now.teachers.contains(load.teacher) }
+        if own > 0 { rows.append(visit.tr("Changed lessons and substitutions of single days: %@", own)) }
+        let decided: Int = coming.count {
+            $0.isCancelled || Set($0.now.teachers).isDisjoint(with: [load.teacher, plan.handover.successor])
+        }
+        if decided > 0 { rows.append(visit.tr("Lessons that stay cancelled or with their substitute: %@", decided)) }
+        let former: Int = plan.formerSubstitutions(today: visit.today)
+        if former > 0 { rows.append(visit.tr("Past substitutions that become own lessons and leave the month's hours: %@", former)) }
+        return rows
+    }
+}

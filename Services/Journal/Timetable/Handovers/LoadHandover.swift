@@ -1,0 +1,87 @@
+import Foundation
+import Kernel
+import Postgres
+
+/// The record that a teacher's load, or a part of it, was given to another teacher for some days.
+struct LoadHandover: Sendable, Equatable {
+    let id: UUID
+    let school: UUID
+    let teacher: UUID
+    let successor: UUID
+    let from: Day
+    /// The successor's last day; nil without a return.
+    let until: Day?
+    let groups: [UUID]
+    let offers: [UUID]
+    var isUndone: Bool = false
+
+    func includes(_ day: Day) -> Bool { from <= day && day <= (until ?? day) }
+
+    private static func rows(_ condition: SQL, in tx: borrowing Transaction) throws -> [LoadHandover] {
+        try tx.records(
+            """
+            select id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
+                undone_at is not null as is_undone
+            from load_handover where \(condition) order by made_at, id
+            """
+        ) { row in
+            try LoadHandover(
+                id: row["id"], school: row["school_id"], teacher: row["from_person_id"], successor: row["to_person_id"],
+                from: row["from_on"], until: row["until_on"], groups: row["group_ids"], offers: row["offer_ids"],
+                isUndone: row["is_undone"])
+        }
+    }
+
+    static func find(_ id: UUID, school: UUID, in tx: borrowing Transaction) throws -> LoadHandover? {
+        try rows("id = \(id) and school_id = \(school)", in: tx).first
+    }
+
+    /// Returns a school's handovers that begin on a day or later and are not undone, the oldest first.
+    static func standing(at school: UUID, since day: Day, in tx: borrowing Transaction) throws -> [LoadHandover] {
+        try rows("school_id = \(school) and from_on >= \(day) and undone_at is null", in: tx)
+    }
+
+    func insert(by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into load_handover (id, school_id, from_person_id, to_person_id, from_on, until_on, group_ids, offer_ids,
+                made_by, made_at)
+            values (\(id), \(school), \(teacher), \(successor), \(from), \(until), \(groups), \(offers), \(person), \(now))
+            """)
+    }
+
+    /// Names the successor in the offers of courses whose handover has begun, and the teacher again where it is over.
+    static func followOffers(at school: UUID, on today: Day, in tx: borrowing Transaction) throws {
+        let holds: SQL = "(undone_at is null and from_on <= \(today) and coalesce(until_on, \(today)) >= \(today))"
+        let due: [LoadHandover] = try rows(
+            "school_id = \(school) and offer_ids <> '{}' and are_offers_moved <> \(holds)", in: tx)
+        let begun: [LoadHandover] = due.filter { !$0.isUndone && $0.includes(today) }
+        for over in due.reversed() where !begun.contains(over) { try over.moveOffers(false, in: tx) }
+        for handover in begun { try handover.moveOffers(true, in: tx) }
+    }
+
+    private func moveOffers(_ isMoved: Bool, in tx: borrowing Transaction) throws {
+        try tx.execute("update load_handover set are_offers_moved = \(isMoved) where id = \(id)")
+        try tx.execute(
+            """
+            update course_offer set teacher_id = \(isMoved ? successor : teacher)
+            where id = any(\(offers)) and teacher_id = \(isMoved ? teacher : successor)
+            """)
+    }
+
+    /// Counts the lessons of these days and groups that somebody has written down, and returns the last one's day.
+    func lessons(
+        recordedBy person: UUID, in subjects: Set<String>, _ timetable: SchoolTimetable, today: Day,
+        in tx: borrowing Transaction
+    ) throws -> (count: Int, last: Day)? {
+        let journals: [UUID] = Set(groups + groups.flatMap(timetable.classes(of:))).sorted()
+        let days: [Day] = try tx.rows(
+            """
+            select day from lesson
+            where class_id = any(\(journals)) and day between \(from) and \(min(until ?? today, today))
+                and coalesce(group_id, class_id) = any(\(groups)) and recorded_by = \(person)
+                and subject = any(\(subjects.sorted()))
+            """, as: Day.self)
+        return days.max().map { (days.count, $0) }
+    }
+}
