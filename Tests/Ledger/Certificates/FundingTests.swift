@@ -102,6 +102,24 @@ import Testing
         try await expect(town.firstDifference() == nil)
     }
 
+    @Test("CE-9: a month that begins after a pupil has left waits for the order to stand or be cancelled", arguments: [false, true])
+    func leaver(isCancelled: Bool) async throws {
+        try await town.open()
+        let child = try await town.child(with: 200_000)
+        let contract = ContractOfTests(child: child, organisation: town.robots, agreed: 149_304)
+        try await town.hear(contract, on: "2026-09-01")
+        try await town.database.execute("update meals_account set is_open = false, left_on = '2026-09-29' where person_id = \(child)")
+        try await expectEqual(town.round(on: "2026-10-01"), 0)
+        if isCancelled {
+            try await town.database.execute("update meals_account set is_open = true, left_on = null where person_id = \(child)")
+        } else {
+            try await town.hear(contract.changed { $0.endsOn = day("2026-09-30") }, on: "2026-10-06")
+        }
+        try await town.round(on: "2026-10-06")
+        try await expectEqual(dues(child), ["2026-09 paid 36717"] + (isCancelled ? ["2026-10 paid 37529"] : []))
+        try await expect(town.firstDifference() == nil)
+    }
+
     @Test("CE-10, CE-11: a late termination and a share that was not delivered bring back what was paid, to certificate and parents")
     func goesBack() async throws {
         try await town.open()

@@ -127,6 +127,29 @@ import Web
         }
     }
 
+    @Test("A pupil who has left, or will have by an order dated ahead, reads of no next charge") func leaver() async throws {
+        try await story { [deputy, sevenB] cabinet in
+            let school = cabinet.school
+            try await school.topUp(school.masha, 2_000)
+            let (_, id) = try await Self.enter(try await cabinet.reader(deputy), school.school, [:])
+            let mother = try await cabinet.mother()
+            let path = "/ledger/children/\(school.masha.text)/services/\(id)"
+            _ = try await mother.post("\(path)/subscription", ["id": UUID.v7().text, "agreed": "1100"])
+            for (version, days) in [(Int64(3), 5), (4, nil), (5, 0)] {
+                let pupil = PupilChanged(
+                    personID: school.masha, version: version, schoolID: school.school, classID: sevenB, accountNumber: "0270000001",
+                    pupilCode: "I44F2EUE1", comingMoves: days.map { [ComingMove(day: school.today + $0, schoolID: school.school)] },
+                    ended: days == 0)
+                try await school.database.transaction { tx in
+                    try Directory.apply([Told(pupil)], in: tx)
+                    try WhenPupilAppears(pupil: pupil, version: version).react(in: tx, school.outbox, at: school.now)
+                }
+                let page = try await mother.get(path).body
+                #expect(page.contains("спишется 1\u{a0}декабря") == (days == nil) && page.contains("с выбытием") == (days != nil))
+            }
+        }
+    }
+
     @Test("A child's file has his paid and refused charges, also one from before he had an account") func keptCharges() async throws {
         let early = school.charge(school.masha, 5)
         try await school.decide([early])

@@ -36,6 +36,13 @@ import Testing
         try await school.database.rows("select routing_key from outbox", as: String.self)
     }
 
+    @Test("a top-up that an order has suspended is not said to be off, nor to wait for a yes") func suspended() async throws {
+        try await school.open()
+        try await tell(news(.paused, to: school.mother, cause: .accountClosed))
+        let (_, subject, text) = try #require(try await letters().first)
+        #expect(subject == "Маша: автопополнение приостановлено" && text.contains("Если школа отменит приказ"))
+    }
+
     @Test("the payer is warned once, though he has turned alerts about money off") func warning() async throws {
         try await school.open()
         try await school.database.transaction { [school] tx in

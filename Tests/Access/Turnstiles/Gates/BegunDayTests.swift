@@ -1,0 +1,182 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Access
+
+@Suite("Orders about a pupil at the gate", .database(AccessService.migrations)) struct BegunDayTests {
+    private let site: SchoolWithOnlineGate = SchoolWithOnlineGate()
+    private let otherSchool: UUID = .v7()
+    private let otherClass: UUID = .v7()
+    private var school: SchoolWithLibrary { site.school }
+    private var here: String { "/access/schools/\(school.school.text)" }
+    private var leavePath: String { "/access/children/\(school.masha.text)/early-leave" }
+
+    private func open() async throws {
+        try await site.equip()
+        let record: SchoolChanged = SchoolChanged(
+            schoolID: otherSchool, version: 1, name: "Заречная", timeZone: "Europe/Moscow", modules: [], contacts: [], ended: false)
+        let home: ClassChanged = ClassChanged(classID: otherClass, schoolID: otherSchool, version: 1, grade: 7, letter: "В")
+        try await site.database.transaction { tx in
+            try Directory.apply([Told(record)], in: tx)
+            try Directory.apply([Told(home)], in: tx)
+        }
+    }
+
+    /// Publishes Masha's place. With `away`, an order that is entered today takes her from her school from that day on.
+    private func place(version: Int64, away: Day? = nil, isTransfer: Bool = false, coming: [ComingMove] = []) async throws {
+        let isGone: Bool = away != nil && !isTransfer
+        let pupil: PupilChanged = PupilChanged(
+            personID: school.masha, version: version, schoolID: isTransfer ? otherSchool : school.school,
+            classID: isTransfer ? otherClass : isGone ? nil : school.schoolClass, accountNumber: "0270000000", pupilCode: "I44F2EUE0",
+            since: isTransfer ? away : nil,
+            pastClasses: away.map { [PastClass(schoolID: school.school, classID: school.schoolClass, until: $0 - 1)] } ?? [],
+            comingMoves: coming,
+            begunDays: away == nil ? [] : [BegunDay(day: school.today, schoolID: school.school, classID: school.schoolClass)], ended: isGone
+        )
+        try await site.database.transaction { tx in
+            try Directory.apply([Told(pupil)], in: tx)
+            try WhenPupilsLeave.react([pupil.personID], in: tx, outbox: school.outbox)
+        }
+    }
+
+    private func pass(_ way: String, at time: Date) async throws {
+        let body: String = #"{"at":"\#(time.iso8601)","card":"\#(SchoolWithLibrary.card)","direction":"\#(way)"}"#
+        let message: RawMessage = RawMessage(routingKey: "device.gate-1.reading", body: Array(body.utf8), receivedAt: time)
+        try await site.database.transaction { try WhenReadingArrives.react(to: [message], in: $0, outbox: school.outbox) }
+    }
+
+    /// The last days of the entries in the gate's list, after the round of a moment.
+    private func listed(at moment: Date) async throws -> [Day?] {
+        for due in try await DueLists.schools(at: moment, in: site.database) {
+            _ = try await site.database.transaction { try DueLists.letters(of: due, at: moment, in: $0) }
+        }
+        return try await site.database.rows("select until_on from allow_list_entry where not is_removed", as: Day?.self)
+    }
+
+    private func night(after days: Int) async throws {
+        _ = try await EndLeaversCards(context: JobContext(site.database, school.outbox)).round(at: school.now + Double(days) * 86_400)
+    }
+
+    private func cards() async throws -> [String] {
+        try await site.database.rows(
+            "select concat_ws(' ', kind, status, case when blocked_by_holder_in = version then 'own' end) from card order by kind",
+            as: String.self)
+    }
+
+    @Test("a pupil who is moved at noon finishes her day at the old school, and is off its lists at night", arguments: [false, true])
+    func noon(isTransfer: Bool) async throws {
+        try await school.story { [self] client in
+            try await open()
+            try await pass("in", at: site.at("0:00"))
+            try await expectEqual(listed(at: school.now), [nil])
+            try await place(version: 2, away: school.today - 3, isTransfer: isTransfer)
+            try await night(after: 0)
+            try await expectEqual(listed(at: school.now), [school.today])
+            try await expectEqual(site.verdict("out", at: "14:00"), .admitted)
+
+            let keeper = try await school.browser(client, school.gateGuard)
+            let desk: String = try await keeper.get("\(here)/inside?who=белова").body
+            #expect(desk.contains("Белова Маша") && !desk.contains("больше не учится") && !desk.contains("other-pupils"))
+            for who in ["белова", "7Б", SchoolWithLibrary.card] {
+                let found: String = try await keeper.get("\(here)/by-hand?who=\(who)").body
+                #expect(found.contains(school.masha.text) && !found.contains("/access/children/\(school.masha.text)"), "\(who)")
+            }
+            _ = try await keeper.post("\(here)/wardrobe", ["who": SchoolWithLibrary.card])
+            try await expectEqual(site.count("wardrobe_coat where hook is not null"), 1)
+            let teacher = try await school.browser(client, school.teacher)
+            try await expect(teacher.get("/access/roll-call?school=\(school.school.text)").status == .ok)
+            let viewer: Viewer = Viewer(personID: school.teacher, sessionID: .v7(), rightsNumber: 1, name: "")
+            let sight: RollSight = try await site.database.read {
+                try RollSight(of: viewer, at: school.school, on: school.today, isAlarm: false, in: $0)
+            }
+            #expect(sight.includes(school.masha))
+
+            try await pass("out", at: site.at("23:58"))
+            try await expectEqual(site.count("passage"), 2)
+            try await expectEqual(site.count("presence where is_inside"), 0)
+            try await expect(school.browser(client, school.mother).get("/access/attendance").body.contains("23:58"))
+
+            try await night(after: 1)
+            try await expectEqual(cards(), [isTransfer ? "serviceCard active" : "serviceCard ended"])
+            try await expectEqual(listed(at: site.at("0:00") + 86_400), [])
+            let tomorrow: Admission = try await site.database.read {
+                try Admission.of(CardNumber(SchoolWithLibrary.card), at: school.school, on: school.today + 1, in: $0)
+            }
+            #expect(tomorrow.reason == (isTransfer ? .notOfThisSchool : .unknownCard))
+        }
+    }
+
+    @Test("a cancelled order leaves a temporary card open, and a card that the pupil has blocked her own to unblock")
+    func cancelledLeaving() async throws {
+        try await school.open()
+        try await site.database.transaction { tx in
+            _ = try AddSpareCard(school: school.school, number: CardNumber("0007000001"), written: "0007000001").run(in: tx)
+            let own: Card = try #require(try Card.all(of: school.masha, in: tx).first)
+            try ChangeCard(card: own.id, status: .blocked, isByFamily: true, pupil: school.masha).run(in: tx, outbox: school.outbox)
+            for spare in try SpareCard.all(of: school.school, in: tx) {
+                try GiveTemporaryCard(
+                    person: school.masha, school: school.school, spare: spare.id, until: school.today + 9, today: school.today
+                ).run(in: tx, outbox: school.outbox)
+            }
+        }
+        let before: [String] = ["serviceCard blocked own", "temporary active"]
+        try await place(version: 2, away: school.today)
+        try await expectEqual(cards(), before)
+        try await night(after: 1)
+        try await expectEqual(site.count("card where status <> 'ended'"), 0)
+        try await place(version: 3)
+        try await expectEqual(cards(), before)
+    }
+
+    @Test("a permission holds while its giver's rights and the pupil's stay hold on its day, and again after a cancellation")
+    func permissions() async throws {
+        try await school.story { [self] client in
+            try await open()
+            try await site.setRule(lastGrade: 7)
+            try await site.publish([1: (1...4).map { SchoolWithOnlineGate.lesson($0) }])
+            let mother = try await school.browser(client, school.mother)
+            let father: UUID = .v7()
+            func rights(_ version: Int64, until: Day?) async throws {
+                let own: Guardianship = Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: nil)
+                let event: RightsChanged = RightsChanged(
+                    personID: father, version: version, roles: [], children: until == nil ? [own] : [],
+                    formerChildren: until.map { [FormerGuardianship(childID: school.masha, until: $0)] } ?? [])
+                try await site.database.transaction { try Directory.apply([Told(event)], in: $0) }
+            }
+            func shown() async throws -> Int { try await mother.get(leavePath).body.ranges(of: "early-leave/withdrawal").count }
+            try await rights(1, until: nil)
+            let giver = try await school.browser(client, father)
+            for day in [school.today, school.today + 5] { _ = try await giver.post(leavePath, ["day": day.iso, "from": "10:00"]) }
+            try await expectEqual(shown(), 2)
+
+            try await rights(2, until: school.today - 1)
+            try await expectEqual(site.verdict("out", at: "10:30"), .refused(.earlyLeave))
+            try await expectEqual(shown(), 0)
+            try await expect(!school.browser(client, school.gateGuard).get("\(here)/early-leave").body.contains("Белова"))
+            try await rights(3, until: nil)
+            try await expectEqual(site.verdict("out", at: "10:30"), .permitted)
+
+            try await place(version: 2, coming: [ComingMove(day: school.today + 2, schoolID: school.school)])
+            try await expectEqual(shown(), 1)
+            try await expect(mother.post(leavePath, ["day": (school.today + 4).iso, "from": "10:00"]).body.contains("По приказу"))
+            try await place(version: 3)
+            try await expectEqual(shown(), 2)
+
+            try await place(version: 4, away: school.today, isTransfer: true)
+            try await expectEqual(site.verdict("out", at: "9:30"), .refused(.earlyLeave))
+            try await expectEqual(site.verdict("out", at: "10:30"), .permitted)
+            _ = try await mother.post(leavePath, ["day": school.today.iso, "from": "09:00"])
+            try await expectEqual(site.verdict("out", at: "9:30"), .permitted)
+            let teacher = try await school.browser(client, school.teacher)
+            try await expect(teacher.get("/access/classes/\(school.schoolClass.text)/early-leave").body.contains("сегодня с 9:00"))
+        }
+    }
+}
