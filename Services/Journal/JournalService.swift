@@ -53,6 +53,7 @@ import Web
                     school: pupil.schoolID, arrived: (number, listed), at: Date(), in: tx, outbox: outbox)
             },
             .batch(PersonChanged.self) { received, tx, _ in try Birthdays.remember(received, in: tx) }.needing(revision: 2),
+            .each(SchoolChanged.self) { heard, tx, _ in try Letterheads.remember(heard, in: tx) }.needing(revision: 3),
         ])
 
     static func routes(_ parts: Parts) -> RouteBook {

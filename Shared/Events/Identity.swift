@@ -88,12 +88,15 @@ public struct SchoolChanged: VersionedEvent {
     public let isMunicipality: Bool?
     /// The municipality that keeps the certificates of this school's pupils; nil where the school keeps them itself.
     public let municipalityID: UUID?
+    /// The head of the school's official papers; nil in messages from before it was said.
+    public let letterhead: SchoolLetterhead?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
-        contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, ended: Bool = false
+        contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil,
+        letterhead: SchoolLetterhead? = nil, ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -103,6 +106,7 @@ public struct SchoolChanged: VersionedEvent {
         self.contacts = contacts
         self.isMunicipality = isMunicipality
         self.municipalityID = municipalityID
+        self.letterhead = letterhead
         self.ended = ended
     }
 
@@ -113,7 +117,8 @@ public struct SchoolChanged: VersionedEvent {
             schoolID: Example.school, version: 3, name: "Гимназия № 7", timeZone: "Europe/Moscow",
             modules: ["access", "journal", "meals"],
             contacts: [SchoolContact(question: "Питание", name: "Зоя Петровна Лаптева", phone: "+74950000107")],
-            isMunicipality: false, municipalityID: Example.municipality, ended: false)
+            isMunicipality: false, municipalityID: Example.municipality,
+            letterhead: SchoolLetterhead(name: "МБОУ «Гимназия № 7»", place: "г. Тверь"), ended: false)
     }
 }
 

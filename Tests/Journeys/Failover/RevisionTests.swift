@@ -20,7 +20,7 @@ import Testing
         SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
         RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held", BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
-        SchoolHoursChanged.name: "changedBells",
+        SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
     ]
 
     private static let offered: [Republication] = [
@@ -45,7 +45,7 @@ import Testing
                 #expect(owners?.revision ?? 0 >= revision, "\(consumer) would wait for ever")
                 guard revision > 1 else { continue }
                 let type = try #require(EventCatalogue.all.first { $0.name == subscription.name })
-                let field = try #require(Self.newFields[subscription.name])
+                let field = try #require(Self.newFields[consumer] ?? Self.newFields[subscription.name])
                 let old = try Self.message(type, without: field)
                 let republished = try Self.message(type, without: nil)
                 let isReplaced = try await parts.database.transaction { tx in

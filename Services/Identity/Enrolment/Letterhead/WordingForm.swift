@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import Messaging
 import Postgres
 import Web
 
@@ -35,17 +36,17 @@ struct WordingInputs: Inputs {
 enum WordingForm {
     static let inputs = WordingInputs()
 
-    static func add(to book: inout RouteBook, _ database: Database) {
+    static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let path = "/identity/schools/{school}/letterhead"
         let school: RouteSubject = .school(parameter: "school")
         book.page(path, .keepOrders, about: school, inputs: Input.saved) { try await WordingPage(for: $0, database) }
         book.form(
             path, .keepOrders, about: school, inputs: inputs,
             again: { try await WordingPage(for: $0, database, errors: $1) }
-        ) { try await save($0, database) }
+        ) { try await save($0, database, outbox) }
     }
 
-    private static func save(_ visit: Visit, _ database: Database) async throws -> Answer {
+    private static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let reader: FormReader = try await visit.formReader()
         var errors = FieldErrors()
@@ -56,11 +57,15 @@ enum WordingForm {
             if !text.isEmpty, text != Wording().text(part, visit) { texts[part.rawValue] = text }
         }
         try errors.throwIfAny()
-        _ = try await database.execute(
-            """
-            insert into school_wording (school_id, wording) values (\(school), \(JSON(texts)))
-            on conflict (school_id) do update set wording = excluded.wording
-            """)
+        try await database.transaction { [texts] tx in
+            try tx.execute("update school set version = version + 1 where id = \(school)")
+            try tx.execute(
+                """
+                insert into school_wording (school_id, wording) values (\(school), \(JSON(texts)))
+                on conflict (school_id) do update set wording = excluded.wording
+                """)
+            try TouchedPeople(schools: [school]).publish(to: outbox, in: tx)
+        }
         return .seeOther(Routes.address("/identity/schools/{school}/letterhead", school, query: ["saved": 1]))
     }
 }

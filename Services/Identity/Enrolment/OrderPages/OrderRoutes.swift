@@ -26,7 +26,7 @@ struct OrderRoutes: Sendable {
                 Routes.address("/identity/schools/{school}/leavers", $0)
             }
         }
-        WordingForm.add(to: &book, database)
+        WordingForm.add(to: &book, database, cabinet.outbox)
         book.page("/identity/schools/{school}/orders", .keepOrders, about: school, inputs: OrdersPage.year) { visit in
             try await database.read { try OrdersPage(for: visit, in: $0) }
         }

@@ -26,14 +26,20 @@ enum PeopleFacts {
     static func schools(_ which: Which, in transaction: borrowing Transaction) throws -> [SchoolChanged] {
         try transaction.records(
             """
-            select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended from school
+            select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended,
+                coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording
+            from school
             where \(which.rows(by: "id"))
             """
         ) { row in
-            try SchoolChanged(
+            let texts: [String: String] = try row["wording", as: JSON<[String: String]>.self].value
+            let letterhead: SchoolLetterhead = SchoolLetterhead(
+                authority: texts["authority"] ?? "", name: texts["name"] ?? "", details: texts["details"] ?? "", place: texts["place"] ?? "")
+            return try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
-                isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], ended: row["ended"])
+                isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
+                ended: row["ended"])
         }
     }
 

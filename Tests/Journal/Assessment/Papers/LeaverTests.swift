@@ -216,6 +216,10 @@ import Web
             }
         }
         let lyceum = try await transferMasha()
+        let named: SchoolChanged = SchoolChanged(
+            schoolID: school.school, version: 2, name: "Набережная", timeZone: "Europe/Moscow", modules: [], contacts: [],
+            letterhead: SchoolLetterhead(authority: "Управление образования", place: "г. Клин"))
+        try await school.database.transaction { try Letterheads.remember(Received(named), in: $0) }
         try await school.database.execute("update result set school_id = \(lyceum.school) where subject = 'Латынь'")
         try await school.database.execute("update lesson set school_id = \(lyceum.school) where day = '2026-11-13'")
         try await school.serve { [self] client in
@@ -230,7 +234,8 @@ import Web
                 let (marks, study) = try await (printed(reader, home + "/marks.pdf"), printed(reader, home + "/study.pdf"))
                 #expect(marks.contains("Биология 5 5,00") && marks.contains("Биология 4") && !marks.contains("Музыка"), "\(marks)")
                 for words in [
-                    "СПРАВКА ОБ ОБУЧЕНИИ", "М. П.", "08.03.2013", "с 01.09.2020 по 15.11.2026", "114-у", "Б-14", "Музыка 5", "Набережная",
+                    "СПРАВКА ОБ ОБУЧЕНИИ", "М. П.", "Управление образования", "Клин",
+                    "08.03.2013", "с 01.09.2020 по 15.11.2026", "114-у", "Б-14", "Музыка 5", "Набережная",
                 ] {
                     #expect(study.contains(words), "\(words)")
                 }

@@ -69,7 +69,7 @@ struct LeaverPapers: Sendable {
         conclusion = try PupilOrders(of: [child.id], school: school, in: tx).concluding(year.year, of: child.id)
         birthday = try Birthdays.of([child.id], in: tx)[child.id]
         head = try PaperHead(school: school, schoolClass: nil, parts.year, of: parts, isIssuedToday: true, visit, in: tx)
-        letterhead = OfficialPaper.Letterhead(name: head.school)
+        letterhead = try Letterheads.of(school, named: head.school, in: tx)
         rules = try AssessmentRules.of(school: school, in: tx)
     }
 
