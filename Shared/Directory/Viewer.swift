@@ -22,22 +22,28 @@ public struct Viewer: Sendable, Hashable, Codable {
     public let rightsNumber: Int64
     public let name: String
     public let children: [ChildClaim]
+    /// The children who have left their schools. They have no place in the menu, but their pages still bear their names.
+    public let leavers: [ChildClaim]
     /// `ru` or `en`.
     public let language: String
     public let isPupil: Bool
 
     public init(
         personID: UUID, sessionID: UUID, rightsNumber: Int64, name: String, children: [ChildClaim] = [],
-        language: String = "ru", isPupil: Bool = false
+        leavers: [ChildClaim] = [], language: String = "ru", isPupil: Bool = false
     ) {
         self.personID = personID
         self.sessionID = sessionID
         self.rightsNumber = rightsNumber
         self.name = name
         self.children = children
+        self.leavers = leavers
         self.language = language
         self.isPupil = isPupil
     }
+
+    /// Returns the name and colour that the token carries for a child, at school or not.
+    public func claim(about child: UUID) -> ChildClaim? { (children + leavers).first { $0.id == child } }
 }
 
 public typealias ChildClaim = Viewer.ChildClaim

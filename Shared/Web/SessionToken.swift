@@ -39,6 +39,8 @@ public struct SessionToken: JWTPayload, Sendable {
     public var rights: Int64
     public var name: String
     public var kids: [Kid]
+    /// The children who have left their schools; nil where there are none, and in older tokens.
+    public var leavers: [Kid]?
     public var lang: String
     public var pupil: Bool
     /// Pages of the staff that this person's roles open, as keys of the navigation.
@@ -79,9 +81,12 @@ public struct SessionToken: JWTPayload, Sendable {
     /// The reader that the token names.
     public var viewer: Viewer? {
         guard let person = UUID(uuidString: sub.value) else { return nil }
+        func claims(_ kids: [Kid]) -> [ChildClaim] {
+            kids.map { ChildClaim(id: $0.id, name: $0.name, accent: .init(rawValue: $0.accent) ?? .sea) }
+        }
         return Viewer(
             personID: person, sessionID: sid, rightsNumber: rights, name: name,
-            children: kids.map { ChildClaim(id: $0.id, name: $0.name, accent: .init(rawValue: $0.accent) ?? .sea) },
+            children: claims(kids), leavers: claims(leavers ?? []),
             language: lang, isPupil: pupil)
     }
 }

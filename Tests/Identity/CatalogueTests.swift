@@ -168,7 +168,8 @@ import Web
         func parent(_ roles: [Role]) -> SignedInPerson {
             SignedInPerson(
                 id: UUID.v7(), name: PersonName(surname: "Зуева", given: "Вера"), rightsNumber: 1, language: "ru",
-                isPupil: false, children: [], roles: roles, closed: [], hasOnlyLeavers: true)
+                isPupil: false, children: [], roles: roles, closed: [],
+                leavers: [.init(id: .v7(), name: "Анна", accent: .sea)])
         }
         #expect(StaffSections.of(parent([])) == ["my-children"])
         #expect(StaffSections.start(of: parent([]), at: []) == "/")

@@ -76,12 +76,13 @@ struct Cabinet: Sendable {
 
     func reader(
         _ person: UUID, kids: [SessionToken.Kid] = [], isPupil: Bool = false, sections: [String] = [], language: String = "ru",
-        provedUntil: Date? = nil
+        provedUntil: Date? = nil, leavers: [SessionToken.Kid]? = nil
     ) async throws -> Browser {
         var token = SessionToken(
             person: person, session: .v7(), rights: 1, name: "Ольга Сергеевна", kids: kids, language: language, isPupil: isPupil,
             sections: sections)
         token.provedUntil = provedUntil
+        token.leavers = leavers
         let keys = await JWTKeyCollection().add(ecdsa: key, kid: JWKIdentifier(string: keyID.text))
         return Browser(client, cookies: [SessionToken.cookie: try await keys.sign(token, kid: JWKIdentifier(string: keyID.text))])
     }
@@ -111,6 +112,17 @@ struct Cabinet: Sendable {
         #expect(!seen.body.contains("[["))
         #expect(!seen.body.contains("{{"))
         #expect(!seen.body.contains(" style="))
+    }
+
+    @Test("a leaver's pages bear the name that the family's token carries for him")
+    func leaversName() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let masha = cabinet.school.masha
+            let mother = try await cabinet.reader(cabinet.school.mother, leavers: [.init(id: masha, name: "Маша", accent: "sea")])
+            for path in ["/ledger/money", "/ledger/children/\(masha.text)/statement", "/ledger/children/\(masha.text)/services"] {
+                try await expect(mother.get(path).body.contains("Маша"), "\(path)")
+            }
+        }
     }
 
     @Test("AC-07, AC-17: the mother sees all her children, what each has and what is left today")

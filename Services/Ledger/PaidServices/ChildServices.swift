@@ -219,7 +219,7 @@ extension ChildServices {
         let unpaid = Set(reading.dues.filter { $0.state == .due }.map(\.serviceID))
         let subscribed = reading.services.filter { alive.contains($0.id) || !$0.isInCatalogue && unpaid.contains($0.id) }
         let offers = reading.services.filter { !alive.contains($0.id) && reading.isOpen($0) }
-        let claim = visit.viewer.children.first { $0.id == account.personID }
+        let claim = visit.viewer.claim(about: account.personID)
         self.init(
             child: account.personID, title: visit.childName(account), accent: claim?.accent.rawValue ?? "sea",
             accountNumberText: account.number.spacedNumber, balanceText: visit.money(account.balance),

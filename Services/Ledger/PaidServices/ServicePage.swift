@@ -79,7 +79,7 @@ extension ServicePage {
         let leave = running.flatMap { maySubscribe ? Self.leave($0, service, reading, visit) : nil }
         self.init(
             title: service.title, child: visit.childName(reading.account),
-            accent: visit.viewer.children.first { $0.id == child }?.accent.rawValue ?? "sea",
+            accent: visit.viewer.claim(about: child)?.accent.rawValue ?? "sea",
             service: ServiceShown(service, reading, for: visit),
             coming: (service.isInCatalogue ? service.coming(after: today) : nil).map {
                 visit.tr("From %@ on it costs %@.", visit.date($0.from), visit.words($0.price, service.rhythm))

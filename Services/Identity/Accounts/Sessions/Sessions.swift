@@ -212,31 +212,36 @@ struct SignedInPerson: Sendable, Equatable {
     var hasLibrarian: Bool = true
     /// Whether a scheduled change of year will give him a class.
     var willLeadClass: Bool = false
-    /// Whether he has children, and all of them have left their schools.
-    var hasOnlyLeavers: Bool = false
+    /// His children who have left their schools.
+    var leavers: [Child] = []
+
+    var hasOnlyLeavers: Bool { children.isEmpty && !leavers.isEmpty }
 
     static func read(_ id: UUID, in transaction: borrowing Transaction) throws -> SignedInPerson? {
-        let children = try transaction.records(
+        let family = try transaction.records(
             """
-            select c.id, c.given_name, c.surname, c.accent,
+            select c.id, c.given_name, c.surname, c.accent, c.ended as has_left,
                 case when g.source = 'family' then g.topics else array_append(g.topics, 'remarks') end as topics
             from guardianship g join person c on c.id = g.child_id
                 left join pupil u on u.person_id = c.id left join school s on s.id = u.school_id
-            where g.guardian_id = \(id) and not g.ended and not c.ended
+            where g.guardian_id = \(id) and not g.ended and (not c.ended or u.class_id is not null)
               and (g.until_on is null or g.until_on >= (now() at time zone coalesce(s.time_zone, 'Europe/Moscow'))::date)
             order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
             """
         ) { row in
             try (
                 id: row["id", as: UUID.self], name: PersonName(surname: row["surname"], given: row["given_name"]),
-                accent: Accent(rawValue: row["accent"]) ?? .sea, topics: row.topics()
+                accent: Accent(rawValue: row["accent"]) ?? .sea, topics: row.topics(), hasLeft: row["has_left", as: Bool.self]
             )
         }
+        let children = family.filter { !$0.hasLeft }
         let open = Set(children.flatMap(\.topics))
-        let named = children.map { id, name, accent, _ in
-            // Two Annas in a family are told apart by the surname's letter.
-            let isTwice = children.count { $0.name.given == name.given } > 1
-            return Child(id: id, name: isTwice ? "\(name.given) \(name.surname.prefix(1))." : name.given, accent: accent)
+        func named(whoLeft: Bool) -> [Child] {
+            family.filter { $0.hasLeft == whoLeft }.map { id, name, accent, _, _ in
+                // Two Annas in a family are told apart by the surname's letter.
+                let isTwice = (whoLeft ? family : children).count { $0.name.given == name.given } > 1
+                return Child(id: id, name: isTwice ? "\(name.given) \(name.surname.prefix(1))." : name.given, accent: accent)
+            }
         }
         let held: [(role: String, isAtRegister: Bool, isAtOrganisation: Bool)] = try transaction.rows(
             """
@@ -256,25 +261,18 @@ struct SignedInPerson: Sendable, Equatable {
                     select from year_change y
                     where y.school_id = \(workplaces) and y.state = 'scheduled' and p.id in (
                         select (t ->> 'personID')::uuid from jsonb_array_elements(y.coming -> 'teachers') t)
-                ) as will_lead_class,
-                exists (
-                    select from guardianship g join person kid on kid.id = g.child_id
-                        join pupil u on u.person_id = kid.id join school s on s.id = u.school_id
-                    where g.guardian_id = p.id and not g.ended and kid.ended and u.class_id is not null
-                      and (g.until_on is null or g.until_on >= (now() at time zone s.time_zone)::date)
-                ) as has_leavers
+                ) as will_lead_class
             from person p left join contact c on c.person_id = p.id where p.id = \(id) and not p.ended
             """
         ) { row in
             try SignedInPerson(
                 id: id, name: row.name(), rightsNumber: row["rights_number"], language: row["language"], isPupil: row["is_pupil"],
-                children: named, roles: held.compactMap { Role(rawValue: $0.role) },
+                children: named(whoLeft: false), roles: held.compactMap { Role(rawValue: $0.role) },
                 closed: children.isEmpty ? [] : Set(Topic.allCases).subtracting(open),
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
                 rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
                 hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"],
-                willLeadClass: row["will_lead_class"],
-                hasOnlyLeavers: row["has_leavers", as: Bool.self] && children.isEmpty)
+                willLeadClass: row["will_lead_class"], leavers: named(whoLeft: true))
         }
     }
 }

@@ -164,7 +164,8 @@ extension StatementPage {
         }
         let ways = Self.ways(read, for: visit)
         self.init(
-            title: visit.tr("Finances"), purse: purse, childName: kids.first { $0.isCurrent }?.title, kids: kids, hasKids: kids.count > 1,
+            title: visit.tr("Finances"), purse: purse, childName: visit.viewer.claim(about: purse.child)?.name, kids: kids,
+            hasKids: kids.count > 1,
             mayChangeLimit: read.mayChangeLimit, limitValue: purse.limit.map { $0.limit.typed } ?? "",
             ways: ways, hasWays: !ways.isEmpty, first: filter.first, last: filter.last, month: filter.month?.iso,
             periodTitle: filter.month.map { visit.monthTitle($0) } ?? visit.format.days(filter.first, filter.last),

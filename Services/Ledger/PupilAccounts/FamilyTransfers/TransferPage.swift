@@ -56,7 +56,7 @@ extension TransferPage {
 extension Visit {
     /// A child's name as the reader's token has it; whoever has no such name reads the account number (D-05).
     func childName(_ account: Account) -> String {
-        viewer.children.first { $0.id == account.personID }?.name ?? account.number.spacedNumber
+        viewer.claim(about: account.personID)?.name ?? account.number.spacedNumber
     }
 }
 

@@ -61,7 +61,7 @@ struct Purse: Encodable, Sendable, Equatable {
 
 extension Purse {
     init(_ account: Account, purchases: [MoneyForecast.Purchase], for visit: Visit) {
-        let claim = visit.viewer.children.first { $0.id == account.personID }
+        let claim = visit.viewer.claim(about: account.personID)
         let figure = visit.format.parts(account.balance)
         let rule = account.limit
         let isOwn: Bool = account.isStaff && account.personID == visit.viewer.personID

@@ -40,6 +40,9 @@ import Testing
         try await expectEqual(school.said(ContactChanged.name), 1)
         let profile = try #require(try await school.database.read { try OwnProfile.read(olga, now: Date(), in: $0) })
         #expect(profile.phone == "+79160000009")
+        try await school.database.execute("update person set ended = true where id = \(person.children[0].id)")
+        let later = try #require(try await school.database.read { try SignedInPerson.read(olga, in: $0) })
+        #expect(later.children.map(\.name) == ["Пётр"] && later.leavers.map(\.name) == ["Анна"])
         // ID-14: nobody has confirmed the address yet, and nothing pretends so.
         #expect(!profile.isEmailConfirmed)
     }
