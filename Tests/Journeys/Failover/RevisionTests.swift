@@ -18,7 +18,8 @@ import Testing
     /// For each revised state, a field that a copy stored by an older version may lack.
     private static let newFields: [String: String] = [
         SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
-        RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held", BankDetailsChanged.name: "encoding",
+        RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held",
+        BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
     ]

@@ -117,7 +117,8 @@ extension RollCallResultPage {
         return Read(
             school: school, call: call,
             roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
-            sight: try RollSight(of: visit.viewer, at: id, on: school.zone.day(of: visit.now), isAlarm: call.isRunning(at: visit.now), in: tx),
+            sight: try RollSight(
+                of: visit.viewer, at: id, on: school.zone.day(of: visit.now), isAlarm: call.isRunning(at: visit.now), in: tx),
             ticks: ticks,
             staff: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy) + call.begunBy)), in: tx),
             mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id),

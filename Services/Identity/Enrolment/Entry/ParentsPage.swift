@@ -113,7 +113,8 @@ struct ParentsPage: Page {
             decision: visit.tr("Remove from the parents"))
         let facts = [
             parent.relation, parent.isRegistered || parent.hasEnded ? nil : visit.tr("not registered"),
-            parent.endsFrom.map { visit.tr("no rights from %@", visit.fullDate($0)) } ?? (parent.hasEnded ? visit.tr("no longer in the lists") : nil),
+            parent.endsFrom.map { visit.tr("no rights from %@", visit.fullDate($0)) }
+                ?? (parent.hasEnded ? visit.tr("no longer in the lists") : nil),
         ]
         return Parent(
             name: parent.name.full, what: facts.compactMap(\.self).joined(separator: ", "),

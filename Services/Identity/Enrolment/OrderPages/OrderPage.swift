@@ -70,7 +70,9 @@ struct Cancelling: Encodable, Sendable {
             )
         warning =
             undone.contains { visit.now.timeIntervalSince($0.doneAt ?? visit.now) > Self.held }
-            ? visit.tr("More than seven days have passed, so slots and seats may have been released. They do not come back; the family is told what was lost.")
+            ? visit.tr(
+                "More than seven days have passed, so slots and seats may have been released. They do not come back; the family is told what was lost."
+            )
             : nil
         keeping =
             own.contains { $0.line.orderID != nil }

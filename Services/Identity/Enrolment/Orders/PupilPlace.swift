@@ -105,16 +105,17 @@ extension PupilPlace {
             update pupil u set class_id = t.class, ended = t.ended, version = u.version + 1
             from unnest(\(ids)::uuid[], \(classes)::uuid[], \(places.map(\.hasLeft))::boolean[]) as t (id, class, ended) where u.person_id = t.id
             """
-        try tx.pipeline([placing] + writingDays(of: places) + [
-            // His name travels with his place.
-            "update person set version = version + 1, rights_number = rights_number + (id = any(\(left + returned)))::int where id = any(\(ids))",
-            // Codes that wait for his family are the new class's business now.
-            """
-            update invitation i set class_id = u.class_id from pupil u
-            where u.person_id = any(\(ids)) and not u.ended and i.child_id = u.person_id and i.kind <> 'family'
-                and (i.class_id is null or i.class_id <> u.class_id and i.used_at is null) and i.revoked_at is null
-            """,
-        ])
+        try tx.pipeline(
+            [placing] + writingDays(of: places) + [
+                // His name travels with his place.
+                "update person set version = version + 1, rights_number = rights_number + (id = any(\(left + returned)))::int where id = any(\(ids))",
+                // Codes that wait for his family are the new class's business now.
+                """
+                update invitation i set class_id = u.class_id from pupil u
+                where u.person_id = any(\(ids)) and not u.ended and i.child_id = u.person_id and i.kind <> 'family'
+                    and (i.class_id is null or i.class_id <> u.class_id and i.used_at is null) and i.revoked_at is null
+                """,
+            ])
         touched.people.formUnion(ids)
         touched.pupils.formUnion(ids)
         touched.rights.formUnion(returned)

@@ -177,7 +177,9 @@ struct WeekMaterial: Sendable {
             lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }
         // A club that he joined during the week may have met without him.
-        let clubs = own.keys.filter { others != nil || day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil }
+        let clubs = own.keys.filter {
+            others != nil || day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil
+        }
         return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
