@@ -216,8 +216,10 @@ extension ClassMealsPage {
             unmet = Set(coming.filter { !isForSchool || $0.hasLeft || $0.schoolID != record.schoolID }.map(\.id))
             let accounts = try tx.rows(
                 """
-                select person_id, case when is_open then balance_kopecks - held_kopecks else 0 end from account_hint
-                where person_id = any(\(places.pupils.map(\.id)))
+                select a.person_id, case
+                    when a.is_open or exists (select from \(Directory.begunDays) b where b.person_id = a.person_id and b.day = \(day) offset 0)
+                    then a.balance_kopecks - a.held_kopecks else 0 end
+                from account_hint a where a.person_id = any(\(places.pupils.map(\.id)))
                 """, as: UUID.self, Money.self)
             free = Dictionary(accounts, uniquingKeysWith: { $1 })
             mayConfirm =

@@ -85,6 +85,25 @@ import Testing
         }
     }
 
+    @Test("A leaver's closed account still counts as money on the day that he finishes", arguments: [(50_000, false), (100, true)])
+    func closedAccount(kopecks: Int, isShort: Bool) async throws {
+        try await Counter.story(canteen) { counter in
+            try await prepare()
+            try await hear(2, moved: .leaving, since: today)
+            try await canteen.database.execute(
+                """
+                insert into account_hint (person_id, balance_kopecks, spent_kopecks, day, is_open, version)
+                values (\(canteen.masha), \(kopecks), 0, \(today), false, 9)
+                on conflict (person_id) do update set balance_kopecks = excluded.balance_kopecks, is_open = false
+                """)
+            let page: String = try await counter.reader(canteen.classTeacher).get(
+                "/canteen/classes/\(canteen.ownClass.text)/meals?day=\(today)"
+            )
+            .body
+            #expect(page.contains("арахис") && page.contains("мало денег") == isShort)
+        }
+    }
+
     @Test("A pupil who is moved at noon eats with his old class, at its price and with his allergy", arguments: Move.allCases, [0, 3])
     func begunDay(_ move: Move, daysBack: Int) async throws {
         try await Counter.story(canteen) { counter in
