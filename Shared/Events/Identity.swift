@@ -88,15 +88,15 @@ public struct SchoolChanged: VersionedEvent {
     public let isMunicipality: Bool?
     /// The municipality that keeps the certificates of this school's pupils; nil where the school keeps them itself.
     public let municipalityID: UUID?
-    /// The head of the school's official papers; nil in messages from before it was said.
+    /// The head of the school's official papers; nil from an older publisher.
     public let letterhead: SchoolLetterhead?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
-        contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil,
-        letterhead: SchoolLetterhead? = nil, ended: Bool = false
+        contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
+        ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -240,9 +240,7 @@ public struct PupilChanged: VersionedEvent {
     public let since: Day?
     /// The classes that he has left, oldest first; nil from a publisher that keeps no dates.
     public let pastClasses: [PastClass]?
-    /// The moves that are ordered for later days, earliest first; nil from a publisher that tells no future.
-    ///
-    /// The moves of a scheduled change of year travel in `YearChangeChanged`.
+    /// The moves that are ordered for later days, but for a change of year, earliest first; nil from a publisher that tells no future.
     public let comingMoves: [ComingMove]?
     /// The days on which an order moved him after the day had begun; nil from a publisher that keeps no such days.
     public let begunDays: [BegunDay]?
@@ -250,9 +248,8 @@ public struct PupilChanged: VersionedEvent {
     public let ended: Bool
 
     public init(
-        personID: UUID, version: Int64, schoolID: UUID, classID: UUID? = nil, accountNumber: String,
-        pupilCode: String, rosterNumber: String? = nil, since: Day? = nil, pastClasses: [PastClass]? = nil,
-        comingMoves: [ComingMove]? = nil, begunDays: [BegunDay]? = nil, ended: Bool = false
+        personID: UUID, version: Int64, schoolID: UUID, classID: UUID? = nil, accountNumber: String, pupilCode: String, rosterNumber: String? = nil,
+        since: Day? = nil, pastClasses: [PastClass]? = nil, comingMoves: [ComingMove]? = nil, begunDays: [BegunDay]? = nil, ended: Bool = false
     ) {
         self.personID = personID
         self.version = version

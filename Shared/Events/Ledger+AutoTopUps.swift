@@ -10,7 +10,8 @@ public enum AutoTopUpStep: String, DescribedEnum {
     case refused
     /// The next debit would exceed the month's cap.
     case capReached
-    /// Ledger's database went back in time and may have lost a stop, so the payer must confirm.
+    /// Ledger's database went back in time and may have lost a stop, so the payer must confirm. With a cause, an order has
+    /// suspended the rule instead, and cancelling that order resumes it.
     case paused
     case ended
 }

@@ -23,6 +23,7 @@ from directory_pupil p join directory_class c on c.id = p.class_id;
 -- Every sixtieth came within these two years.
 update directory_pupil p set placed_at = (select day from school_day where ago = 1 + pupil.place / 60 * 8) + time '12:00'
 from pupil where pupil.id = p.id and pupil.place % 60 = 0;
+select rebuild_stays(array_agg(id), array[school_id]) from directory_pupil group by school_id;
 
 insert into study_group_member (group_id, person_id)
 select g.id, pupil.id from study_group g join pupil on pupil.class_id = g.class_ids[1]

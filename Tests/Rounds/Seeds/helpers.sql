@@ -30,6 +30,7 @@ create function put_directory() returns void language sql as $$
     select put('directory_school', 'time_zone', 'Europe/Moscow');
     select put('directory_class', 'grade', '5', 'letter', 'А');
     select put('directory_pupil', 'class_id', own()::text);
+    select rebuild_stays(array[own()], array[own()]);
     select put('directory_person', 'gender', 'female', 'accent', 'sea', 'is_pupil', 'true', 'school_id', own()::text, 'class_id', own()::text);
 $$;
 
