@@ -145,6 +145,12 @@ struct ChildDay: Sendable {
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
     }
 
+    /// Whether the reader is told of something that the child did at school on this day.
+    var wasAtSchool: Bool {
+        let kinds: Set<Notice.Kind> = [.entered, .left, .mark, .late, .remark, .comment, .purchase, .refusal]
+        return notices.contains { kinds.contains($0.kind) }
+    }
+
     /// The trips and booked meetings of this day and the next seven that the reader is told of, the nearest first.
     func outings(isRepresentative: Bool) -> [Outing] {
         allOutings.told(to: sharing, isRepresentative: isRepresentative, at: now)

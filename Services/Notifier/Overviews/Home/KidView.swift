@@ -261,8 +261,9 @@ extension HomePage {
             guard !reader.isPupil else {
                 return Read(days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx))
             }
+            let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             return Read(
-                days: days, news: news, missing: try MissingConsent.all(for: visit, in: tx),
+                days: shown, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
                 waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
                 leavers: try LeaverView.all(of: family, for: visit, in: tx))

@@ -82,6 +82,21 @@ import Testing
         try await expectEqual(school.database.rows("select child_id from notice where kind = 'lesson'", as: UUID.self), [school.egor])
     }
 
+    @Test("A leaver to whom nothing has happened today has no card of the day") func quietLeaver() async throws {
+        try await open()
+        let school: SchoolOfTests = school
+        let left: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0000000000",
+            pupilCode: "I0", since: school.day,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, from: nil, until: school.day - 1)],
+            begunDays: [BegunDay(day: school.day, schoolID: school.school, classID: school.schoolClass)], ended: true)
+        try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
+        try await school.withClient { client in
+            let (_, home) = try await school.get(client, "/notifier/home", school.mother)
+            #expect(home.contains("<b>Маша</b><small>") && !home.contains("dl-\(school.masha.text)"))
+        }
+    }
+
     @Test("A day that has begun ends at the old school, after a transfer or a withdrawal at noon", arguments: [false, true])
     func noon(isWithdrawn: Bool) async throws {
         try await open()
