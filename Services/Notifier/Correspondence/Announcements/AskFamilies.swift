@@ -37,13 +37,15 @@ struct AskFamilies: Sendable {
     }
 
     /// Writes to the parents of the children for whom it is not answered.
+    ///
+    /// - Parameter suspended: the children whose answers do not count at present.
     @discardableResult
-    func remind(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws -> Reminding {
+    func remind(_ id: UUID, suspended: Set<UUID> = [], at now: Date, in tx: borrowing Transaction) throws -> Reminding {
         guard let question = try Question.locked(id, in: tx), question.isOpen(at: now),
             let letter = try Letter(of: id, at: now, in: tx), !letter.announcement.isWithdrawn
         else { return .nobodyIsSilent }
         guard question.mayRemind(at: now) else { return .tooSoon }
-        let answered: Set<UUID> = try Question.answered(id, in: tx)
+        let answered: Set<UUID> = try Question.answered(id, in: tx).subtracting(suspended)
         let silent: [UUID] = try letter.children(in: tx).filter { !answered.contains($0) }
         guard !silent.isEmpty else { return .nobodyIsSilent }
         try tx.execute(

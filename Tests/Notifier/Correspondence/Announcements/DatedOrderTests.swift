@@ -200,6 +200,10 @@ import Testing
             try await roles([], of: teacher.id, school, version: 2)
             try await booking.settle()
             try await expectEqual(booking.meetings("booked", booking.mother), [])
+            let organiser: Browser = try await browsers.of(school.person(.classTeacher))
+            let families: String = try await organiser.get("\(booking.page)/families").body
+            #expect(families.contains(school.pupil(0).name.listed) && !families.contains("Не будут записываться"))
+            try await expect(organiser.post("\(booking.page)/reminder").location.hasSuffix("reminded=3"))
             try await roles(teacher.roles, of: teacher.id, school, version: 3)
             try await booking.settle()
             try await expectEqual(

@@ -60,6 +60,7 @@ extension EveningFamiliesPage {
         let meetings: [EveningMeeting] = try EveningMeeting.all(of: evening, in: tx)
         let waits: [EveningWait] = try EveningWait.all(at: [evening.id], in: tx)
         let answered: Set<UUID> = Set((meetings.map(\.pair) + waits.map(\.pair)).map(\.child))
+        let decided: Set<UUID> = try evening.answered.subtracting(EveningMeeting.strandedChildren(at: evening, in: tx))
         let offers = try EveningOffers(at: [evening.id], in: tx)
         let teachers: [PersonRecord] = try Directory.people(
             EveningTeachers(of: pupils, on: evening.day, in: tx).all.sorted(), in: tx
@@ -84,8 +85,8 @@ extension EveningFamiliesPage {
             let booked: [ChildRecord] = own.filter { answered.contains($0.id) }
             return Part(
                 name: name.text, count: visit.tr("booked: %@ of %@", booked.count, own.count), answered: names(booked),
-                declined: names(own.filter { !answered.contains($0.id) && evening.answered.contains($0.id) }),
-                silent: names(own.filter { !evening.answered.contains($0.id) }))
+                declined: names(own.filter { !answered.contains($0.id) && decided.contains($0.id) }),
+                silent: names(own.filter { !decided.contains($0.id) }))
         }
         let booked: Int = pupils.count { answered.contains($0.id) }
         let told: Announcement? = try Announcement.one(evening.id, by: visit.viewer.personID, in: tx)
@@ -101,7 +102,7 @@ extension EveningFamiliesPage {
             remindedAt: question?.remindedAt.map {
                 visit.tr("The silent were reminded %@.", visit.format.moment($0, now: visit.now))
             },
-            reminder: mayRemind && pupils.contains { !evening.answered.contains($0.id) }
+            reminder: mayRemind && pupils.contains { !decided.contains($0.id) }
                 ? Routes.address("/notifier/evenings/{evening}/reminder", evening.id) : nil,
             cancellation: evening.isAhead(at: visit.now)
                 ? Confirmation(

@@ -51,6 +51,16 @@ struct EveningMeeting: Sendable {
         try found("m.evening_id = \(evening.id) and m.held_until is null", in: tx)
     }
 
+    /// Returns the children whose meetings and places on waiting lists at an evening are all suspended.
+    static func strandedChildren(at evening: Evening, in tx: borrowing Transaction) throws -> Set<UUID> {
+        let meetings: [EveningMeeting] = try booked(at: evening, in: tx)
+        let asked: [EveningWait] = try EveningWait.all(at: [evening.id], withSuspended: true, in: tx)
+        let waiting: [EveningWait] = try EveningWait.all(at: [evening.id], in: tx)
+        let all: [MeetingPair] = meetings.map(\.pair) + asked.map(\.pair)
+        let holding: [MeetingPair] = meetings.filter { $0.suspension == nil }.map(\.pair) + waiting.map(\.pair)
+        return Set(all.map(\.child)).subtracting(holding.map(\.child))
+    }
+
     /// Returns what is booked, suspended or still held with these teachers or about these children, at any evening of a day.
     static func standing(
         with teachers: [UUID], orAbout children: [UUID], onDayOf evening: Evening, at now: Date,

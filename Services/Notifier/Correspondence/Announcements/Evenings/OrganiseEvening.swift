@@ -167,8 +167,10 @@ struct OrganiseEvening: Sendable {
         let id: UUID = try visit.uuid("evening")
         let asking: AskFamilies = asking
         let count: Int? = try await database.transaction { tx in
-            guard try Evening.one(id, in: tx).isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
-            guard case .reminded(let children) = try asking.remind(id, at: visit.now, in: tx) else { return nil }
+            let evening: Evening = try Evening.one(id, in: tx)
+            guard try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
+            let stranded: Set<UUID> = try EveningMeeting.strandedChildren(at: evening, in: tx)
+            guard case .reminded(let children) = try asking.remind(id, suspended: stranded, at: visit.now, in: tx) else { return nil }
             return children
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id, query: ["reminded": count]))
