@@ -207,7 +207,8 @@ import Testing
             try await roles(teacher.roles, of: teacher.id, school, version: 3)
             try await booking.settle()
             try await expectEqual(
-                booking.messages(to: school.mother(0).id), ["Ваша встреча с учителем отменена", "Ваша встреча с учителем снова в силе"])
+                booking.messages(to: school.mother(0).id),
+                ["Ваша запись к учителю приостановлена", "Ваша встреча с учителем снова в силе"])
 
             try await rights(of: school.mother(1).id, until: nil, school, version: 2)
             try await rights(of: school.mother(0).id, until: school.today + 20, school, version: 2)
@@ -220,7 +221,7 @@ import Testing
             try await expectEqual(father.post("\(booking.page)/confirmation", form).status, .seeOther)
             try await booking.settle(inDays: 8)
             try await expect(booking.isExpected())
-            try await expectEqual(booking.messages(to: school.mother(1).id), ["Ваша встреча с учителем отменена"])
+            try await expectEqual(booking.messages(to: school.mother(1).id), ["Ваша запись к учителю приостановлена"])
         }
     }
 

@@ -180,7 +180,7 @@ import Testing
             #expect(letters.count { $0.contains("в другом классе") } == 1)
             try await expectEqual(mother.get(page).status, .notFound)
             #expect(!letters.contains { $0.contains("в другом классе") && $0.contains(page) })
-            try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша встреча с учителем отменена"])
+            try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша запись к учителю приостановлена"])
         }
     }
 

@@ -19,7 +19,7 @@ struct EveningMessages: Sendable {
         }
     }
 
-    /// Tells a family that its meeting will not take place.
+    /// Tells a family that its meeting is cancelled or suspended.
     func tell(
         lost meeting: EveningMeeting, at evening: Evening, from writer: UUID, now: Date, in tx: borrowing Transaction
     ) throws {
@@ -34,7 +34,10 @@ struct EveningMessages: Sendable {
                         + link(to: evening)
                 case .teacher, nil: words.tr("The teacher cannot meet you at this time.") + link(to: evening)
                 }
-            return (words.tr("Your meeting with the teacher is cancelled"), details.line(words) + "\n" + reason)
+            let subject: String =
+                meeting.suspension == nil
+                ? words.tr("Your meeting with the teacher is cancelled") : words.tr("Your booking with the teacher is suspended")
+            return (subject, details.line(words) + "\n" + reason)
         }
     }
 
