@@ -18,13 +18,15 @@ extension Words {
     func headline(_ news: ParentRightsNews) -> String {
         news.isCancelled
             ? tr("The school has given the other parent access to the child again")
-            : tr("The school has closed the other parent's access to the child from %@", format.date(news.from))
+            : tr("The other parent's access to the child is closed from %@", format.date(news.from))
     }
 
     /// Returns what follows from it, without a full stop.
     func detail(_ news: ParentRightsNews) -> String {
         news.isCancelled
             ? tr("That parent's permissions, consents and requests hold as before")
-            : tr("From that day, that parent's permissions, consents and requests do not hold")
+            : tr(
+                "What that parent allowed, ordered or cancelled for those days is void: check early leave, notes, meals, consents, meetings"
+            )
     }
 }

@@ -49,16 +49,17 @@ import Testing
         for _ in 1...2 { try await tell() }
         let sent: [(UUID, String, String)] = try await letters()
         #expect(sent.map(\.0) == [school.mother] && sent.first?.1 == "Маша: доступ другого родителя")
-        #expect(sent.first?.2.contains("Школа закрыла другому родителю доступ к данным ребёнка с 23") == true)
+        #expect(sent.first?.2.contains("Доступ другого родителя к данным ребёнка закрыт с 23") == true)
+        #expect(sent.first?.2.contains("не действует: проверьте") == true)
         try await school.withClient { [school, father] client in
             for reader in [school.mother, father, school.aunt, school.masha] {
                 let home: String = try await school.get(client, "/notifier/home", reader).1
-                #expect(home.contains("закрыла другому родителю") == (reader == school.mother))
+                #expect(home.contains("к данным ребёнка закрыт") == (reader == school.mother))
             }
             try await tell(isCancelled: true)
             try await tell()
             let home: String = try await school.get(client, "/notifier/home", school.mother).1
-            #expect(home.contains("вернула другому родителю") && !home.contains("закрыла другому родителю"))
+            #expect(home.contains("вернула другому родителю") && !home.contains("к данным ребёнка закрыт"))
         }
         try await expectEqual(letters().count, 2)
     }
