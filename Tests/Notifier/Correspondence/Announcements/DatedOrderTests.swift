@@ -109,6 +109,7 @@ import Testing
             let page: String = try await mother.browser.get(trip.address).body
             #expect(page.contains("уже не будет учиться") && !page.contains("спишется") && !page.contains("/answer"))
             try await order([], school, version: 5)
+            try await expect(!mother.browser.get(trip.address).body.contains("Ответа пока нет"))
             try await expectEqual(owed(), Money(roubles: 450))
             try await expectEqual(trip.counts(), [1, 0, 2])
 

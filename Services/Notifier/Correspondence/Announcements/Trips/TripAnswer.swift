@@ -106,13 +106,23 @@ struct TripConsent: Sendable, Equatable {
     /// Returns by child what the answers come to; a child without answers is not there.
     ///
     /// - Parameter children: nil for all.
-    static func all(of trip: Trip, for children: [UUID]? = nil, in tx: borrowing Transaction) throws -> [UUID:
-        TripConsent]
-    {
-        let isWanted: SQL = children.map { "child_id = any(\($0))" } ?? "true"
+    /// - Parameter now: for a page, which counts an answer that holds again before `FollowTrips` has stored that.
+    static func all(
+        of trip: Trip, for children: [UUID]? = nil, restoredAt now: Date? = nil, in tx: borrowing Transaction
+    ) throws -> [UUID: TripConsent] {
+        let isWanted: SQL = children.map { "w.child_id = any(\($0))" } ?? "true"
+        var state: SQL = "w.state"
+        if let now, !trip.hasBegun(at: now) {
+            state = """
+                case when w.state in ('lapsed', 'away') then (
+                    select \(TripAnswer.presentState(at: now)) from trip t join announcement a on a.id = t.announcement_id
+                    where t.announcement_id = w.trip_id)
+                else w.state end
+                """
+        }
         let answers: [TripAnswer] = try tx.records(
             """
-            select child_id, is_yes, answered_by, is_on_paper, answered_at, consent, state from trip_answer
+            select child_id, is_yes, answered_by, is_on_paper, answered_at, consent, \(state) as state from trip_answer w
             where trip_id = \(trip.id) and terms = \(trip.terms) and \(isWanted) order by id
             """, as: TripAnswer.self)
         return Dictionary(grouping: answers, by: \.childID).mapValues {

@@ -19,13 +19,13 @@ struct TripFamily: Sendable {
     private(set) var contacts: [UUID: String] = [:]
     private(set) var people: [UUID: PersonRecord] = [:]
 
-    init(of viewer: Viewer, _ powers: Powers, on trip: Trip, in tx: borrowing Transaction) throws {
+    init(of viewer: Viewer, _ powers: Powers, on trip: Trip, at now: Date, in tx: borrowing Transaction) throws {
         let ids: [UUID] = viewer.isPupil ? [viewer.personID] : powers.children(for: .readMessages)
         let own: [ChildRecord] = try Directory.children(ids, in: tx).filter {
             $0.schoolID == trip.announcement.schoolID && trip.announcement.addresses($0)
         }
         guard !own.isEmpty, !trip.announcement.isWithdrawn else { return }
-        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: own.map(\.id), in: tx)
+        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: own.map(\.id), restoredAt: now, in: tx)
         let answerable: [UUID] = powers.children(for: .answerQuestions)
         let paying: [UUID] = powers.children(for: .seeMoney)
         children = own.map {

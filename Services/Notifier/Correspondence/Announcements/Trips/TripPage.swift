@@ -65,7 +65,7 @@ extension TripPage {
                 && !told.audiences.isDisjoint(with: Audience.all(with: viewer, at: visit.now, in: tx))
             guard isTold || staff != nil else { throw Problem.notFound }
             self.trip = trip
-            family = try TripFamily(of: viewer, powers, on: trip, in: tx)
+            family = try TripFamily(of: viewer, powers, on: trip, at: visit.now, in: tx)
             roll = try staff.map { try TripRoll(of: trip, for: $0, at: visit.now, in: tx) }
             author = try Directory.person(told.writtenBy, in: tx)?.name.full
             leader = try trip.question.ledBy.flatMap { try Directory.person($0, in: tx) }?.name.full
