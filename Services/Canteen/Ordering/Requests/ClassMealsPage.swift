@@ -113,10 +113,13 @@ extension ClassMealsPage {
         rows = places.pupils.enumerated().map { index, pupil in
             let name = pupil.listedName
             let own = places.all.filter { $0.child.id == pupil.id }
+            // A row without a tag would read as that of a pupil without allergies.
+            let withheld: [Tag] =
+                read.unmet.contains(pupil.id) ? [Tag.plain(visit.tr("new pupil: allergies and diet are shown from the first day"))] : []
             return Row(
                 number: index + 1, name: name,
                 notes: own.compactMap { $0.lapse(visit) }
-                    + (read.isLedLater || read.unmet.contains(pupil.id) ? [] : Self.notes(own, free: read.free[pupil.id], visit)),
+                    + (read.isLedLater || read.unmet.contains(pupil.id) ? withheld : Self.notes(own, free: read.free[pupil.id], visit)),
                 cells: places.meals.map { meal in
                     let value = "\(pupil.id.text).\(meal.rawValue)"
                     let place = own.first { $0.meal == meal }

@@ -168,6 +168,7 @@ import Testing
             let teacher: Browser = try await counter.reader(newTeacher)
             let request: String = try await teacher.get("/canteen/classes/\(newClass.text)/meals?day=\(tomorrow)").body
             #expect(request.contains("I44F2EUE1") && !request.contains("арахис"))
+            #expect(request.contains("новый ученик: аллергии и диета"))
             try await expect(!teacher.get("/canteen/classes/\(newClass.text)/eaten?day=\(tomorrow)").body.contains("арахис"))
             try await expectEqual(teacher.get(child + "/diet").status, .notFound)
 
