@@ -157,6 +157,10 @@ struct FamilyOrderForm {
             guard try !Eater.of(record, on: day, in: tx).isAway else {
                 throw Problem(.conflict, "By this day the child will have left the school. Nothing is ordered.")
             }
+            let giver: UUID = visit.viewer.personID
+            guard try Directory.rights(ofGivers: [giver], in: tx).hold(of: giver, about: child, on: day) else {
+                throw Problem(.conflict, "Your access ends before this day.")
+            }
             do {
                 guard visit.viewer.personID == child else { return try change(record, tx) }
                 let before = try MealWanted(meal, by: record, on: day, in: tx)

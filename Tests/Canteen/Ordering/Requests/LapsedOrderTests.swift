@@ -1,12 +1,14 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Canteen
 
@@ -66,6 +68,23 @@ import Testing
         try await hear(4, until: today, at: canteen.now + 2 * 86_400)
         try await hear(5, until: nil, isErased: true, at: canteen.now + 2 * 86_400)
         try await expectEqual(lunches(), [false, true, false, true])
+    }
+
+    @Test("He can neither order nor cancel for a day after his last one")
+    func afterLastDay() async throws {
+        try await Counter.story(canteen) { counter in
+            try await canteen.serve()
+            let grant = Guardianship(childID: canteen.masha, topics: Topic.allCases, isPrimary: true, until: today + 1)
+            let rights = RightsChanged(personID: father, version: 1, roles: [], children: [grant])
+            try await canteen.database.transaction { tx in _ = try Directory.apply([Told(rights)], in: tx) }
+            let browser: Browser = try await counter.reader(father, kids: [.init(id: canteen.masha, name: "Маша", accent: "sea")])
+            let path: String = "/canteen/children/\(canteen.masha.text)/orders"
+            for wanted in ["yes", "no"] {
+                let last: Browser.Seen = try await browser.post(path, ["day": (today + 1).iso, "meal": "lunch", "wanted": wanted])
+                let later: Browser.Seen = try await browser.post(path, ["day": (today + 2).iso, "meal": "lunch", "wanted": wanted])
+                #expect(last.status == .seeOther && later.status == .conflict)
+            }
+        }
     }
 
     @Test("The mother's undoing neither adopts nor removes his word")
