@@ -308,7 +308,8 @@ extension MealsPage {
             for child in children {
                 var eaten: [Day: [PublishedMeal]] = [:]
                 var meals: [Day: [MealKind]] = [:]
-                for (day, seat) in try moves.seats(of: child, eaters[child.id] ?? Eater(), in: tx) {
+                let seats: [Day: FamilyPlaces.Seat] = try moves.seats(of: child, eaters[child.id] ?? Eater(), in: tx)
+                for (day, seat) in seats {
                     guard let menu = served[seat.school]?[day], calendars[seat.school]?.isDayOff(day, for: seat.schoolClass) != true
                     else { continue }
                     let own: [PublishedMeal] = seat.eater.meals(of: menu).map(\.meal)
@@ -319,7 +320,7 @@ extension MealsPage {
                 }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
                 food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eaten[$0] ?? []) })
-                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals))
+                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals, enrolled: Set(seats.keys)))
             }
         }
     }

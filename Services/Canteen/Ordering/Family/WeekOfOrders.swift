@@ -18,6 +18,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
         let meals: [String]
         /// Whether the child could eat on that day at all.
         let isServed: Bool
+        /// Whether the child is no pupil of the school on that day.
+        let isGone: Bool
         let isShown: Bool
     }
 
@@ -30,6 +32,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
     struct Ordered: Sendable {
         let child: ChildRecord
         let meals: [Day: [MealKind]]
+        /// The days of the week on which he is a pupil of a school.
+        let enrolled: Set<Day>
     }
 
     let columns: [Column]
@@ -51,7 +55,7 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
                 cells: days.map { day in
                     Cell(
                         meals: (one.meals[day] ?? []).map { visit.tr($0.title).lowercased() },
-                        isServed: one.meals[day] != nil, isShown: day == shown)
+                        isServed: one.meals[day] != nil, isGone: !one.enrolled.contains(day), isShown: day == shown)
                 })
         }
     }

@@ -114,7 +114,9 @@ import Testing
             let list: String = try await counter.reader(canteen.cook).get("/canteen/kitchen/portions?day=\(today)").body
             #expect(list.contains("Обед: 1") && list.contains("Борщ") && list.contains("арахис"))
             let family: Browser = try await counter.mother()
-            try await expect(family.get("/canteen/meals?day=\(today)").body.contains("Заказано вместе с классом"))
+            let week: String = try await family.get("/canteen/meals?day=\(today)").body
+            #expect(week.contains("Заказано вместе с классом"))
+            #expect(week.contains("не числится в школе") == (move == .leaving && daysBack > 0))
             try await expect(family.get("/canteen/children/\(canteen.masha.text)/today").body.contains("Борщ"))
             let page: String = try await family.get("/canteen/children/\(canteen.masha.text)/menu?day=\(tomorrow)").body
             #expect(page.contains("/canteen/children/\(canteen.masha.text)/purchases") && page.contains("Уха") == (move == .otherSchool))
