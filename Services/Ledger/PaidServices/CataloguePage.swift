@@ -158,6 +158,8 @@ extension CatalogueServicePage {
         let service: PaidService
         let subscriptions: [Subscription]
         let unpaid: [ServiceDue]
+        /// The first day away of each pupil who has left the school while his subscription runs, by subscription.
+        let left: [UUID: Day]
         let taken: Money
         let classNames: [UUID: ClassName]
         let opensChildren: Bool
@@ -172,8 +174,18 @@ extension CatalogueServicePage {
         let read = try await database.read { tx -> Reading? in
             let today = try Directory.zone(of: school, in: tx).day(of: visit.now)
             guard let service = try tx.paidService(id, on: today), service.schoolID == school else { return nil }
+            let subscriptions: [Subscription] = try tx.subscriptions(.service(id))
+            let running: [Subscription] = subscriptions.filter { ($0.endsOn ?? today) >= today }
+            let away: SQL = Departure.firstDay(of: "b.person_id", from: "\(school)", today: "\(today)::date")
+            let departures: [(UUID, Day?)] = try tx.rows(
+                "select b.id, \(away) from unnest(\(running.map(\.id))::uuid[], \(running.map(\.child))::uuid[]) as b (id, person_id)",
+                as: UUID.self, Day?.self)
+            var left: [UUID: Day] = [:]
+            for (subscription, first) in departures {
+                if let first, first <= today { left[subscription] = first }
+            }
             return try Reading(
-                service: service, subscriptions: tx.subscriptions(.service(id)), unpaid: tx.serviceDues(.unpaid(id)),
+                service: service, subscriptions: subscriptions, unpaid: tx.serviceDues(.unpaid(id)), left: left,
                 taken: tx.taken(by: id), classNames: tx.classNames(of: school),
                 opensChildren: Directory.places(of: visit.viewer, .seeServices, in: tx).contains { $0.schoolID == school && $0.classID == nil },
                 today: today)
@@ -193,7 +205,9 @@ extension CatalogueServicePage {
             subscribers: subscriptions.map { subscription in
                 let owed = read.unpaid.first { $0.subscriptionID == subscription.id }
                 let state =
-                    if owed != nil { visit.tr("no money") } else if let last = subscription.endsOn {
+                    if let first = read.left[subscription.id] {
+                        visit.tr("has left the school, away since %@", visit.date(first))
+                    } else if owed != nil { visit.tr("no money") } else if let last = subscription.endsOn {
                         last < today ? visit.tr("ended on %@", visit.date(last)) : visit.tr("ends on %@", visit.date(last))
                     } else { visit.tr("subscribed") }
                 return Subscriber(

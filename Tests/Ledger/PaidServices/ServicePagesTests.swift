@@ -138,7 +138,10 @@ import Web
             for (version, days) in [(Int64(3), 5), (4, nil), (5, 0)] {
                 let pupil = PupilChanged(
                     personID: school.masha, version: version, schoolID: school.school, classID: sevenB, accountNumber: "0270000001",
-                    pupilCode: "I44F2EUE1", comingMoves: days.map { [ComingMove(day: school.today + $0, schoolID: school.school)] },
+                    pupilCode: "I44F2EUE1",
+                    pastClasses: days == 0
+                        ? [PastClass(schoolID: school.school, classID: sevenB, from: nil, until: school.today - 1)] : nil,
+                    comingMoves: days.map { [ComingMove(day: school.today + $0, schoolID: school.school)] },
                     ended: days == 0)
                 try await school.database.transaction { tx in
                     try Directory.apply([Told(pupil)], in: tx)
@@ -146,6 +149,8 @@ import Web
                 }
                 let page = try await mother.get(path).body
                 #expect(page.contains("спишется 1\u{a0}декабря") == (days == nil) && page.contains("с выбытием") == (days != nil))
+                let list = try await cabinet.reader(deputy).get("/ledger/schools/\(school.school.text)/services/\(id)")
+                #expect(list.status == .ok && list.body.contains("ученик выбыл из школы с") == (days == 0))
             }
         }
     }
