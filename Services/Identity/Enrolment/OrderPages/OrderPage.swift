@@ -84,7 +84,7 @@ struct Cancelling: Encodable, Sendable {
     private static func effect(on listed: ListedLine, stays: Bool, _ visit: Visit) -> String {
         let line = listed.line
         let name = listed.name.listed
-        guard line.state == .done else { return visit.tr("%@: nothing has happened yet, and nothing will.", name) }
+        guard line.state == .done else { return visit.tr("%@: the order will not take effect, and the pupil stays where he is.", name) }
         if stays {
             let why =
                 line.isTransfer
