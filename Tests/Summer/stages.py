@@ -203,7 +203,8 @@ def june() -> None:
     office, form = Browser(demo, "curator"), f"/identity/schools/{SCHOOL_ID}/orders/new"
     council = {"council": "8", "council-on": str(demo.today)}
     office.submit(f"{form}?kind=graduation&from={classes()[GRADUATING]}&all=yes", typed={"order": "61-у"} | council)
-    office.submit(f"{form}?kind=leaving&pupil={leaver}", typed={"order": "62-у", "reason": "finished"} | council)
+    leaving = {"order": "62-у", "reason": "finished", "effective": str(demo.today)}
+    office.submit(f"{form}?kind=leaving&pupil={leaver}", typed=leaving | council)
     stayers = {pupil: name for pupil, name in spring["places"].items() if name != GRADUATING and pupil != leaver}
     census.expect_changed(census.take(demo), spring, stayers)
 

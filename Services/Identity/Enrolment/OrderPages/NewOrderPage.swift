@@ -114,7 +114,8 @@ struct NewOrderPage: Page {
         }
         if !kind.endsStudies { fields.append(form.field(inputs.toClass, among: classes, blank: visit.tr("not chosen"))) }
         let day = kind.endsStudies ? visit.tr("The first day away.") : visit.tr("The first day in the class.")
-        fields.append(form.field(inputs.line.effective, visit.today, hint: day + " " + visit.tr("It may be past, or still to come.")))
+        let proposed: Day = kind == .leaving || kind == .otherClass ? visit.today + 1 : visit.today
+        fields.append(form.field(inputs.line.effective, proposed, hint: day + " " + visit.tr("It may be past, or still to come.")))
         if kind == .leaving { fields.append(form.reasonField(inputs.line.reason)) }
         return fields + [form.elsewhereField(inputs.line.elsewhere, of: kind)].compactMap(\.self)
     }
