@@ -207,6 +207,11 @@ import Web
             for (teacher, counts) in [(school.biologist, [1, 4]), (school.stranger, [1, 2])] {
                 try await expectEqual(biology(of: teacher, deputy), counts)
             }
+            let report: ShownReport = try await ShownReport.read(by: deputy, at: root + "/reports/view?kind=teacher")
+            let missing: [Int] = report.lines().compactMap { $0.components(separatedBy: " | ").first }.map { name in
+                Int(report.cell(name, "Не выставлено")?.text ?? "") ?? 0
+            }
+            #expect(missing.dropLast().reduce(0, +) == missing.last, "the teachers' rows add up to the total: \(report.lines())")
 
             let undo: String = try #require(try await undoAddresses(deputy).first)
             try await expectEqual(deputy.post(undo, [:]).status, .unprocessableContent, "he has written a lesson down")

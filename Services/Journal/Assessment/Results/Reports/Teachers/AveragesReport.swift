@@ -71,7 +71,9 @@ package struct AveragesReport: SchoolReport {
         }
         let report = AveragesReport(scope: scope, bySubject: bySubject, visit: visit)
         // Some subjects, like the class's hour, never have marks.
-        let marked = taught.filter { !report.lines(of: TeacherRows.Row(taught: [$0], filter: $0.filter)).isEmpty }
+        let marked = taught.filter {
+            !report.lines(of: TeacherRows.Row(taught: [$0], filter: $0.filter, teacher: scope.filter.teacher)).isEmpty
+        }
         let rows = TeacherRows(report: Self.self, scope: scope, taught: marked, visit: visit)
         if let list = scope.filter.list { return try report.body(ofList: list, rows.all, in: tx) }
         let gap = PeriodResults.gap(of: report.lines(of: rows.all).count(where: \.isLacking), visit)

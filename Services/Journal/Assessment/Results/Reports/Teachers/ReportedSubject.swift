@@ -30,7 +30,7 @@ final class ReportedSubject: Sendable {
     /// Whether the user may open the subject's gradebook.
     let isOpen: Bool
     private let shares: LessonShares
-    /// Those of ``teachers`` who taught it last in the period, and answer for its plan.
+    /// Those of ``teachers`` who taught it last in the period, and answer for its plan and its results.
     private let lastTeachers: Set<UUID>
 
     private init(
@@ -49,8 +49,8 @@ final class ReportedSubject: Sendable {
         return (shares.held[teacher] ?? 0, shares.scheduled[teacher] ?? 0)
     }
 
-    /// Whether the figures of its plan stand in a teacher's row: not if he has handed the subject over.
-    func hasPlan(inRowOf teacher: UUID?) -> Bool { teacher.map { lastTeachers.contains($0) || !teachers.contains($0) } ?? true }
+    /// Whether its plan and its results stand in a teacher's row: not if he has handed the subject over.
+    func counts(inRowOf teacher: UUID?) -> Bool { teacher.map { lastTeachers.contains($0) || !teachers.contains($0) } ?? true }
 
     /// The identifier of the group, or of the class if it learns as a whole.
     var learners: UUID { group ?? schoolClass.id }

@@ -77,8 +77,8 @@ package struct TeacherReport: SchoolReport, Sendable {
 
     private func cells(of row: TeacherRows.Row) -> [ReportCell] {
         let gradebooks = row.gradebooks
-        let teacher: UUID? = row.filter.teacher ?? scope.filter.teacher
-        let followed = gradebooks.filter { $0.hasPlan(inRowOf: teacher) }.compactMap { plans[$0.learners]?[$0.subject] }
+        let teacher: UUID? = row.teacher
+        let followed = gradebooks.filter { $0.counts(inRowOf: teacher) }.compactMap { plans[$0.learners]?[$0.subject] }
         var register: String? = scope.address(Self.self, row.filter(list: TeacherRows.list))
         var plan = register
         if row.filter.group != nil, let one = row.taught.first {

@@ -97,7 +97,7 @@ extension TeacherReportPage {
         self.values = values
         rows = all.flatMap { report in
             report.taught.map { one in
-                let row = TeacherRows.Row(taught: [one], filter: one.filter)
+                let row = TeacherRows.Row(taught: [one], filter: one.filter, teacher: report.scope.filter.teacher)
                 let figures = report.figures(of: row)
                 let lessons = one.lessons(of: report.scope.filter.teacher)
                 func text(_ value: Int?) -> String { Figures.text(value, visit.language) }

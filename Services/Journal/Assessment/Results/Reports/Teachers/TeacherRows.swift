@@ -9,6 +9,8 @@ struct TeacherRows {
         let taught: [ReportedSubject]
         /// The filter that narrows a list to this row.
         let filter: ReportFilter
+        /// The teacher whom the row is about; the pupils of a subject that he has handed over are not his ``learners``.
+        let teacher: UUID?
 
         /// Each pupil once in each subject, also where he has it both with his class and with his group.
         var learners: [(pupil: PeriodResults.Pupil, taught: ReportedSubject)] {
@@ -21,7 +23,7 @@ struct TeacherRows {
         func byLearner<Fact>(_ facts: (ReportedSubject) -> [Fact]) -> [Fact] {
             var known: [String: Set<UUID>] = [:]
             var found: [Fact] = []
-            for one in taught {
+            for one in taught where one.counts(inRowOf: teacher) {
                 var seen = known.removeValue(forKey: one.subject) ?? []
                 for (pupil, fact) in zip(one.pupils, facts(one)) where seen.insert(pupil.id).inserted { found.append(fact) }
                 known[one.subject] = seen
@@ -50,7 +52,7 @@ struct TeacherRows {
     let taught: [ReportedSubject]
     let visit: Visit
 
-    var all: Row { Row(taught: taught, filter: ReportFilter()) }
+    var all: Row { Row(taught: taught, filter: ReportFilter(), teacher: scope.filter.teacher) }
 
     /// Whether the table of groups is shown; the unfiltered page of a whole school has too many.
     var listsGroups: Bool { scope.level != .school || scope.isWhole || scope.filter != ReportFilter() }
@@ -73,7 +75,10 @@ struct TeacherRows {
         }
         guard listsGroups else { return tables }
         let rows = taught.map { one in
-            (title: ReportCell.text(one.title).opening(one.resultsAddress), row: Row(taught: [one], filter: one.filter))
+            (
+                title: ReportCell.text(one.title).opening(one.resultsAddress),
+                row: Row(taught: [one], filter: one.filter, teacher: scope.filter.teacher)
+            )
         }
         var groups = table(tables.isEmpty ? "" : visit.tr("Group by group"), visit.tr("Class and subject"), rows, isFolded: !tables.isEmpty)
         if scope.level != .own {
@@ -104,7 +109,8 @@ struct TeacherRows {
         return try ReportNames.sorted(staff: Array(byTeacher.keys), in: tx).map { teacher in
             let filter = ReportFilter(teacher: teacher)
             return (
-                ReportCell.staff([teacher]).opening(scope.address(report, filter)), Row(taught: byTeacher[teacher] ?? [], filter: filter)
+                ReportCell.staff([teacher]).opening(scope.address(report, filter)),
+                Row(taught: byTeacher[teacher] ?? [], filter: filter, teacher: teacher)
             )
         }
     }
@@ -112,7 +118,7 @@ struct TeacherRows {
     private func bySubject() -> [(title: ReportCell, row: Row)] {
         Dictionary(grouping: taught, by: \.subject).sorted { $0.key < $1.key }.map { subject, own in
             let filter = ReportFilter(subject: subject)
-            return (ReportCell.text(subject).opening(scope.address(report, filter)), Row(taught: own, filter: filter))
+            return (ReportCell.text(subject).opening(scope.address(report, filter)), Row(taught: own, filter: filter, teacher: nil))
         }
     }
 }
