@@ -198,7 +198,11 @@ import Web
 
             for page in [hers, hers + "/keypad", hers + "/homework"] { try await expectEqual(former.get(page).status, .ok, "\(page)") }
             try await expect(former.get("/journal/gradebook?day=2026-11-16").body.contains(hers))
-            try await expectEqual(former.post(hers, ["topic": "Стебель"]).status, .seeOther)
+            try await expectEqual(former.post(hers, ["topic": "Стебель", "cell-\(school.masha.text)": "5"]).status, .seeOther)
+            for (teacher, marks) in [(school.biologist, "1"), (school.stranger, "0")] {
+                let kept: ShownReport = try await ShownReport.read(by: deputy, at: root + "/teachers?teacher=\(teacher.text)")
+                #expect(kept.table()?.rows.first { $0.name.text.contains("Биология") }?.cells[1].text == marks, "\(kept.lines())")
+            }
             for page in ["/journal/lessons/\(his)", school.gradebook] { try await expectEqual(former.get(page).status, .notFound) }
             try await expectEqual(successor.get(hers).status, .notFound)
             let due = try #require(try await former.get("/journal/gradebook").body.firstMatch(of: /href="([^"]*topics-due[^"]*)"/))

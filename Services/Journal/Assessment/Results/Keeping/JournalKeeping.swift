@@ -116,14 +116,35 @@ struct JournalKeeping: Sendable {
         closedAt = locks.closedAt
         whole.lessons = lessons
         for lesson in lessons { add(lesson) }
-        let counts = try MarkCounts(spans, subjects: subjects, today: today, in: tx)
-        var held: [UUID: [String: Int]] = [:]
+        var held: [UUID: [String: [[KeptLesson]]]] = [:]
         for alike in Dictionary(grouping: lessons, by: { ObjectIdentifier($0.planned) }).values {
-            held[alike[0].groupID, default: [:]][alike[0].slot.subject, default: 0] += alike.count
+            held[alike[0].groupID, default: [:]][alike[0].slot.subject, default: []].append(alike)
         }
-        for book in gradebooks.all where subjects?.contains(book.subject) ?? true {
-            add(book, counts, held: held[book.groupID]?[book.subject] ?? 0, locks, today: today)
+        let books: [SchoolGradebooks.Gradebook] = gradebooks.all.filter { subjects?.contains($0.subject) ?? true }
+        let former: [[UUID: Set<UUID>]] = books.map { Self.formerLessons(of: $0, among: held[$0.groupID]?[$0.subject] ?? []) }
+        let counts = try MarkCounts(spans, subjects: subjects, lessons: former.flatMap(\.keys), today: today, in: tx)
+        for (book, earlier) in zip(books, former) {
+            let count: Int = (held[book.groupID]?[book.subject] ?? []).reduce(0) { $0 + $1.count }
+            add(book, counts, held: count, former: earlier, locks, today: today)
         }
+    }
+
+    /// Returns the lessons that a gradebook had under its former teachers, each with those teachers.
+    ///
+    /// - Parameter held: the gradebook's lessons, grouped by their lesson of the timetable.
+    private static func formerLessons(of book: SchoolGradebooks.Gradebook, among held: [[KeptLesson]]) -> [UUID: Set<UUID>] {
+        var found: [UUID: Set<UUID>] = [:]
+        for alike in held {
+            let slot: SchoolTimetable.Slot = alike[0].slot
+            // An added lesson, or one in the hour of another subject, tells nothing of who had the gradebook.
+            if let change = slot.change, change.was?.subject != slot.subject { continue }
+            let own: [UUID] = slot.change?.was?.teachers ?? slot.teachers
+            guard !own.isEmpty, book.teachers.isDisjoint(with: own) else { continue }
+            for lesson in alike where book.teachers.isDisjoint(with: lesson.teachers) {
+                found[slot.key(in: lesson.record.id, on: lesson.day).lessonID] = Set(own)
+            }
+        }
+        return found
     }
 
     /// Returns the counts for the teachers `asked`, over all their classes in a period; nil if they have no class.
@@ -182,8 +203,13 @@ struct JournalKeeping: Sendable {
 
     /// Adds a gradebook to the accounts of its teachers.
     ///
-    /// - Parameter held: how many lessons the gradebook has had.
-    private mutating func add(_ book: SchoolGradebooks.Gradebook, _ counts: MarkCounts, held: Int, _ locks: OpenParts, today: Day) {
+    /// - Parameters:
+    ///   - held: how many lessons the gradebook has had.
+    ///   - former: the former teachers of its earlier lessons, by lesson; the marks of those lessons count for them.
+    private mutating func add(
+        _ book: SchoolGradebooks.Gradebook, _ counts: MarkCounts, held: Int, former: [UUID: Set<UUID>], _ locks: OpenParts, today: Day
+    ) {
+        var counted: Set<UUID> = []
         var pupils = 0
         var marks = 0
         var few = [FewMarks]()
@@ -196,6 +222,7 @@ struct JournalKeeping: Sendable {
             let isTime = span.part != nil && !span.days.isYear && today + Self.daysForFewMarks >= span.days.lastDay
             for (pupil, count) in counts.of(learners, in: book.subject) {
                 (pupils, marks) = (pupils + 1, marks + count)
+                if !former.isEmpty { counted.insert(pupil) }
                 guard isTime, held >= rules.fewestMarks, count < rules.fewestMarks else { continue }
                 let one = FewMarks(gradebook: book, pupil: pupil, count: count)
                 few.append(one)
@@ -203,17 +230,27 @@ struct JournalKeeping: Sendable {
             }
             if locks.awaitsResults(span) { awaited.lacking[record.id] = lacking }
         }
-        func note(in account: inout Account) {
+        var ownMarks: Int = marks
+        var formerMarks: [UUID: Int] = [:]
+        for (lesson, holders) in former {
+            let given: Int = (counts.marked[lesson] ?? []).count { counted.contains($0) }
+            ownMarks -= given
+            for teacher in holders { formerMarks[teacher, default: 0] += given }
+        }
+        var handed: SchoolGradebooks.Gradebook = book
+        (handed.expected, handed.lacking) = (0, [:])
+        for (teacher, given) in formerMarks { teachers[teacher, default: Account()].gradebooks.append((handed, pupils, given)) }
+        func note(_ marks: Int, in account: inout Account) {
             account.gradebooks.append((book, pupils, marks))
             account.fewMarks += few
         }
-        note(in: &whole)
-        if book.teachers.isEmpty { note(in: &nobody) }
-        for teacher in book.teachers { note(in: &teachers[teacher, default: Account()]) }
+        note(marks, in: &whole)
+        if book.teachers.isEmpty { note(ownMarks, in: &nobody) }
+        for teacher in book.teachers { note(ownMarks, in: &teachers[teacher, default: Account()]) }
         for teacher in book.teachers.intersection(gradebooks.teachers(of: book.subject, to: book.groupID)) {
             teachers[teacher]?.due.results += awaited.missing
             teachers[teacher]?.due.marks += fewDue.count
-            undone[teacher, default: Account()].gradebooks.append((awaited, pupils, marks))
+            undone[teacher, default: Account()].gradebooks.append((awaited, pupils, ownMarks))
             undone[teacher]?.fewMarks += fewDue
         }
     }

@@ -9,17 +9,31 @@ struct MarkCounts: Sendable {
     private var counts: [String: [UUID: Int]] = [:]
     /// The pupils who need no marks, by subject: those released from it, or whose result is «not assessed».
     private var excused: [String: Set<UUID>] = [:]
+    /// The pupil of each mark, by lesson; only of the lessons that were asked for.
+    private(set) var marked: [UUID: [UUID]] = [:]
 
     /// Counts the marks of the pupils of `spans`.
     ///
-    /// - Parameter subjects: the subjects to count; nil for all.
-    init(_ spans: [SchoolGradebooks.Span], subjects: [String]?, today: Day, in tx: borrowing Transaction) throws {
+    /// - Parameters:
+    ///   - subjects: the subjects to count; nil for all.
+    ///   - lessons: the lessons whose marks are also wanted apart.
+    init(_ spans: [SchoolGradebooks.Span], subjects: [String]?, lessons: [UUID], today: Day, in tx: borrowing Transaction) throws {
         let pupils = spans.filter { $0.record.name.grade != 1 }.flatMap { span in span.pupils.map { (id: $0, days: span.days) } }
         guard !pupils.isEmpty else { return }
+        let ofLessons: SQL = """
+            union all
+            select '', array_agg(mark.person_id), '{}', held.id
+            from unnest(\(lessons)::uuid[]) as held (id)
+            cross join lateral (select * from mark where lesson_id = held.id and not ended and attempt = 1 offset 0) mark
+            cross join lateral (select weight, tenths from lesson where id = held.id offset 0) lesson
+            \(LessonWork.joined)
+            where \(LessonWork.joinedTenths) > 0 group by held.id
+            """
+        let apart: SQL = lessons.isEmpty ? "" : ofLessons
         // A count of -1 excuses.
         let rows = try tx.rows(
             """
-            select own.subject, array_agg(asked.id), array_agg(own.marks)
+            select own.subject, array_agg(asked.id), array_agg(own.marks), null::uuid
             from unnest(\(pupils.map(\.id)), \(pupils.map(\.days.starts)), \(pupils.map(\.days.ends)),
                 \(pupils.map { $0.days.countingDay(today: today) }), \(pupils.map(\.days.year)), \(pupils.map(\.days.part.key)))
                 as asked (id, starts, ends, last_day, year, part)
@@ -36,8 +50,13 @@ struct MarkCounts: Sendable {
                     and value in (\(AssessmentRules.notAssessed), \(Release.sign))
                 offset 0) own
             group by own.subject
-            """, as: String.self, [UUID].self, [Int].self)
-        for (subject, people, numbers) in rows {
+            \(apart)
+            """, as: String.self, [UUID].self, [Int].self, UUID?.self)
+        for (subject, people, numbers, lesson) in rows {
+            if let lesson {
+                marked[lesson] = people
+                continue
+            }
             let all = zip(people, numbers)
             counts[subject] = Dictionary(all.filter { $0.1 >= 0 }, uniquingKeysWith: +)
             excused[subject] = Set(all.filter { $0.1 < 0 }.map(\.0))
