@@ -109,6 +109,9 @@ import Web
             try await check(isListed: false)
             try await setRoles([], version: 2)
             try await check(isListed: true)
+            for page in ["/teachers", "/teachers?teacher=\(school.biologist.text)"] {
+                try await expect(deputy.get(root + page).body.contains("кому-то поручить"), "\(page)")
+            }
             let board: String = try await deputy.get(root + "/substitutions?day=2026-11-25").body
             #expect(board.contains("Шахматы") && board.contains("1 группа") && board.contains("нужен учитель"))
             try await expect(!mother.get("/journal/timetable?week=2026-11-23").body.contains("Ветрова"))

@@ -29,6 +29,8 @@ struct TeachersProgressPage: Page {
     let saved: String?
     /// A sentence on how many teachers are behind.
     let standing: String?
+    /// A sentence on what teachers who have left did not finish; nil if there is nothing, or if `standing` says it.
+    let leavers: String?
     let late: FoldedList<Late>?
     /// The button that reminds all late teachers who have no open reminder.
     let everybody: Press?
@@ -96,7 +98,12 @@ extension TeachersProgressPage {
         }
         let rows = Self.late(read, visit)
         late = FoldedList(rows, shown: Self.maximumLate, visit)
-        standing = Self.standing(read, visit)
+        let hasLeavers: Bool = read.keeping.teachers.contains { id, account in
+            (scope.filter.teacher ?? id) == id && !account.due.isEmpty && read.late[id] == nil
+        }
+        let unfinished: String? = hasLeavers ? visit.tr("Somebody has to finish the lessons of teachers who have left") : nil
+        standing = read.late.isEmpty && hasLeavers ? unfinished : Self.standing(read, visit)
+        leavers = read.late.isEmpty ? nil : unfinished
         let waiting = rows.count { $0.reminder != nil }
         everybody =
             waiting < 2 ? nil : Press(title: visit.tr("Remind all: %@", waiting), address: RemindTeachers.address(scope, teacher: nil))
