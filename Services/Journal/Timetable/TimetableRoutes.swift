@@ -23,7 +23,8 @@ package enum TimetableRoutes {
         let school = RouteSubject.school(parameter: "school")
         let handovers = "/journal/schools/{school}/handovers"
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await HandoverPage(for: visit, database, errors: errors) }
-        book.page(handovers, .manageTimetable, about: school, inputs: HandoverForms.inputs.teacher.and(Input.saved)) {
+        let query: any Inputs = HandoverForms.inputs.teacher.and(Input.saved).and(HandoverPage.undone)
+        book.page(handovers, .manageTimetable, about: school, inputs: query) {
             try await HandoverPage(for: $0, database)
         }
         book.form(handovers, .manageTimetable, about: school, inputs: HandoverForms.inputs, again: again) { try await forms.handOver($0) }

@@ -260,7 +260,8 @@ import Web
             try await expectEqual(deputy.post(form, onward).status, .seeOther)
             try await expectEqual(deputy.post(first, [:]).status, .unprocessableContent)
             let second: String = try #require(try await undoAddresses(deputy).first { $0 != first })
-            try await expectEqual(deputy.post(second, [:]).status, .seeOther)
+            let undone: String = try #require(try await deputy.post(second, [:]).location)
+            try await expect(deputy.get(undone).body.contains("Передача отменена"))
 
             let moved: String = try lesson("2026-11-25", 2)
             let room: [String: String] = [

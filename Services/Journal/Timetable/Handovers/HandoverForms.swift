@@ -70,7 +70,7 @@ struct HandoverForms {
             }
             try FollowHandover(handover: handover).run(at: visit.now, today: visit.today, in: tx, outbox: outbox)
         }
-        return .seeOther(Routes.address("/journal/schools/{school}/handovers", school, query: ["saved": 1]))
+        return .seeOther(Routes.address("/journal/schools/{school}/handovers", school, query: ["undone": 1]))
     }
 
     static func nothingToMove(_ visit: Visit) -> FieldErrors {

@@ -8,7 +8,8 @@ struct HandoverInputs: Inputs {
     let token: Input<UUID?> = Input.identifier("id").optional
     let teacher: Input<UUID> = Input.identifier("teacher", .tr("Whose load")).explained(.tr("Choose the teacher."))
     let successor: Input<UUID> = Input.identifier("successor", .tr("Who takes it over")).explained(.tr("Choose the teacher."))
-    let from: Input<Day> = Input.nearDay("from", .tr("First day of the new teacher"), hint: .tr("Days before stay as they were."))
+    let from: Input<Day> = Input.nearDay(
+        "from", .tr("First day of the new teacher"), hint: .tr("The days before this one stay as they are."))
     /// The teacher's first day back.
     let back: Input<Day?> = Input.nearDay("return", .tr("Day of return"), hint: .tr("Leave it empty if it is not known.")).optional
     /// The classes, groups and courses to hand over; none means all.

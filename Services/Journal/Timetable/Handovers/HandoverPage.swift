@@ -18,6 +18,7 @@ struct HandoverPage: Page {
         let heading: String
         let moved: [String]
         let clashes: [String]
+        let notes: [String]
     }
 
     /// A handover that stands.
@@ -49,6 +50,9 @@ struct HandoverPage: Page {
 }
 
 extension HandoverPage {
+    /// Asks the page to say that a handover has been undone.
+    static let undone: Input<Bool> = Input.tick("undone", value: "1")
+
     static func address(_ school: UUID, teacher: UUID? = nil) -> String {
         Routes.address("/journal/schools/{school}/handovers", school, query: ["teacher": teacher])
     }
@@ -94,7 +98,8 @@ extension HandoverPage {
             preview = Preview(
                 heading: HandoverPage.words(plan.handover, people[plan.handover.teacher], to: planner.name(plan.handover.successor), visit),
                 moved: HandoverPage.moved(by: plan, visit),
-                clashes: try HandoverClashes(plan: plan, planner: planner, visit: visit).sentences(in: tx))
+                clashes: try HandoverClashes(plan: plan, planner: planner, visit: visit).sentences(in: tx),
+                notes: HandoverPage.notes(on: plan, visit))
         }
     }
 
@@ -132,7 +137,7 @@ extension HandoverPage {
                 detail: read.groups.sorted(handover.groups).map(read.groups.title(of:)).joined(separator: "; "),
                 undo: Routes.address("/journal/schools/{school}/handovers/{handover}/undo", school, handover.id))
         }
-        saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        saved = visit.isAsked(Self.undone) ? visit.tr("The handover is undone.") : visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
 
     /// Returns `А. П. Ветрова → И. П. Чужих, с 23 ноября`.
@@ -140,6 +145,13 @@ extension HandoverPage {
         let days: String =
             handover.until.map { visit.format.days(handover.from, $0) } ?? visit.tr("since %@", visit.format.date(handover.from))
         return "\(teacher?.name.initials ?? "…") → \(successor), \(days)"
+    }
+
+    /// Returns what one may not expect of a handover.
+    private static func notes(on plan: HandoverPlan, _ visit: Visit) -> [String] {
+        let role: String = visit.tr("A class teacher's role is not handed over here, but on the person's page of roles.")
+        guard plan.days.contains(visit.today) else { return [role] }
+        return [visit.tr("Today's lessons move too, even those that are over and not written down yet."), role]
     }
 
     /// Returns a line for each gradebook, group and course that would move, and for the lessons of single days.
