@@ -60,6 +60,19 @@ extension School {
         }
     }
 
+    @Test("the form refuses days after the writer's last day")
+    func refused() async throws {
+        try await school.story { client in
+            let own: Guardianship = Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: School.today + 2)
+            let rights: RightsChanged = RightsChanged(personID: father, version: 1, roles: [], children: [own])
+            try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+            let writer: Browser = try await school.reader(father, client, kids: [school.masha])
+            try await expect(writer.post(page, week).body.contains("Ваш доступ закончится раньше этого дня."))
+            try await expectEqual(standing(on: School.today), 0)
+            try await expectEqual(writer.post(page, ["reason": "illness", "from": "2026-11-20", "until": "2026-11-22"]).status, .seeOther)
+        }
+    }
+
     @Test("the days that the class teacher has recorded himself do not lapse with the parent's note")
     func teachersDays() async throws {
         try await school.story { client in

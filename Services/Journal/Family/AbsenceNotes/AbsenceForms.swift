@@ -61,6 +61,7 @@ struct AbsenceForms {
             let id = Self.id(of: reader.form, text.term, child, visit)
             // Taken back since, it is not made once more either.
             guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
+            try Self.checkRights(for: text.term, of: child, visit, in: tx)
             let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: schoolClass, text: text, by: visit.viewer.personID)
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
             let files = try reader.read(AbsenceInputs.files)
@@ -84,10 +85,15 @@ struct AbsenceForms {
                 // A form with the last day alone changes only that.
                 case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
                     text = try Self.text(reader, note.classID, timetable)
+                    try Self.checkRights(for: text.term, of: child, visit, in: tx)
                 case .open, .running:
                     text = AbsenceText(
                         term: AbsenceTerm(from: note.term.from, until: try Self.lastDay(reader, of: note)), reason: note.reason,
                         words: note.words)
+                    let writer: UUID = visit.viewer.personID
+                    guard try Directory.rights(ofGivers: [writer], in: tx).hold(of: writer, about: child, on: text.term.until) else {
+                        throw FieldErrors(AbsenceInputs.lastDay, visit.tr("Your access ends before this day."))
+                    }
                 }
                 try note.change(to: text, by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
                 return .corrected
@@ -174,6 +180,15 @@ extension AbsenceForms {
             throw FieldErrors(inputs.days.first, visit.tr("There are no lessons then: no note is needed."))
         }
         return AbsenceText(term: term, reason: reader[inputs.reason] ?? .illness, words: words)
+    }
+
+    /// Refuses days after the writer's last day as the child's guardian, because the note would not hold for them.
+    private static func checkRights(for term: AbsenceTerm, of child: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let writer: UUID = visit.viewer.personID
+        let rights: GiverRights = try Directory.rights(ofGivers: [writer], in: tx)
+        guard let last = rights.lastDay(of: writer, about: child), last < term.until else { return }
+        let words: String = visit.tr("Your access ends before this day.")
+        throw last < term.from ? FieldErrors(inputs.days.first, words) : FieldErrors(inputs.days.last, words)
     }
 
     /// Reads the new last day of an absence that has begun. It may be yesterday, for a child who is back today.
