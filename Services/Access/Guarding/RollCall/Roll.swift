@@ -35,9 +35,11 @@ struct Roll: Sendable {
     init(of school: SchoolRecord, past: RollCall? = nil, ticked: Set<UUID> = [], for visit: Visit, in tx: borrowing Transaction) throws {
         let moment = past?.overAt ?? visit.now
         let days = school.zone.day(of: (past?.beganAt ?? moment - RollCall.longest) - RollCall.lead)...school.zone.day(of: moment)
-        let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, in: tx)
         // A newcomer before his first day is named only if he has come in.
         var pupils = try Attending.pupils(at: school.id, on: days.upperBound, in: tx).filter { $0.classID != nil }
+        let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, pupils: pupils.map(\.id), in: tx)
+        // So is a pupil who began the day at another school.
+        pupils.removeAll { gates.elsewhere.contains($0.id) && !ticked.contains($0.id) }
         var adults = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools).subtracting([.operatorOfSystem]), in: tx)
         let others = gates.inside.union(gates.leftAt.keys).union(ticked).subtracting(pupils.map(\.id) + adults.map(\.id))
         let formerPupils = try Directory.children(Array(others), in: tx)
@@ -102,22 +104,29 @@ struct Roll: Sendable {
 private struct Whereabouts {
     let inside: Set<UUID>
     let leftAt: [UUID: Date]
+    /// Those of the given pupils who passed another school's gate that day and have not passed this one's gates.
+    let elsewhere: Set<UUID>
 
     /// - Parameter isPast: presence knows only the newest passage of each, so for a past moment his last passage before it decides.
     /// - Parameter receivedBy: for a past moment, leaves out the passages that arrived after this time.
     init(
-        at school: SchoolRecord, until moment: Date, isPast: Bool, receivedBy: Date? = nil, in tx: borrowing Transaction
+        at school: SchoolRecord, until moment: Date, isPast: Bool, receivedBy: Date? = nil, pupils: [UUID] = [],
+        in tx: borrowing Transaction
     ) throws {
         // A gate's clock may be a little ahead of ours, and its passage has happened all the same.
         let day = school.zone.day(of: moment)
         let until = isPast ? moment : moment + 3600
-        let last = try tx.rows(
+        let rows: [(UUID, Bool, Date?)] = try tx.rows(
             """
-            select distinct on (person_id) person_id, direction = 'left', occurred_at from passage
+            select * from (select distinct on (person_id) person_id, direction = 'left', occurred_at from passage
             where school_id = \(school.id) and day between \(day - 1) and \(day) and occurred_at <= \(until)
                 and received_at <= coalesce(\(receivedBy), received_at)
-            order by person_id, occurred_at desc, id desc
-            """, as: UUID.self, Bool.self, Date.self)
+            order by person_id, occurred_at desc, id desc) newest
+            union all
+            select person_id, false, null from (\(Attending.begunElsewhere(pupils, than: school.id, on: day))) away
+            """, as: UUID.self, Bool.self, Date?.self)
+        let last: [(UUID, Bool, Date)] = rows.compactMap { row in row.2.map { (row.0, row.1, $0) } }
+        elsewhere = Set(rows.map(\.0)).subtracting(last.map(\.0))
         leftAt = Dictionary(last.filter(\.1).map { ($0.0, $0.2) }, uniquingKeysWith: { first, _ in first })
         guard isPast else {
             inside = Set(try Presence.inside(school: school.id, on: day, at: moment, in: tx).keys)

@@ -21,6 +21,17 @@ enum Attending {
         try tx.rows("select b.person_id from \(Directory.begunDays) b where b.school_id = \(school) and b.day = \(day)", as: UUID.self)
     }
 
+    /// Returns the SQL query for the `person_id` of those of these pupils who began a day at another school and not at this one.
+    ///
+    /// Only that school's gate proves it: an order may be entered late, when the pupil is already sitting in his new school.
+    static func begunElsewhere(_ pupils: [UUID], than school: UUID, on day: Day) -> SQL {
+        """
+        select b.person_id from \(Directory.begunDays) b where b.person_id = any(\(pupils)) and b.day = \(day)
+        group by b.person_id having bool_and(b.school_id <> \(school)) and bool_or(exists (
+            select from passage seen where seen.person_id = b.person_id and seen.day = b.day and seen.school_id = b.school_id offset 0))
+        """
+    }
+
     /// Returns these children in their order, each with the school and class in which he began a day.
     static func asBegun(_ children: [ChildRecord], on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         guard !children.isEmpty else { return [] }

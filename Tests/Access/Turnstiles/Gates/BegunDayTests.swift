@@ -98,6 +98,10 @@ import Testing
                 try RollSight(of: viewer, at: school.school, on: school.today, isAlarm: false, in: $0)
             }
             #expect(sight.includes(school.masha))
+            for (place, expected) in [(school.school, 0), (otherSchool, 1)] {
+                let query: SQL = Attending.begunElsewhere([school.masha], than: place, on: school.today)
+                try await expectEqual(site.database.rows(query, as: UUID.self).count, expected)
+            }
 
             try await pass("out", at: site.at("23:58"))
             try await expectEqual(site.count("passage"), 2)
