@@ -89,15 +89,15 @@ extension ClassTodayPage {
                 record, today, try AttachedFile.on(today.waiting.map(\.id), in: tx),
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: visit.today, in: tx) == .allowed,
                 try Self.hasMeals(record, visit, in: tx),
-                try TermRisks.of(today.pupils.map(\.child.id), in: record, today.timetable.calendar, today: visit.today, in: tx),
-                try ClassPortfolioPage.waiting(of: today.pupils.map(\.child.id), in: tx), try ClassSight(of: visit, at: schoolClass, in: tx)
+                try TermRisks.of(today.members.map(\.id), in: record, today.timetable.calendar, today: visit.today, in: tx),
+                try ClassPortfolioPage.waiting(of: today.members.map(\.id), in: tx), try ClassSight(of: visit, at: schoolClass, in: tx)
             )
         }
         let time = visit.zone.timeOfDay(of: visit.now)
         title = record.name.description
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
-        let names = Dictionary(today.pupils.map { ($0.child.id, $0.child.listedName) }, uniquingKeysWith: { first, _ in first })
+        let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = (sight == .presence ? [] : today.waiting).map { note in
             Note(
                 name: names[note.personID] ?? "", when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
@@ -121,7 +121,8 @@ extension ClassTodayPage {
                 Pupil(
                     name: pupil.child.listedName,
                     detail: sight == .presence && pupil.place == .excused ? "" : Self.detail(pupil.day, pupil.place, at: time, visit),
-                    address: sight == .presence ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id))
+                    address: sight == .presence || names[pupil.child.id] == nil
+                        ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id))
             }
             return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
         }
@@ -134,14 +135,14 @@ extension ClassTodayPage {
             part("unknown", visit.tr("Not noted yet"), isOpen: false) { $0 == .unknown },
         ].compactMap(\.self)
         meals = hasMeals ? Routes.address("/canteen/classes/{class}/today", schoolClass) : nil
-        self.risks = sight == .everything ? Self.part(risks, today.pupils.map(\.child), visit) : nil
+        self.risks = sight == .everything ? Self.part(risks, today.members, visit) : nil
         let present = placed.count { if case .here = $0.place { true } else { false } }
         here = placed.allSatisfy { $0.place == .unknown || $0.place == .excused } ? nil : "\(present)"
         all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
         absent = AbsenceWords.count(today, visit)
         reason =
             mayReason
-            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.pupils.map(\.child), form) : nil
+            ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
         achievements =
             achieved == 0 || sight != .everything ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")

@@ -213,6 +213,34 @@ import Testing
         #expect(missed == [nil])
     }
 
+    @Test("A pupil who changes school at noon counts where she has passed the gate") func transferAtNoon() async throws {
+        try await open()
+        let today: Day = try day(20)
+        let event: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: lyceum, classID: theirClass, accountNumber: school.masha.text,
+            pupilCode: school.masha.text, since: today,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: today - 1)],
+            begunDays: [BegunDay(day: today, schoolID: school.school, classID: school.schoolClass)])
+        try await school.database.transaction { try Directory.apply([Told(event)], in: $0) }
+        for (gate, expected) in [(school.school, [[1], []]), (lyceum, [[1], [1]])] as [(UUID, [[Int]])] {
+            let passages: [[Int]] = try await school.database.transaction { [self] tx in
+                try tx.execute(
+                    """
+                    insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
+                    values (\(UUID.v7()), \(gate), \(school.masha), \(today), true, \(School.noon))
+                    """)
+                var counts: [[Int]] = []
+                for id in [school.schoolClass, theirClass] {
+                    let record: ClassRecord = try #require(try Directory.schoolClass(id, in: tx))
+                    let shown: ClassToday = try ClassToday.of(record, on: today, .moscow, in: tx)
+                    counts.append(shown.pupils.filter { $0.child.id == school.masha }.map(\.day.passages.count))
+                }
+                return counts
+            }
+            #expect(passages == expected)
+        }
+    }
+
     @Test("MV-13: a leaver's family reads her given name, and her marks open on her last period") func leaver() async throws {
         struct Papers: Decodable { let name: String }
         try await open()

@@ -7,7 +7,10 @@ import Postgres
 /// A class on one day: every pupil with what is known of him.
 package struct ClassToday: Sendable {
     let classID: UUID
+    /// Who spends the day with the class. A pupil who changes school during the day counts where he has been seen.
     package let pupils: [(child: ChildRecord, day: PupilDay)]
+    /// The class's own pupils, wherever they began the day.
+    package let members: [ChildRecord]
     /// The absence notes for this day and later that are not yet confirmed.
     package let waiting: [AbsenceNote]
     package let timetable: SchoolTimetable
@@ -51,8 +54,10 @@ package struct ClassToday: Sendable {
         /// The attendance entries, by lesson ID and pupil ID.
         var attendance: [UUID: [UUID: (state: AttendanceState, reason: AbsenceReason?)]] = [:]
         let notes: [AbsenceNote]
-        /// The day's entries and exits at the gate, by pupil ID.
-        var passages: [UUID: [PupilDay.Passage]] = [:]
+        /// The day's entries and exits at the gate, by pupil ID and school ID.
+        var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
+        /// The pupils who began the day in one of the classes and are in none of them now.
+        var gone: [ChildRecord] = []
         /// The schools whose gate somebody has passed.
         let gatesInUse: Set<UUID>
         let groups: OwnGroups
@@ -87,24 +92,43 @@ package struct ClassToday: Sendable {
                 let state = AttendanceState(rawValue: text) ?? .present
                 attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
             }
-            var passed: [UUID: [PupilDay.Passage]] = [:]
+            var passed: [UUID: [UUID: [PupilDay.Passage]]] = [:]
             var moved: [UUID: [PupilPlaces.Place]] = [:]
-            // One statement for two questions, because every class teacher's page asks them.
+            let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
+            let classes: [UUID] = timetables.keys.sorted()
+            // One statement for three questions, because every class teacher's page asks them.
             _ = try transaction.records(
                 """
-                select person_id, is_entering, passed_at, id, null::uuid as school_id, null::uuid as class_id from gate_passage
+                select person_id, is_entering, passed_at, id, school_id, null::uuid as class_id from gate_passage
                 where person_id = any(\(ids)) and day = \(day) and not ended
                 union all
                 select person_id, null, null, null, school_id, class_id from \(Directory.begunDays) b
                 where person_id = any(\(ids)) and day = \(day)
+                union all
+                select person_id, null, null, null, school_id, class_id from \(Directory.begunDays) b
+                where school_id = any(\(schools)) and day = \(day) and class_id = any(\(classes)) and person_id <> all(\(ids))
                 order by passed_at, id
                 """
             ) { row in
                 let person: UUID = try row["person_id"]
                 if let at = try row["passed_at", as: Date?.self] {
-                    try passed[person, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: row["is_entering"]))
+                    let school: UUID = try row["school_id"]
+                    let passage = try PupilDay.Passage(time: zone.timeOfDay(of: at), isEntering: row["is_entering"])
+                    passed[person, default: [:]][school, default: []].append(passage)
                 } else {
                     try moved[person, default: []].append(.init(schoolID: row["school_id"], classID: row["class_id"]))
+                }
+            }
+            let others: [UUID] = Set(moved.keys).subtracting(ids).sorted()
+            if !others.isEmpty {
+                gone = try Directory.children(others, in: transaction)
+                for (person, school, isEntering, at) in try transaction.rows(
+                    """
+                    select person_id, school_id, is_entering, passed_at from gate_passage
+                    where person_id = any(\(others)) and day = \(day) and not ended order by passed_at, id
+                    """, as: UUID.self, UUID.self, Bool.self, Date.self)
+                {
+                    passed[person, default: [:]][school, default: []].append(.init(time: zone.timeOfDay(of: at), isEntering: isEntering))
                 }
             }
             passages = passed
@@ -121,7 +145,13 @@ package struct ClassToday: Sendable {
                     (slot: slot, bell: $0, id: slot.key(in: schoolClass, on: day).lessonID)
                 }
             }
-            let pupils = children.map { child -> (child: ChildRecord, day: PupilDay) in
+            let pupils = children.compactMap { child -> (child: ChildRecord, day: PupilDay)? in
+                let passed: [PupilDay.Passage] = passages[child.id]?[timetable.school] ?? []
+                // Who began the day at another school is not expected here until the gate or a teacher has seen him.
+                if let places = began[child.id], places.allSatisfy({ $0.schoolID != timetable.school }), passed.isEmpty {
+                    let states: [AttendanceState] = timed.compactMap { attendance[$0.id]?[child.id]?.state }
+                    guard states.contains(where: { $0 != .absent && $0 != .excused }) else { return nil }
+                }
                 // Who began the day in another class may end it there, so an empty cell here does not say that he is present.
                 let former: [PupilPlaces.Place] = (began[child.id] ?? []).filter { $0.classID != schoolClass }
                 let lessons = timed.compactMap { slot, bell, id -> PupilDay.Lesson? in
@@ -140,13 +170,22 @@ package struct ClassToday: Sendable {
                     lessons.compactMap { trip.note(forLesson: $0.number, of: schoolClass, on: day, timetable) }
                 }
                 let own = PupilDay(
-                    passages: passages[child.id] ?? [], lessons: lessons,
+                    passages: passed, lessons: lessons,
                     notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) } + excuses,
                     day: day, isGateInUse: gatesInUse.contains(timetable.school),
                     trips: going.compactMap { $0.hours(on: day) })
                 return (child, own)
             }
-            return ClassToday(classID: schoolClass, pupils: pupils, waiting: notes.filter { $0.state == .sent }, timetable: timetable)
+            // Who came in before an order took him from the school still counts today, but no lesson waits for him.
+            let finishing = gone.compactMap { child -> (child: ChildRecord, day: PupilDay)? in
+                guard child.hasLeft || child.schoolID != timetable.school, let passed = passages[child.id]?[timetable.school],
+                    (began[child.id] ?? []).contains(where: { $0.classID == schoolClass })
+                else { return nil }
+                return (child, PupilDay(passages: passed, lessons: [], notes: [], day: day, isGateInUse: true))
+            }
+            return ClassToday(
+                classID: schoolClass, pupils: pupils + finishing, members: children, waiting: notes.filter { $0.state == .sent },
+                timetable: timetable)
         }
     }
 }
