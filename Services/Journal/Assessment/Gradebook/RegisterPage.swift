@@ -105,7 +105,7 @@ extension RegisterPage {
                     return Self.cell(work.cells[pupil.id], place: work.place, isReleased: isReleased)
                 }, average: read.averages.average(of: pupil.id).text(visit.language) ?? "",
                 result: read.results[pupil.id] ?? "",
-                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, visit),
+                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, tellsMoves: true, visit),
                 brought: read.averages.brought(by: pupil.id, visit.language))
         }
         broughtTitle = rows.contains { $0.brought != nil } ? visit.tr("From other gradebooks") : nil

@@ -12,6 +12,8 @@ package struct Roll: Sendable {
 
     /// Each pupil's periods of membership, oldest first.
     private let stays: [UUID: [Stay]]
+    /// The stays in the classes that have a last day.
+    private let ended: [ClassStay]
 
     /// The roll of a whole class.
     package init(ofClass id: UUID, in transaction: borrowing Transaction) throws {
@@ -33,8 +35,9 @@ package struct Roll: Sendable {
     ///   - inClasses: the stays in the group's classes.
     ///   - members: the group's ``memberships(_:today:in:)``; nil if it consists of whole classes.
     init(_ inClasses: [ClassStay], members: [GroupPeople.Learner]?) {
+        let ended: [ClassStay] = inClasses.filter { $0.until != nil }
         guard let members else {
-            self.init(inClasses.map { Stay(groupID: $0.classID, personID: $0.personID, from: $0.from, until: $0.until) })
+            self.init(inClasses.map { Stay(groupID: $0.classID, personID: $0.personID, from: $0.from, until: $0.until) }, ended: ended)
             return
         }
         let byPupil = Dictionary(grouping: inClasses, by: \.personID)
@@ -45,11 +48,12 @@ package struct Roll: Sendable {
                         groupID: member.groupID, personID: member.personID, from: [member.from, stay.from].compactMap(\.self).max(),
                         until: [member.until, stay.until].compactMap(\.self).min())
                 }
-            })
+            }, ended: ended)
     }
 
     /// Drops empty stays and joins those that follow each other without a gap.
-    private init(_ all: [Stay]) {
+    private init(_ all: [Stay], ended: [ClassStay]) {
+        self.ended = ended
         let real = all.filter { stay in stay.until.map { stay.isThere(on: $0) } ?? true }
         stays = Dictionary(grouping: real, by: \.personID).mapValues { own in
             let ordered = own.sorted { one, other in one.until.map { $0 < (other.until ?? $0 + 1) } ?? false }
@@ -90,12 +94,14 @@ package struct Roll: Sendable {
     /// Returns a note on a pupil's leaving, such as `выбыл 26.12`; nil for a pupil who is still there.
     package func departure(of pupil: ChildRecord, _ visit: Visit) -> String? {
         guard stays[pupil.id] != nil else { return visit.tr("does not learn here") }
-        return lastDay(of: pupil.id).flatMap { words(about: pupil, from: $0 + 1, to: min($0 + 1, visit.today), visit) }
+        return lastDay(of: pupil.id).flatMap { words(about: pupil, from: $0 + 1, to: min($0 + 1, visit.today), tellsMoves: true, visit) }
     }
 
     /// Returns a pupil's arrivals and departures between two days, as in `прибыл 12.11, выбыл 26.12`; nil for none.
     /// An arrival on `first` itself is left out.
-    func words(about pupil: ChildRecord, from first: Day, to last: Day, _ visit: Visit) -> String? {
+    ///
+    /// - Parameter tellsMoves: whether a pupil who is still at the school is said to have left only the class.
+    func words(about pupil: ChildRecord, from first: Day, to last: Day, tellsMoves: Bool = false, _ visit: Visit) -> String? {
         let isGirl = pupil.gender == .female
         var words: [String] = []
         for stay in stays[pupil.id] ?? [] {
@@ -103,7 +109,12 @@ package struct Roll: Sendable {
                 words.append(isGirl ? visit.tr("she came on %@", day.short) : visit.tr("he came on %@", day.short))
             }
             if let day = stay.until.map({ $0 + 1 }), first <= day, day <= last {
-                words.append(isGirl ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short))
+                let left: ClassStay? = ended.first { $0.personID == pupil.id && $0.until == stay.until }
+                if tellsMoves, !pupil.hasLeft, left?.schoolID == pupil.schoolID {
+                    words.append(isGirl ? visit.tr("she left the class on %@", day.short) : visit.tr("he left the class on %@", day.short))
+                } else {
+                    words.append(isGirl ? visit.tr("she left on %@", day.short) : visit.tr("he left on %@", day.short))
+                }
             }
         }
         return words.isEmpty ? nil : words.joined(separator: ", ")

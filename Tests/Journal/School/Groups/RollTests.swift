@@ -76,13 +76,13 @@ import Web
             let kept = try await rows(teacher, register)
             #expect(kept.map(\.name) == ["Агапов Егор", "Белова Маша"])
             #expect(kept.map { $0.cells?.map(\.text) } == [["н", "3"], ["4", "5"]] && kept.map(\.average) == ["3,00", "4,50"])
-            #expect(kept.map(\.stay) == ["выбыла 16.11", "выбыла 11.11"])
+            #expect(kept.map(\.stay) == ["выбыла 16.11", "выбыла из класса 11.11"])
             let printed = try await teacher.get(register).body
-            #expect(printed.contains("выбыла 11.11") && !printed.contains("Мало оценок"))
+            #expect(printed.contains("выбыла из класса 11.11") && !printed.contains("Мало оценок"))
 
             let old = school.gradebook + School.biology + "&day=2026-11-11"
             let listed = try await rows(teacher, old)
-            #expect(listed.map(\.gone) == ["выбыла 16.11", "выбыла 11.11"] && listed.map(\.average) == ["3,00", "4,50"])
+            #expect(listed.map(\.gone) == ["выбыла 16.11", "выбыла из класса 11.11"] && listed.map(\.average) == ["3,00", "4,50"])
             try await expect(!teacher.get(old).body.contains("/journal/children/"))
             try await expectEqual(rows(teacher, school.gradebook + School.biology + "&day=2026-11-13").map(\.name), ["Агапов Егор"])
             try await expect(rows(teacher, "/journal/classes/\(school.schoolClass.text)/results" + School.biology).isEmpty)
