@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Messaging
 import Postgres
+import Service
 import Support
 import Testing
 
@@ -116,6 +117,10 @@ import Testing
             #expect(before.isSuperset(of: expected), "the search finds what is there")
 
             try await bring(withLeavers: false)
+            // A leaver's card works until the night of the day on which he left.
+            try await Self.wait(six, "access", for: 1, "select count(*) from directory_pupil where ended")
+            let access = six.member("access")
+            _ = try await EndLeaversCards(context: JobContext(access.database, access.outbox)).round(at: Date() + 86_400)
             try await Self.wait(six, "canteen", for: 0, "select count(*) from known_card where status = 'active'")
             for person in people.leavers {
                 try await identity.database.transaction { try ErasePerson(personID: person, now: Date()).run(in: $0, identity.outbox) }

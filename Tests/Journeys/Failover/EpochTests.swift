@@ -35,7 +35,6 @@ import Testing
         "canteen.erasures identity.person.erased.v1": "deletes",
         "journal.erasures identity.person.erased.v1": "deletes",
         "notifier.erasures identity.person.erased.v1": "deletes",
-        "notifier.feed identity.transfer.changed.v1": "tells each step once",
         "notifier.feed ledger.balance.low.v1": "tells the fact, and leaves the account in it aside",
         "canteen.ledger ledger.meals.recounted.v1": "keeps each correction once, and leaves the account in it aside",
         "notifier.feed ledger.meals.recounted.v1": "tells the fact, and leaves the account in it aside",
