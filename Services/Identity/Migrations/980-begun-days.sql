@@ -12,7 +12,11 @@ create function pupil_began_day() returns trigger language plpgsql as $$
 begin
     if current_setting('zvonok.moves_overnight', true) is distinct from 'yes' then
         insert into begun_day (person_id, day, school_id, class_id)
-        select old.person_id, (now() at time zone time_zone)::date, id, old.class_id from school where id = old.school_id
+        select old.person_id, today, id, old.class_id
+        from school cross join lateral (select (now() at time zone time_zone)::date) as clock (today)
+        where id = old.school_id
+            -- A class that was entered today and is changed within the school was a mistake, and no day began in it.
+            and not coalesce(old.since_on >= today and not new.ended and new.school_id = old.school_id, false)
         on conflict do nothing;
     end if;
     return null;

@@ -89,6 +89,15 @@ import Testing
         }
     }
 
+    @Test("MV-3: no day begins in a class that is entered by mistake and corrected on the same day") func corrected() async throws {
+        try await school.office { office in
+            let anna: UUID = try await school.id("P1")
+            try await school.database.execute("update pupil set since_on = \(SchoolZone.moscow.day(of: Date())) where person_id = \(anna)")
+            _ = try await office.order(.otherClass, "P1", ["class": "3А"])
+            try await expectEqual(school.toldMoves("P1"), ToldMoves())
+        }
+    }
+
     @Test("MV-3: a wrong withdrawal that is cancelled leaves the family's records as they were") func kept() async throws {
         try await school.office { office in
             _ = try await school.register(
