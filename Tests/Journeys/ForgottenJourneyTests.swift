@@ -120,7 +120,9 @@ import Testing
             // A leaver's card works until the night of the day on which he left.
             try await Self.wait(six, "access", for: 1, "select count(*) from directory_pupil where ended")
             let access = six.member("access")
-            _ = try await EndLeaversCards(context: JobContext(access.database, access.outbox)).round(at: Date() + 86_400)
+            try await identity.database.execute("update begun_day set day = day - 1")
+            try await access.database.execute("update directory_begun_day set day = day - 1")
+            _ = try await EndLeaversCards(context: JobContext(access.database, access.outbox)).round(at: Date())
             try await Self.wait(six, "canteen", for: 0, "select count(*) from known_card where status = 'active'")
             for person in people.leavers {
                 try await identity.database.transaction { try ErasePerson(personID: person, now: Date()).run(in: $0, identity.outbox) }

@@ -120,7 +120,9 @@ enum PeopleFacts {
                         order by g.child_id)
                     from guardianship g where g.guardian_id = p.id and not g.ended), '[]'::jsonb) as children,
                 coalesce((select jsonb_agg(jsonb_build_object('childID', f.child_id, 'until', f.until_on) order by f.child_id)
-                    from \(GuardianshipEnds.ofEnded) f where f.guardian_id = p.id and f.until_on is not null), '[]'::jsonb) as former_children,
+                    from \(GuardianshipEnds.ofEnded) f where f.guardian_id = p.id and f.until_on is not null
+                        and (select kid.surname from person kid where kid.id = f.child_id) <> \(ErasedName.surname)
+                ), '[]'::jsonb) as former_children,
                 p.ended
             from person p
             where \(which.rows(by: "p.id"))
