@@ -15,7 +15,7 @@ enum JournalStates {
         .of(FundingRequested.self, FundingRequests.page),
         .of(CourseSignUpChanged.self, SignUpStates.page),
         .of(SchoolHoursChanged.self, revision: 2, PublishSchoolHours.page),
-        .of(SchoolDaysChanged.self, PublishSchoolDays.page),
+        .of(SchoolDaysChanged.self, revision: 2, PublishSchoolDays.page),
         .of(YearResultsChanged.self, PublishYearResults.page),
         .of(CertificateTyped.self, TypedCertificates.page),
         .of(AveragesChanged.self, PublishAverages.page),

@@ -34,18 +34,20 @@ extension Directory {
         try tx.execute(
             """
             insert into directory_school as t (
-                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id)
+                id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings)
             select id, name, time_zone, array(select jsonb_array_elements_text(modules)), contacts, ended, epoch,
-                version, told_at, is_municipality, municipality_id
+                version, told_at, is_municipality, municipality_id, nullif(buildings, '[]')
             from unnest(
                 \(events.map(\.schoolID)), \(events.map(\.name)), \(events.map(\.timeZone)),
                 \(events.map { JSON($0.modules) }), \(events.map { JSON(names ? $0.contacts : []) }), \(events.map(\.ended)),
                 \(states.map(\.epoch)), \(events.map(\.version)), \(states.map(\.at)),
-                \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID))
-            ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id)
+                \(events.map { $0.isMunicipality ?? false }), \(events.map(\.municipalityID)),
+                \(events.map { JSON($0.buildings ?? []) })
+            ) as s (id, name, time_zone, modules, contacts, ended, epoch, version, told_at, is_municipality, municipality_id, buildings)
             on conflict (id) do update set
                 name = excluded.name, time_zone = excluded.time_zone, modules = excluded.modules,
-                is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id,
+                is_municipality = excluded.is_municipality, municipality_id = excluded.municipality_id, buildings = excluded.buildings,
+                zone_changed_at = case when t.time_zone = excluded.time_zone then t.zone_changed_at else clock_timestamp() end,
                 contacts = excluded.contacts, ended = excluded.ended, epoch = excluded.epoch,
                 version = excluded.version, told_at = excluded.told_at
             where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
@@ -178,7 +180,7 @@ extension Directory {
         try tx.execute("delete from directory_ended_session where ended_at < now() - interval '1 day'")
     }
 
-    private static func comparison<E>(for states: [Told<E>]) -> SQL {
+    static func comparison<E>(for states: [Told<E>]) -> SQL {
         (states.contains(where: \.isRepublished) ? VersionRule.newerOrSame : .newer).comparison
     }
 

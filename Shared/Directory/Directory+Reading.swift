@@ -54,6 +54,14 @@ public struct SchoolRecord: Sendable, Hashable {
     public internal(set) var isMunicipality = false
     /// The municipality in which a school or an organisation lies.
     public internal(set) var municipalityID: UUID?
+    /// The buildings, with the main one first; empty for a school with one building.
+    public internal(set) var buildings: [SchoolBuilding] = []
+
+    /// Returns the building in which a class learns. The main building has the school's own identifier.
+    public func buildingID(ofClass schoolClass: UUID) -> UUID { buildings.first { $0.classIDs.contains(schoolClass) }?.id ?? id }
+
+    /// Returns the building that a gate or a passage names; the main one for nil, and for a building that the school no longer has.
+    public func buildingID(named building: UUID?) -> UUID { buildings.first { $0.id == building }?.id ?? id }
 
     /// Who keeps the certificates of its pupils: its municipality, or the school itself.
     public var registerID: UUID { municipalityID ?? id }

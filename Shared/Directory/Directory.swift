@@ -24,6 +24,8 @@ public enum Directory {
         public let looks: [Entitlement.Look]
         /// The permission's topic, when a guardian asks about his children and nobody has opened it to him for any of them.
         public let closed: Topic?
+        /// When the time zone of any school last changed, for a caller that remembers zones; nil if that is not known.
+        public let zonesChangedAt: Date?
     }
 
     /// The same decision with what the access log needs (BY-10), from the same statement.
@@ -60,7 +62,7 @@ public enum Directory {
         let decision = entitlement.decide(permission, about: subject, place: known.place, family: family)
         return Judgement(
             decision: decision, looks: decision == .allowed ? entitlement.looks(permission, about: subject) : [],
-            closed: decision == .allowed ? entitlement.closedTopic(permission, about: subject) : nil)
+            closed: decision == .allowed ? entitlement.closedTopic(permission, about: subject) : nil, zonesChangedAt: known.zonesChangedAt)
     }
 
     /// The children about whom the viewer, as their guardian, holds the permission at a moment: each grant ends by the clock of

@@ -32,10 +32,10 @@ public enum DirectoryParts {
     ) -> Hearing {
         var subscriptions: [Subscription] = [
             state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) }
-                .needing(revision: 2),
+                .needing(revision: 4),
             state(SchoolDaysChanged.self, table: "directory_school_days") { told, tx, outbox in
                 try daysChanged(try Directory.apply(told, in: tx), tx, outbox)
-            },
+            }.needing(revision: 2),
             state(ClassChanged.self, table: "directory_class") { told, tx, outbox in
                 try Directory.apply(told, in: tx)
                 try placed(Placed(classes: told.map(\.event.classID), pupils: []), tx, outbox)

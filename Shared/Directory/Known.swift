@@ -8,6 +8,8 @@ struct Known {
     var rights: Entitlement.Rights?
     var sessionHasEnded = false
     var place: Entitlement.Place?
+    /// When the time zone of any school last changed; nil if none has.
+    var zonesChangedAt: Date?
 
     /// Whether the viewer has any role; without one, whom he teaches affects no decision.
     var hasRoles: Bool { rights?.roles.isEmpty == false }
@@ -59,6 +61,7 @@ extension Known: Record {
 
     init(row: DatabaseRow) throws {
         try self.init(rightsIn: row)
+        zonesChangedAt = try row["zones_changed_at"]
         place = try row["school_id", as: UUID?.self].map { school in
             try Entitlement.Place(
                 schoolID: school, classID: row["class_id", as: UUID?.self], hasLeft: row["has_left", as: Bool?.self] ?? false,
@@ -81,7 +84,7 @@ extension Known: Record {
     /// Its texts are constant, so that each is prepared once per connection.
     static func statement(_ viewer: Viewer, _ subject: Subject, groupsOn day: Day?) -> SQL {
         let isTaught: SQL = day.flatMap { TaughtBy(viewer.personID, on: $0).condition(for: subject) } ?? "false"
-        let known: SQL = "select \(rightsColumns(viewer))"
+        let known: SQL = "select \(rightsColumns(viewer)), (select max(zone_changed_at) from directory_school) as zones_changed_at"
         let viewers: SQL = "from (values (1)) one left join directory_rights r on r.id = \(viewer.personID)"
         switch subject {
         case .child(let id):

@@ -3,13 +3,20 @@ public import Foundation
 public import Kernel
 public import Postgres
 
-/// Which days are school days for the classes of one school, by Journal's calendar.
+/// Which days are school days for the classes of one school, and where their pupils learn, by Journal's calendar.
 public struct SchoolDays: Sendable, Equatable {
     private var terms: [TermDays] = []
     private var daysOff: Set<Day> = []
     private var workingDays: Set<Day> = []
     /// The classes that have lessons on a day on which the others have none.
     private var classesByDay: [Day: Set<UUID>] = [:]
+    /// The classes whose lessons of a day are all cancelled.
+    private var cancelledByDay: [Day: Set<UUID>] = [:]
+    private var shifts: [ShiftOfClasses] = []
+    /// All periods at home, those of single pupils included. A page must show only the ones that concern its reader.
+    public private(set) var homePeriods: [HomePeriod] = []
+    /// When Journal published this calendar; nil if it did not say.
+    public private(set) var publishedAt: Date?
 
     /// In days. A longer gap between two terms is not a holiday: the terms inside it have not been entered.
     private static let longestHolidays = 125
@@ -24,19 +31,62 @@ public struct SchoolDays: Sendable, Equatable {
         for some in event.classDays {
             for day in some.days { classesByDay[day, default: []].formUnion(some.classIDs) }
         }
+        for some in event.cancelledDays ?? [] {
+            for day in some.days { cancelledByDay[day, default: []].formUnion(some.classIDs) }
+        }
+        shifts = event.shifts ?? []
+        homePeriods = event.homePeriods ?? []
+        publishedAt = event.at
     }
 
-    /// Whether a class has lessons on a day; Monday to Friday where the calendar does not cover the day.
+    /// Returns what a day is for a class, or for one pupil who is in that class on the day.
+    public func learningDay(_ day: Day, of schoolClass: UUID, pupil: UUID? = nil) -> LearningDay {
+        let period: HomePeriod? = homePeriod(on: day, of: schoolClass, pupil: pupil)
+        let lessons: LearningDay.Lessons =
+            if period?.kind == .holidays || !isSchoolDay(day, for: schoolClass) {
+                .noSchoolDay
+            } else if period?.kind == .taughtAtHome {
+                .atHome
+            } else if period?.kind == .suspended || cancelledByDay[day]?.contains(schoolClass) == true {
+                .cancelled
+            } else {
+                period?.kind == .remote ? .remote : .atSchool
+            }
+        return LearningDay(lessons: lessons, homePeriod: period)
+    }
+
+    /// Returns the shift in which a class learns on a day, counted from 1.
+    public func shift(of schoolClass: UUID, on day: Day) -> Int {
+        shifts.last { $0.holds(for: schoolClass, on: day) }?.shift ?? 1
+    }
+
+    /// The shifts in which any class learns on any day, in their order. The first shift is always among them.
+    public var allShifts: [Int] { Set(shifts.map(\.shift) + [1]).sorted() }
+
+    /// Whether a period concerns a class, or one pupil of it, on a day. Another period may outrank it on that day.
+    public func applies(_ period: HomePeriod, on day: Day, to schoolClass: UUID, pupil: UUID? = nil) -> Bool {
+        guard period.first <= day, day <= period.last else { return false }
+        if let only = period.pupilID { return only == pupil }
+        return period.classIDs.contains(schoolClass) && period.shift.map { $0 == shift(of: schoolClass, on: day) } ?? true
+    }
+
+    /// Of the periods that overlap on a day, the one that leaves the least of the class's school day counts.
+    private func homePeriod(on day: Day, of schoolClass: UUID, pupil: UUID?) -> HomePeriod? {
+        homePeriods.lazy.filter { applies($0, on: day, to: schoolClass, pupil: pupil) }.min { $0.kind.rank < $1.kind.rank }
+    }
+
+    /// Whether a day is a school day for a class, even if its lessons are cancelled; Monday to Friday where the calendar does not cover the day.
     ///
-    /// - Parameter schoolClass: Nil asks whether any class of the school has.
+    /// - Parameter schoolClass: Nil asks whether it is one for any class of the school.
     public func isSchoolDay(_ day: Day, for schoolClass: UUID? = nil) -> Bool {
         byCalendar(day, for: schoolClass) ?? (day.weekday <= 5)
     }
 
-    /// Returns whether a class has lessons on a day; nil for a day that the calendar does not cover.
+    /// Returns whether a day is a school day for a class; nil for a day that the calendar does not cover.
     ///
     /// It covers its terms, the holidays between them, the summer after them, and every day that it names.
     public func byCalendar(_ day: Day, for schoolClass: UUID? = nil) -> Bool? {
+        if let schoolClass, homePeriods.contains(where: { $0.kind == .holidays && applies($0, on: day, to: schoolClass) }) { return false }
         if let classes = classesByDay[day], schoolClass.map(classes.contains) ?? true { return true }
         if workingDays.contains(day) { return true }
         if daysOff.contains(day) { return false }
@@ -49,6 +99,19 @@ public struct SchoolDays: Sendable, Equatable {
         if terms.contains(where: { day < $0.first && ended.days(until: $0.first) <= Self.longestHolidays }) { return true }
         // The school year is over, and the next one has no terms yet.
         return ended.year == day.year && ended.month >= 5 && day.month <= 8
+    }
+}
+
+extension HomePeriodKind {
+    /// The precedence among periods that overlap: the lowest rank counts.
+    fileprivate var rank: Int {
+        switch self {
+        case .holidays: 0
+        case .taughtAtHome: 1
+        case .suspended: 2
+        case .remote: 3
+        case .mayStayHome: 4
+        }
     }
 }
 
@@ -85,7 +148,7 @@ extension Directory {
                 \(events.map(\.version)), \(states.map(\.at)))
             on conflict (id) do update set
                 days = excluded.days, ended = excluded.ended, epoch = excluded.epoch, version = excluded.version, told_at = excluded.told_at
-            where (excluded.epoch, excluded.version) > (t.epoch, t.version)
+            where (excluded.epoch, excluded.version) \(comparison(for: states)) (t.epoch, t.version)
             returning id
             """, as: UUID.self)
     }

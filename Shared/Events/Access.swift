@@ -94,10 +94,13 @@ public struct PassageRecorded: Event {
     public let repaired: Bool
     /// True when no card was held to anything: a guard has written it down. Nothing for what hardware says.
     public let byHand: Bool?
+    /// The building of the gate; nil for the main one, and from an older publisher.
+    public let buildingID: UUID?
 
     public init(
         passageID: UUID, personID: UUID? = nil, schoolID: UUID, deviceID: UUID, place: String,
-        direction: PassageDirection, occurredAt: Date, receivedAt: Date, day: Day, repaired: Bool, byHand: Bool? = nil
+        direction: PassageDirection, occurredAt: Date, receivedAt: Date, day: Day, repaired: Bool, byHand: Bool? = nil,
+        buildingID: UUID? = nil
     ) {
         self.passageID = passageID
         self.personID = personID
@@ -110,6 +113,7 @@ public struct PassageRecorded: Event {
         self.day = day
         self.repaired = repaired
         self.byHand = byHand
+        self.buildingID = buildingID
     }
 
     public var aggregate: UUID { deviceID }
@@ -118,7 +122,7 @@ public struct PassageRecorded: Event {
         PassageRecorded(
             passageID: Example.passage, personID: Example.child, schoolID: Example.school, deviceID: Example.device,
             place: "Главный вход", direction: .entered, occurredAt: Example.moment, receivedAt: Example.later,
-            day: Example.day, repaired: false, byHand: false)
+            day: Example.day, repaired: false, byHand: false, buildingID: Example.building)
     }
 }
 

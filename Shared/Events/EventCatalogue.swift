@@ -114,7 +114,7 @@ public enum EventCatalogue {
             "access",
             people + [
                 TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self, YearChangeChanged.self,
-                TripPlaceChanged.self,
+                TripPlaceChanged.self, AttendanceChanged.self,
             ]
         ),
         (
@@ -123,7 +123,7 @@ public enum EventCatalogue {
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                TripPlaceChanged.self,
+                TripPlaceChanged.self, CardChanged.self, SilenceChanged.self,
             ]
         ),
         (

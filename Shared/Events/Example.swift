@@ -59,6 +59,9 @@ enum Example {
     static let yearChange = id(190)
     static let trip: UUID = id(200)
     static let tripPlace: UUID = id(201)
+    static let building: UUID = id(210)
+    static let homePeriod: UUID = id(211)
+    static let ownHomePeriod: UUID = id(212)
 
     /// A Friday.
     static let day = Day(daysSince1970: 20_777)

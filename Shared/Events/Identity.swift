@@ -90,13 +90,15 @@ public struct SchoolChanged: VersionedEvent {
     public let municipalityID: UUID?
     /// The head of the school's official papers; nil from an older publisher.
     public let letterhead: SchoolLetterhead?
+    /// The buildings, with the main one first; nil for a school with one building, and from an older publisher.
+    public let buildings: [SchoolBuilding]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, name: String, timeZone: String, modules: [String],
         contacts: [SchoolContact], isMunicipality: Bool? = nil, municipalityID: UUID? = nil, letterhead: SchoolLetterhead? = nil,
-        ended: Bool = false
+        buildings: [SchoolBuilding]? = nil, ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -107,6 +109,7 @@ public struct SchoolChanged: VersionedEvent {
         self.isMunicipality = isMunicipality
         self.municipalityID = municipalityID
         self.letterhead = letterhead
+        self.buildings = buildings
         self.ended = ended
     }
 
@@ -118,7 +121,11 @@ public struct SchoolChanged: VersionedEvent {
             modules: ["access", "journal", "meals"],
             contacts: [SchoolContact(question: "Питание", name: "Зоя Петровна Лаптева", phone: "+74950000107")],
             isMunicipality: false, municipalityID: Example.municipality,
-            letterhead: SchoolLetterhead(name: "МБОУ «Гимназия № 7»", place: "г. Тверь"), ended: false)
+            letterhead: SchoolLetterhead(name: "МБОУ «Гимназия № 7»", place: "г. Тверь"),
+            buildings: [
+                SchoolBuilding(id: Example.school, name: "Основное здание"),
+                SchoolBuilding(id: Example.building, name: "Начальная школа", classIDs: [Example.otherClass]),
+            ], ended: false)
     }
 }
 

@@ -12,7 +12,7 @@ public struct TermDays: Codable, Sendable, Equatable {
     }
 }
 
-/// Days on which only some classes have lessons, such as the Saturdays of a six-day week.
+/// Days that concern only some classes, such as the Saturdays of a six-day week.
 public struct DaysOfClasses: Codable, Sendable, Equatable {
     public let classIDs: [UUID]
     public let days: [Day]
@@ -23,7 +23,9 @@ public struct DaysOfClasses: Codable, Sendable, Equatable {
     }
 }
 
-/// Which days are school days for which classes: Monday to Friday within the terms, with three lists of exceptions.
+/// Which days are school days for which classes: Monday to Friday within the terms, with lists of exceptions.
+///
+/// It also says who stays at home on which days, and in which shift a class learns.
 public struct SchoolDaysChanged: VersionedEvent {
     public static let name = "journal.school-days.changed.v1"
 
@@ -36,11 +38,21 @@ public struct SchoolDaysChanged: VersionedEvent {
     public let daysOff: [Day]
     /// Days on which every class has lessons, even at a weekend or between terms.
     public let workingDays: [Day]
+    /// Days on which only some classes have lessons.
     public let classDays: [DaysOfClasses]
+    /// The periods at home of this school year, the one before and all later ones, without the withdrawn; nil when there are none.
+    public let homePeriods: [HomePeriod]?
+    /// The school days on which single changes have cancelled all of a class's lessons, however far ahead; nil when there are none.
+    public let cancelledDays: [DaysOfClasses]?
+    /// The shifts of classes. The last rule that holds counts, and a class without one is in the first shift; nil when there are none.
+    public let shifts: [ShiftOfClasses]?
+    /// When Journal published this version; nil from an older publisher.
+    public let at: Date?
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, terms: [TermDays], daysOff: [Day] = [], workingDays: [Day] = [], classDays: [DaysOfClasses] = [],
+        homePeriods: [HomePeriod]? = nil, cancelledDays: [DaysOfClasses]? = nil, shifts: [ShiftOfClasses]? = nil, at: Date? = nil,
         ended: Bool = false
     ) {
         self.schoolID = schoolID
@@ -49,6 +61,10 @@ public struct SchoolDaysChanged: VersionedEvent {
         self.daysOff = daysOff
         self.workingDays = workingDays
         self.classDays = classDays
+        self.homePeriods = homePeriods
+        self.cancelledDays = cancelledDays
+        self.shifts = shifts
+        self.at = at
         self.ended = ended
     }
 
@@ -58,6 +74,17 @@ public struct SchoolDaysChanged: VersionedEvent {
         let monday = Example.day.monday
         return SchoolDaysChanged(
             schoolID: Example.school, version: 2, terms: [TermDays(first: monday, last: Example.lastDay)], daysOff: [monday + 7],
-            workingDays: [monday + 5], classDays: [DaysOfClasses(classIDs: [Example.schoolClass], days: [monday + 12])], ended: false)
+            workingDays: [monday + 5], classDays: [DaysOfClasses(classIDs: [Example.schoolClass], days: [monday + 12])],
+            homePeriods: [
+                HomePeriod(
+                    id: Example.homePeriod, kind: .mayStayHome, first: monday + 1, last: monday + 2, classIDs: [Example.otherClass],
+                    shift: 1, pupilID: nil, reason: "Мороз", order: "№ 112 от 16.11.2026", changedAt: Example.moment),
+                HomePeriod(
+                    id: Example.ownHomePeriod, kind: .taughtAtHome, first: monday + 14, last: Example.lastDay,
+                    pupilID: Example.otherChild, changedAt: Example.moment),
+            ],
+            cancelledDays: [DaysOfClasses(classIDs: [Example.schoolClass], days: [monday + 9])],
+            shifts: [ShiftOfClasses(classIDs: [Example.schoolClass], shift: 2, weekdays: [2, 4], first: monday, last: Example.lastDay)],
+            at: Example.moment, ended: false)
     }
 }

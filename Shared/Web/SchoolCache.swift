@@ -13,13 +13,26 @@ final class SchoolCache: Sendable {
         let readAt: Date
     }
 
-    /// How long a change of a school may go unseen on pages.
+    /// How long a change of a school may go unseen on pages. A changed time zone is seen at once.
     private static let seconds: TimeInterval = 300
     /// A bound, not a policy: a city's families fit many times over.
     private static let most = 50_000
 
     private let zones = Mutex<[UUID: Kept<SchoolZone>]>([:])
     private let homes = Mutex<[UUID: Kept<[SchoolRecord]>]>([:])
+    private let zonesChangedAt: Mutex<Date?> = Mutex(nil)
+
+    /// Empties the cache if a school's time zone has changed since the last call, and returns whether it has.
+    func forgetIfOutdated(zonesChangedAt moment: Date?) -> Bool {
+        guard let moment else { return false }
+        return zonesChangedAt.withLock { known in
+            guard known != moment else { return false }
+            known = moment
+            zones.withLock { $0.removeAll() }
+            homes.withLock { $0.removeAll() }
+            return true
+        }
+    }
 
     /// The reader's schools and the zone of a subject, when both are remembered.
     func kept(for viewer: Viewer, about subject: Subject, at now: Date) -> (schools: [SchoolRecord], zone: SchoolZone)? {

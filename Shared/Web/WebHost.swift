@@ -20,26 +20,6 @@ public import Postgres
 /// - Rights that have changed and not arrived here: «access is being updated», 503.
 /// - A form from another site, by `Sec-Fetch-Site` or else `Origin`: 403.
 public struct WebHost: Sendable {
-    /// Somebody looked at what concerns a child, who is neither the child nor answers for it (BY-10). Tills and turnstiles are devices:
-    /// what they ask is no look.
-    public struct Look: Sendable {
-        public let viewer: UUID
-        public let child: UUID
-        /// What was looked at, by the name of its permission.
-        public let permission: String
-        public let at: Date
-        /// Whether a guardian looked with whom the first one shares the child; staff otherwise.
-        public let asGuardian: Bool
-
-        public init(viewer: UUID, child: UUID, permission: String, at: Date, asGuardian: Bool) {
-            self.viewer = viewer
-            self.child = child
-            self.permission = permission
-            self.at = at
-            self.asGuardian = asGuardian
-        }
-    }
-
     let pages: Pages
     let database: Database
     let keys: TokenKeys
@@ -382,17 +362,25 @@ public struct WebHost: Sendable {
         var looks: [Entitlement.Look] = []
         /// The topic that is closed to a guardian about every child, where he asked about his children.
         var closed: Topic?
+        var zonesChangedAt: Date?
     }
 
-    /// The one decision, with what the page's frame needs, in one read; in one statement when the frame is remembered.
+    /// The one decision. It is made again if it shows that the time zone on which it rests may be outdated.
     private func decide(_ permission: Permission, _ about: RouteSubject, _ visit: Visit) async throws -> Found {
+        let found: Found = try await decideWithCache(permission, about, visit)
+        return schools.forgetIfOutdated(zonesChangedAt: found.zonesChangedAt) ? try await decideWithCache(permission, about, visit) : found
+    }
+
+    /// A decision with what the page's frame needs, in one read; in one statement when the frame is remembered.
+    private func decideWithCache(_ permission: Permission, _ about: RouteSubject, _ visit: Visit) async throws -> Found {
         if let subject = try? Self.subject(about, visit),
             let (own, zone) = schools.kept(for: visit.viewer, about: subject, at: visit.now)
         {
             let judged = try await Directory.judge(
                 visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: database)
             return Found(
-                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed)
+                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
+                zonesChangedAt: judged.zonesChangedAt)
         }
         let schools = schools
         return try await database.read { transaction in
@@ -412,7 +400,8 @@ public struct WebHost: Sendable {
             let judged = try Directory.judge(
                 visit.viewer, permission, about: subject, on: zone.day(of: visit.now), in: transaction)
             return Found(
-                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed)
+                decision: judged.decision, subject: subject, zone: zone, schools: own, looks: judged.looks, closed: judged.closed,
+                zonesChangedAt: judged.zonesChangedAt)
         }
     }
 

@@ -134,6 +134,16 @@ private final class Kept<Value: Sendable>: Sendable {
         }
     }
 
+    @Test("A changed time zone reaches the next page of a reader who is signed in") func changedZone() async throws {
+        let (path, token) = ("/test/children/\(child.text)/diary", try await token())
+        try await withClient { client in
+            #expect(String(buffer: try await get(client, path, token).body).contains("diary Asia/Kamchatka"))
+            let moved = SchoolChanged(schoolID: school, version: 2, name: "Школа", timeZone: "Asia/Omsk", modules: [], contacts: [])
+            try await database.transaction { try Directory.apply([Told(moved)], in: $0) }
+            #expect(String(buffer: try await get(client, path, token).body).contains("diary Asia/Omsk"))
+        }
+    }
+
     @Test("no token, a stranger's signature, an unknown key, an expired one: sent to sign in or to renewal, programs get 401") func refusals() async throws {
         let path = "/test/children/\(child.text)/diary"
         let wrong = [try await token(by: ES256PrivateKey()), try await token(kid: .v7()), "rubbish", try await token() + "x"]

@@ -17,11 +17,12 @@ import Testing
 @Suite("Every state that a consumer needs can be had from its owner, with its new fields") struct RevisionTests {
     /// For each revised state, a field that a copy stored by an older version may lack.
     private static let newFields: [String: String] = [
-        SchoolChanged.name: "municipalityID", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
+        SchoolChanged.name: "buildings", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
         RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held",
         BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
+        SchoolDaysChanged.name: "homePeriods",
     ]
 
     private static let offered: [Republication] = [

@@ -1,0 +1,34 @@
+public import Events
+
+/// What one day is for a class or a pupil: whether it is a school day, where the lessons are, and who is expected at school.
+public struct LearningDay: Sendable, Equatable {
+    public enum Lessons: Sendable, Equatable {
+        /// The day is a weekend, a day off or a day of holidays.
+        case noSchoolDay
+        /// The day is a school day, but every lesson of it is cancelled.
+        case cancelled
+        /// The lessons are held remotely.
+        case remote
+        /// The pupil is taught at home.
+        case atHome
+        /// The lessons are held at the school.
+        case atSchool
+    }
+
+    public let lessons: Lessons
+    /// The period that keeps the pupils at home on this day, or lets them stay there. A period includes its weekends.
+    public let homePeriod: HomePeriod?
+
+    public var isSchoolDay: Bool { lessons != .noSchoolDay }
+
+    /// Whether lessons are held and recorded, in whatever place.
+    public var hasLessons: Bool { lessons != .noSchoolDay && lessons != .cancelled }
+
+    /// Whether the pupils are expected at the gate and in the canteen, so that one who does not come is missed.
+    public var isExpectedAtSchool: Bool { lessons == .atSchool && homePeriod == nil }
+
+    /// Whether a home period or the cancelling of all lessons takes the day's meals off (HM-2, HM-4).
+    ///
+    /// An ordinary weekend or day off does not count, so a kitchen that has a menu for such a day keeps its own rule.
+    public var areMealsOff: Bool { lessons == .cancelled || homePeriod != nil }
+}
