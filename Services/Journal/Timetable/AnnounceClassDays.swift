@@ -25,7 +25,8 @@ package struct AnnounceClassDays {
         // Two at once would give one version twice.
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
-        let timetable = try SchoolTimetable.of(school: school, in: transaction)
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: transaction)
+        let timetable = snapshot.timetable()
         let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
         let (from, to) = (today - 6, today + 7)
         let stored = try transaction.records(
@@ -67,7 +68,7 @@ package struct AnnounceClassDays {
         try outbox.publish(changed, in: transaction)
         try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox)
         try PublishSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
-        try PublishSchoolDays(timetable: timetable).run(on: today, in: transaction, outbox: outbox)
+        try PublishSchoolDays(draft: snapshot.days).run(at: now, on: today, in: transaction, outbox: outbox)
         return changed.count
     }
 

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -46,6 +47,8 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     let school: UUID
     package private(set) var calendar: SchoolCalendar
+    /// What each day is for a class or a pupil: whether it is a school day, and where the lessons are.
+    package let schoolDays: SchoolDays
     /// The numbers of the lessons for which a bell rings in any shift, sorted; when, ``bell(_:of:on:)`` says.
     let numbers: [Int]
     let ringing: SchoolBells
@@ -81,7 +84,7 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// - Parameter parts: at least the groups of the lines and changes that are not a whole class.
     init(
         school: UUID, _ calendar: SchoolCalendar, _ ringing: SchoolBells, lines: [TimetableLine], changes: [LessonChange],
-        parts: [UUID: Part]
+        parts: [UUID: Part], schoolDays: SchoolDays = SchoolDays()
     ) {
         var byClass: [UUID: [TimetableLine]] = [:]
         for line in lines {
@@ -94,6 +97,7 @@ package struct SchoolTimetable: Sendable, Equatable {
         let groups = Set(lines.map(\.group) + changes.map(\.group))
         self.school = school
         self.calendar = calendar
+        self.schoolDays = schoolDays
         self.ringing = ringing
         numbers = Set(ringing.plans.values.flatMap(\.keys)).sorted()
         teacherIDs = Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers)).sorted()

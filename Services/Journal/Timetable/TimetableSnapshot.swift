@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -19,6 +20,7 @@ final class TimetableSnapshot: Sendable {
     /// The same lines with the ends that are stored.
     let storedLines: [TimetableLine]
     let clubs: ClubTimetable
+    let days: SchoolDaysDraft
     private let whole: SchoolTimetable
     /// The timetable of each class or group, with the lessons of its subgroups, by its ID.
     private let narrowed: [UUID: SchoolTimetable]
@@ -43,14 +45,18 @@ final class TimetableSnapshot: Sendable {
         let lines = try Self.ending(stored, of: school, with: calendar.scheduledTurn, in: transaction)
         let changes = try LessonChange.read(school: school, in: transaction)
         let parts = try Self.parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
+        let bare: SchoolTimetable = SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
+        let days: SchoolDaysDraft = try SchoolDaysDraft(bare, lines: lines, in: transaction)
+        let schoolDays: SchoolDays = days.schoolDays
         func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
-            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
+            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts, schoolDays: schoolDays)
         }
         func concerned(by group: UUID) -> Set<UUID> { Set([group] + (parts[group]?.classIDs ?? [])) }
         var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
         for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
         for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
         self.lines = lines
+        self.days = days
         storedLines = stored
         clubs = try ClubTimetable.read(school: school, calendar, in: transaction)
         whole = timetable(lines, changes)
