@@ -25,9 +25,11 @@ def closing(demo):
 
 @pytest.fixture
 def school_class(demo):
-    """A class that has not eaten today, its teacher, and two mothers of it whom no other test has."""
+    """A class of the first shift that has lessons but has not eaten today, its teacher, and two mothers of it whom no other test has."""
     klass, grade, letter = demo.ask(f"""
         select c.id, c.grade, c.letter from canteen.directory_class c where not c.ended
+            and exists (select from journal.class_day d where d.class_id = c.id and d.day = '{demo.today}'
+                        and d.lessons -> 0 ->> 'startsAt' < '12:00')
             and not exists (select from canteen.sale s where s.class_id = c.id and s.day = '{demo.today}')
             and (select count(distinct g.guardian_id) from identity.guardianship g join identity.pupil p on p.person_id = g.child_id
                  where p.class_id = c.id and g.is_primary and not g.ended

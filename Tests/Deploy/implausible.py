@@ -3,7 +3,8 @@
 import datetime
 import re
 
-from opening import terms
+from curriculum import LATE_GRADE
+from opening import first_grade_holidays, terms
 from past import keeping
 from school import Demo
 
@@ -18,9 +19,22 @@ QUESTIONS = {
         where l.recorded_at <= '{played}' and l.topic is not null and (slot ->> 'number')::integer = l.number
             and (l.day + (slot ->> 'startsAt')::time) at time zone '{zone}' > l.recorded_at""",
     "a meal is eaten out of its hours": """
-        select meal, sold_at from canteen.sale, lateral (select (sold_at at time zone '{zone}')::time as hour) local
+        select meal, sold_at from canteen.sale s
+        left join canteen.directory_pupil p on p.id = s.person_id left join canteen.directory_class c on c.id = p.class_id
+        cross join lateral (
+            select (sold_at at time zone '{zone}')::time - case when c.grade = {late} then interval '4:55' else '0' end as hour) in_shift
         where received_at <= '{played}' and (sold_at > received_at or meal = 'lunch' and hour not between '11:15' and '15:10'
             or meal = 'breakfast' and hour not between '08:00' and '11:20')""",
+    "the second shift comes in the morning": """
+        select a.occurred_at from access.passage a
+        join access.directory_pupil p on p.id = a.person_id join access.directory_class c on c.id = p.class_id
+        where c.grade = {late} and a.occurred_at <= '{played}' and (a.occurred_at at time zone '{zone}')::time < '12:30'""",
+    "the first grade is at school in its holidays": """
+        select day from (
+            select class_id, day from journal.lesson
+            union all select p.class_id, a.day from access.passage a join access.directory_pupil p on p.id = a.person_id
+            union all select p.class_id, s.day from canteen.sale s join canteen.directory_pupil p on p.id = s.person_id
+        ) seen join journal.directory_class c on c.id = seen.class_id where c.grade = 1 and day between '{first}' and '{last}'""",
     "the kitchen has called off the meals of the played day": """
         select from_on, until_on from canteen.meal_break
         where set_at <= '{played}' and (timestamptz '{played}' at time zone '{zone}')::date between from_on and until_on""",
@@ -33,9 +47,12 @@ QUESTIONS = {
         select n.person_id from journal.absence_note n join access.passage p on p.person_id = n.person_id
         where n.written_at <= '{played}' and p.occurred_at <= '{played}' and n.first_lesson is null
             and p.day between n.from_on and n.until_on""",
+    # The first grade may have its holidays, and the second shift may still be at home.
     "most of the school has not come": """
-        select count(distinct person_id) from access.passage where day = (timestamptz '{played}' at time zone '{zone}')::date
-        having count(distinct person_id) < 780""",
+        select count(distinct a.person_id) from access.passage a
+        join access.directory_pupil p on p.id = a.person_id join access.directory_class c on c.id = p.class_id
+        where a.day = (timestamptz '{played}' at time zone '{zone}')::date and c.grade not in (1, {late})
+        having count(distinct a.person_id) < 675""",
     "somebody fails more than four subjects in one period": """
         select person_id, part from journal.result where value = '2' and not ended and set_at <= '{played}'
         group by person_id, year, part having count(*) > 4""",
@@ -48,7 +65,9 @@ QUESTIONS = {
 def found(demo: Demo) -> dict[str, list[list[str]]]:
     """The first rows of each question that finds something."""
     teacher = next(person["number"] for person in demo.facts["signIns"] if person["who"] == "subjectTeacher")
-    facts = {"played": demo.facts["firstPlayed"], "zone": demo.facts["zone"], "teacher": teacher}
+    first, *_, last = first_grade_holidays(demo.today)
+    facts = {"played": demo.facts["firstPlayed"], "zone": demo.facts["zone"], "teacher": teacher, "late": LATE_GRADE, "first": first,
+             "last": last}
     answers = {what: demo.ask(sql.format(**facts)) for what, sql in QUESTIONS.items()}
     answers["a teacher is behind who is not meant to be"] = behind(demo)
     return {what: rows[:3] for what, rows in answers.items() if rows}

@@ -1,6 +1,7 @@
 """The lists of the demo school, read as a head teacher would."""
 
 import datetime
+import itertools
 import sys
 from collections import Counter, defaultdict
 from pathlib import Path
@@ -9,7 +10,8 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
 from curriculum import CHAIRS, CLASS_TEACHER, CLASSES, SUBJECT_TEACHER, grade, teachers, week_of
-from opening import school_day_from
+from hours import bells_of
+from opening import first_grade_holidays, school_day_from
 from school import LISTS, first_family, rows
 from timetable import shows_something_daily
 
@@ -39,6 +41,8 @@ def test_a_subject_is_taught_in_its_grades(subject, first, last):
 def test_a_lesson_has_one_teacher_and_one_room_of_its_own(need):
     assert all(line[need] and ";" not in line[need] for line in LINES)
     assert max(Counter((line["day"], line["number"], line[need]) for line in LINES).values()) == 1
+    hours = sorted((line["day"], line[need], *bells_of(line["class"])[int(line["number"])]) for line in LINES)
+    assert not [(one, later) for one, later in itertools.pairwise(hours) if one[:2] == later[:2] and later[2] < one[3]]
 
 
 def test_sport_and_nothing_else_is_in_the_halls():
@@ -82,3 +86,9 @@ def test_children_are_named_after_their_father():
     ("2027-07-04", "2027-09-01")])
 def test_nothing_is_announced_for_a_day_off(day, held):
     assert str(school_day_from(datetime.date.fromisoformat(day))) == held
+
+
+@pytest.mark.parametrize(("day", "monday"), [("2026-09-01", "2027-02-15"), ("2027-08-31", "2027-02-15"), ("2028-02-29", "2028-02-14")])
+def test_the_first_grade_has_a_week_of_february(day, monday):
+    week = first_grade_holidays(datetime.date.fromisoformat(day))
+    assert str(week[0]) == monday and [one.isoweekday() for one in week] == list(range(1, 8))

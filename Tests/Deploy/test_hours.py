@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
-from hours import BELLS, FIRST_BELL, OPENING, ZONES, Clock, best_zone
+from hours import BELLS, FIRST_BELL, LATE_BELLS, OPENING, ZONES, Clock, best_zone
 from opening import first_of_september, terms
 from stays import stay, touches
 from till import purchases
@@ -69,6 +69,17 @@ def test_at_any_hour_pupils_buy_in_breaks_while_they_are_at_school_and_have_lunc
         assert all(seen[pupil, False] < moment <= seen.get((pupil, True), now) for pupil, moment, _ in sold), now
         lunches = [f"{moment:%H:%M}" for _, moment, meal in sold if meal == "lunch"]
         assert all("11:15" < time < "11:35" for time in lunches) and (len(lunches) == len(stays) or f"{now:%H:%M}" < "11:35")
+
+
+def test_the_second_shift_comes_eats_and_leaves_at_its_own_hours():
+    chance = random.Random(1)
+    stays = [stay(f"P{number}", "4А", number % 2 + 4, chance) for number in range(50)]
+    assert not touches(stays, Clock(datetime.datetime(2026, 12, 18, 12, 55, tzinfo=UTC)), chance)
+    for moment, _, is_leaving in touches(stays, Clock(datetime.datetime(2026, 12, 18, 19, tzinfo=UTC)), chance):
+        assert "17:15" < f"{moment:%H:%M}" < "18:40" if is_leaving else "12:55" < f"{moment:%H:%M}" < "13:25"
+    wanted = [bought for one in stays for bought in purchases(one, True, chance)]
+    assert not [minute for minute, _ in wanted if any(starts <= minute < ends for starts, ends in LATE_BELLS.values())]
+    assert [minute // 60 for minute, meal in wanted if meal == "lunch"] == [16] * len(stays)
 
 
 @pytest.mark.parametrize(("hour", "meal"), [(2, None), (9, "breakfast"), (11, "breakfast"), (12, "lunch"), (16, None), (22, None)])

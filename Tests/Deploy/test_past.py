@@ -10,6 +10,7 @@ import pytest
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy" / "demo"))
 from curriculum import SUBJECT_TEACHER, grade
+from opening import first_grade_holidays
 from past import bring, keeping, results, start
 from past.days import Year
 from past.pupils import agree
@@ -26,7 +27,8 @@ def year(first: int) -> Year:
         week[line["class"], WEEKDAYS[line["day"]]].add((int(line["number"]), line["subject"]))
     terms = [((9, 1), (10, 25)), ((11, 2), (12, 30)), ((1, 11), (3, 21)), ((3, 30), (5, 31))]
     spans = [tuple(DAY(first + (month < 9), month, day) for month, day in term) for term in terms]
-    return Year(spans, {DAY(first, 11, 4)}, {day: sorted(lessons) for day, lessons in week.items()})
+    own_holidays = frozenset(first_grade_holidays(spans[0][0]))
+    return Year(spans, {DAY(first, 11, 4)}, {day: sorted(lessons) for day, lessons in week.items()}, own_holidays)
 
 
 def lists(folder: Path, today: datetime.date, is_whole: bool = True) -> dict[str, list[dict[str, str]]]:
@@ -65,6 +67,17 @@ def test_a_day_off_that_is_made_a_school_day_has_its_homework(tmp_path: Path, to
     lessons = lists(tmp_path, today, is_whole=False)["lessons"]
     last = [line for line in lessons if (line["class"], line["subject"]) == ("4А", "Математика")][-1]
     assert last["homework"] and last["due"] == str(today)
+
+
+def test_the_first_grade_is_at_home_in_its_holidays_and_the_second_shift_in_the_morning(tmp_path):
+    found = lists(tmp_path, DAY(2027, 2, 17), is_whole=False)
+    assert {grade(line["class"]) for line in found["lessons"] if line["date"] >= "2027-02-15"} == set(range(2, 12))
+    grades = {line["pupil_number"]: grade(line["class"]) for line in rows(LISTS / "pupils.csv")}
+    assert not [line for line in found["absences"] + found["remarks"] if grades[line["pupil_number"]] == 1 and line["date"] >= "2027-02-15"]
+    users = {line["user"]: grades[line["person_number"]] for line in found["gate-users"]}
+    touches = [line.split() for line in (tmp_path / "gate.dat").read_text().splitlines()]
+    assert {users[user] for user, day, *_ in touches if day >= "2027-02-15"} == set(range(2, 12))
+    assert {users[user] for user, _, time, *_ in touches if time < "12:30"} == set(range(2, 12)) - {4}
 
 
 def test_the_same_school_each_time(tmp_path):

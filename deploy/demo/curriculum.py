@@ -36,6 +36,8 @@ PARALLELS = (2, 2, 2, 2, 2, 3, 4, 4, 4, 3, 2)
 CLASSES = [f"{number}{letter}" for number, count in enumerate(PARALLELS, 1) for letter in "АБВГ"[:count]]
 #: These have English in two groups at one hour.
 DIVIDED = ("3Б", "5А", "5Б")
+#: This grade learns in the second shift, whose first lesson is at the hour of the first shift's sixth.
+LATE_GRADE = 4
 
 #: What one person teaches from the fifth grade on, and the staff numbers of those who do; they share the classes in this order.
 CHAIRS: dict[tuple[str, ...], list[int]] = {

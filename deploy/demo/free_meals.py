@@ -1,13 +1,15 @@
 """Who eats at the budget's cost: the accountant enters categories, and the deputy head documents."""
 import datetime
 
+from curriculum import LATE_GRADE
 from opening import first_of_september
 from school import Demo, Stay
 
 HEALTH = "Дети с ОВЗ"
 #: Title, who has it, grades, meals, budget, rate; then the document, and every how manieth pupil of these grades has one.
 CATEGORIES = [
-    ("Горячее питание 1–4 классов", "grade", (1, 4), ["breakfast"], "federal", "110", "", 0),
+    ("Горячее питание 1–3 классов", "grade", (1, LATE_GRADE - 1), ["breakfast"], "federal", "110", "", 0),
+    ("Горячее питание 4 классов, вторая смена", "grade", (LATE_GRADE, LATE_GRADE), ["lunch"], "federal", "110", "", 0),
     (HEALTH, "document", (5, 11), ["breakfast", "lunch"], "regional", "230", "Заключение ПМПК", 61),
     ("Малоимущие семьи", "document", (5, 11), ["lunch"], "municipal", "82", "Справка соцзащиты", 23),
     ("Дети из многодетных семей", "document", (5, 11), ["lunch"], "regional", "95", "Удостоверение многодетной семьи", 29),

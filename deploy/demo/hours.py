@@ -3,6 +3,7 @@
 import datetime
 from zoneinfo import ZoneInfo
 
+from curriculum import LATE_GRADE, grade
 from school import LISTS, rows
 
 #: From the west to the east.
@@ -33,12 +34,23 @@ def minutes(time: str) -> int:
     return int(hour) * 60 + int(minute)
 
 
-#: When each lesson begins and ends, by its number.
-BELLS = {int(line["number"]): (minutes(line["starts"]), minutes(line["ends"])) for line in rows(LISTS / "bells.csv")}
-#: The doors open half an hour before the first lesson.
-OPENING, FIRST_BELL = BELLS[1][0] - 30, BELLS[1][0]
-#: Lunch is served from the break after the third lesson until the last lesson is over.
+def listed_bells(name: str) -> dict[int, tuple[int, int]]:
+    """When each lesson of a list begins and ends, by its number."""
+    return {int(line["number"]): (minutes(line["starts"]), minutes(line["ends"])) for line in rows(LISTS / name)}
+
+
+#: The bells of the first shift and of the second.
+BELLS, LATE_BELLS = listed_bells("bells.csv"), listed_bells("late-bells.csv")
+#: Pupils come within so many minutes before their first lesson.
+ARRIVAL = 30
+OPENING, FIRST_BELL = BELLS[1][0] - ARRIVAL, BELLS[1][0]
+#: The first shift has lunch from the break after its third lesson until its last lesson is over.
 LUNCH, LAST_BELL = BELLS[3][1], BELLS[max(BELLS)][1]
+
+
+def bells_of(school_class: str) -> dict[int, tuple[int, int]]:
+    """The bells of the shift in which a class learns."""
+    return LATE_BELLS if grade(school_class) == LATE_GRADE else BELLS
 
 
 class Clock:
@@ -68,5 +80,5 @@ class Clock:
 
     @property
     def meal(self) -> str | None:
-        """What a class eats at this hour, if anything."""
+        """What a class of the first shift eats at this hour, if anything."""
         return None if not FIRST_BELL <= self.passed < LAST_BELL else "breakfast" if self.passed < LUNCH else "lunch"

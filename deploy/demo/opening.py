@@ -8,8 +8,9 @@ from pathlib import Path
 
 import absences
 import visitors
+from curriculum import LATE_GRADE
 from past.meals import served_here
-from school import DATA, SCHOOL, Demo, rows, write
+from school import DATA, LISTS, SCHOOL, Demo, rows, write
 
 #: Days off within the terms, by month and day.
 HOLIDAYS = {(11, 4): "День народного единства", (2, 23): "День защитника Отечества", (3, 8): "Международный женский день",
@@ -35,6 +36,37 @@ def holidays(today: datetime.date) -> dict[str, str]:
     """Days off of the school year with their names."""
     year = first_of_september(today).year
     return {str(datetime.date(year + (month < 9), month, day)): name for (month, day), name in HOLIDAYS.items()}
+
+
+def first_grade_holidays(today: datetime.date) -> list[datetime.date]:
+    """The first grade's own week of holidays in this school year, from the last Monday up to 15 February."""
+    middle = datetime.date(first_of_september(today).year + 1, 2, 15)
+    return [middle + datetime.timedelta(days=count - middle.weekday()) for count in range(7)]
+
+
+def classes_of(demo: Demo, grade: int) -> list[list[str]]:
+    """The identifiers of a grade's classes, each with that of its school."""
+    return demo.ask("select c.id, c.school_id from journal.directory_class c join journal.directory_school s on s.id = c.school_id"
+                    f" where c.grade = {grade} and not c.ended and s.name = '{SCHOOL}' order by c.letter")
+
+
+def second_shift(demo: Demo) -> str:
+    """The deputy head puts one grade's classes into the second shift, again after each change of year."""
+    demo.run("journal", "import-bells", LISTS / "late-bells.csv", "--school", SCHOOL)
+    late = classes_of(demo, LATE_GRADE)
+    if late:
+        demo.send(demo.signed_in("deputyHead"), f"/journal/schools/{late[0][1]}/school-year/shifts", {"late": [one for one, _ in late]})
+    return f"classes in the second shift: {len(late)}"
+
+
+def send_first_grade_home(demo: Demo) -> str:
+    """The deputy head enters the first grade's holidays, once in a school year."""
+    first, *_, last = map(str, first_grade_holidays(demo.today))
+    if demo.facts.get("firstGradeHolidays") != first and (youngest := classes_of(demo, 1)):
+        form = {"kind": "holidays", "grade": "1", "first": first, "last": last, "reason": "Дополнительные каникулы", "sure": "1"}
+        demo.send(demo.signed_in("deputyHead"), f"/journal/schools/{youngest[0][1]}/home-periods", form)
+        demo.save(firstGradeHolidays=first)
+    return f"the first grade's holidays: {first} to {last}"
 
 
 def calendar(demo: Demo, folder: Path) -> list[str]:
@@ -101,6 +133,8 @@ def open_school(demo: Demo) -> None:
         return
     folder = demo.file.parent / "lists"
     calendar(demo, folder)
+    second_shift(demo)
+    send_first_grade_home(demo)
     menu(demo, folder)
     absences.tell(demo)
     visitors.expect(demo)

@@ -6,7 +6,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass
 
 from curriculum import grade
-from hours import BELLS, FIRST_BELL, OPENING, Clock
+from hours import ARRIVAL, BELLS, Clock, bells_of
+from opening import first_grade_holidays
 from past import passages
 from school import LISTS, Demo, rows, write
 
@@ -30,14 +31,18 @@ class Stay:
 
 
 def stay(pupil: str, school_class: str, last_lesson: int, chance: random.Random) -> Stay:
-    """He comes before the first bell and leaves soon after his last lesson; after the third only when he has had his lunch."""
-    end = BELLS[last_lesson][1]
+    """He comes before his shift's first bell and leaves soon after his last lesson; after the third only when he has had his lunch."""
+    bells = bells_of(school_class)
+    begin, end = bells[1][0], bells[last_lesson][1]
     leaves = end + 18 if last_lesson == 3 else end + chance.randint(4, 25)
-    return Stay(pupil, school_class, chance.randint(OPENING + 2, FIRST_BELL - 6), leaves)
+    return Stay(pupil, school_class, chance.randint(begin - ARRIVAL + 2, begin - 6), leaves)
 
 
 def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
-    """Everybody who comes, by roster number: not the ill, nor a few who stay away, the same ones however often the day is played."""
+    """Everybody who comes, by roster number: not the ill, nor a few who stay away, the same ones however often the day is played.
+
+    First-graders do not come in their own holidays.
+    """
     today = demo.today
     weekday = 5 if str(today) in demo.facts["movedDays"] else today.isoweekday()
     name = ["mon", "tue", "wed", "thu", "fri"][weekday - 1]
@@ -50,6 +55,8 @@ def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
     homes = dict(demo.ask("select p.roster_number, c.grade || c.letter from journal.directory_pupil p"
                           " join journal.directory_class c on c.id = p.class_id where not p.ended"))
     pupils = [line | {"class": homes[line["pupil_number"]]} for line in rows(LISTS / "pupils.csv") if line["pupil_number"] in homes]
+    if today in first_grade_holidays(today):
+        pupils = [line for line in pupils if grade(line["class"]) > 1]
     older = [line["pupil_number"] for line in pupils if grade(line["class"]) > 5]
     away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS))
     lessons = {line["pupil_number"]: min(last.get(line["class"], USUAL), for_note.get(line["pupil_number"], max(BELLS)))

@@ -6,7 +6,7 @@ import time
 import uuid
 
 from curriculum import grade
-from hours import BELLS, FIRST_BELL
+from hours import bells_of
 
 #: What the family's children buy before the lessons.
 BUN = "Булочка с маком"
@@ -14,12 +14,12 @@ BUN = "Булочка с маком"
 
 def purchases(stay, is_of_family, chance):
     """When a pupil comes to the till, as (minute, meal): the buffet before the lessons and in the first long break, lunch in the second."""
-    wanted = []
+    wanted, bells = [], bells_of(stay.school_class)
     if is_of_family or chance.random() < 0.3:
-        wanted.append((chance.randint(stay.comes + 2, FIRST_BELL - 2), "buffet"))
+        wanted.append((chance.randint(stay.comes + 2, bells[1][0] - 2), "buffet"))
     if chance.random() < 0.3:
-        wanted.append((chance.randint(BELLS[2][1] + 2, BELLS[3][0] - 3), "buffet"))
-    wanted.append((chance.randint(BELLS[3][1] + 2, BELLS[4][0] - 5), "lunch"))
+        wanted.append((chance.randint(bells[2][1] + 2, bells[3][0] - 3), "buffet"))
+    wanted.append((chance.randint(bells[3][1] + 2, bells[4][0] - 5), "lunch"))
     return [(minute, meal) for minute, meal in wanted if stay.includes(minute)]
 
 

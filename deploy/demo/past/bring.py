@@ -11,7 +11,7 @@ from pathlib import Path
 
 import heard
 from curriculum import SUBJECT_TEACHER
-from opening import MENU, terms
+from opening import MENU, first_grade_holidays, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
 from past import keeping, meals, passages, pupils, results, topics
@@ -73,7 +73,7 @@ def of(demo: Demo, folder: Path) -> Year:
     day = datetime.date.fromisoformat
     spans = [(day(starts), day(ends)) for _, starts, ends in terms(demo.today)]
     holidays = {day(line["date"]) for line in rows(folder / "calendar.csv") if line["works_as"] == "holiday"}
-    return Year(spans, holidays, dict(week))
+    return Year(spans, holidays, dict(week), frozenset(first_grade_holidays(demo.today)))
 
 
 def lessons_of_year(demo: Demo) -> Callable[[str], list[topics.Written]]:

@@ -5,6 +5,8 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 
+import curriculum
+
 
 def is_marked(grade: int, subject: str) -> bool:
     """The first grade gets no marks, and nobody does for religious cultures and ethics."""
@@ -37,6 +39,8 @@ class Year:
     holidays: set[datetime.date]
     #: By class and weekday, 1 for Monday: number and subject.
     week: dict[tuple[str, int], list[tuple[int, str]]]
+    #: The days on which only the first grade has holidays.
+    first_grade_holidays: frozenset[datetime.date] = frozenset()
     days: list[datetime.date] = field(init=False)
 
     def __post_init__(self) -> None:
@@ -49,7 +53,11 @@ class Year:
     def lessons(self, school_class: str, days: Iterable[datetime.date]) -> list[Lesson]:
         return [
             Lesson(school_class, day, number, subject)
-            for day in days for number, subject in sorted(self.week.get((school_class, day.isoweekday()), []))]
+            for day in days if not self.is_on_own_holidays(school_class, day)
+            for number, subject in sorted(self.week.get((school_class, day.isoweekday()), []))]
+
+    def is_on_own_holidays(self, school_class: str, day: datetime.date) -> bool:
+        return day in self.first_grade_holidays and curriculum.grade(school_class) == 1
 
     def courses(self, school_class: str) -> dict[str, list[Lesson]]:
         """All lessons of the year by subject, those that are to come too."""

@@ -3,7 +3,9 @@
 import datetime
 from pathlib import Path
 
-from school import Demo, rows
+from curriculum import LATE_GRADE
+from hours import BELLS, LATE_BELLS
+from school import LISTS, Demo, rows
 
 from past.days import Year
 
@@ -19,7 +21,10 @@ def feed(demo: Demo, folder: Path, year: Year) -> str:
     days = ",".join(str(day) for day in year.days if first <= day < today)
     away = {(line["pupil_number"], line["date"], not line["number"])
             for line in rows(folder / "absences.csv") if not line["state"].startswith("оп")}
+    away |= {(pupil["pupil_number"], str(day), False) for pupil in rows(LISTS / "pupils.csv") for day in year.first_grade_holidays
+             if year.is_on_own_holidays(pupil["class"], day)}
     facts = {
+        "late_grade": LATE_GRADE, "later": f"{LATE_BELLS[1][0] - BELLS[1][0]} minutes",
         "days": f"{{{days}}}", "zone": demo.facts["zone"], "family": "{" + ",".join(demo.facts["family"]) + "}",
         "tutor": next(person["number"] for person in demo.facts["signIns"] if person["who"] == "tutor"),
         "is_whole": str(demo.facts["hasWholePast"])}

@@ -43,7 +43,8 @@ delete from away where (number, day) in (
 
 create temporary table eaten as
 select sale.id as sale_id, pg_temp.derived(sale.id, 'attempt 1') as charge_id, p.id as person_id, p.school_id, p.class_id,
-    s.id as item, s.day, s.meal, s.title, s.price, s.parts, s.at, case when covered.is_covered then h.rate end as rate,
+    s.id as item, s.day, s.meal, s.title, s.price, s.parts, case when covered.is_covered then h.rate end as rate,
+    s.at + case when p.grade = :late_grade then :'later'::interval else '0' end as at,
     jsonb_build_array(jsonb_build_object('meal', s.meal, 'ration', s.ration, 'price', s.price, 'quantity', 1)) as portions,
     case when covered.is_covered then jsonb_build_object(
         'schoolID', p.school_id, 'grade', p.grade, 'portions', jsonb_build_array(jsonb_build_object(

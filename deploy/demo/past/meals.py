@@ -11,7 +11,7 @@ RATIONS = {"школа 10 ОВЗ": "5-11 классы"}
 
 
 def served_here(line: dict[str, str], day: datetime.date) -> dict[str, str]:
-    """A dish of the town's menu in this school, which has one shift: breakfast comes from the town's first, lunch from its second."""
+    """A dish of the town's menu in this school, whose shifts share a menu: breakfast is of the town's first, lunch of its second."""
     return line | {"date": str(day), "ration": RATIONS.get(line["ration"], line["ration"]), "shift": ""}
 
 

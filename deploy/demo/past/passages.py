@@ -4,7 +4,7 @@ import datetime
 import random
 from collections.abc import Callable, Iterable
 
-from hours import BELLS, FIRST_BELL
+from hours import bells_of
 
 from past.days import Lesson
 from past.pupils import Pupil
@@ -21,15 +21,15 @@ def log(
     users = []
     for user, pupil in enumerate(pupils, FIRST_USER):
         users.append([str(user), pupil.number])
-        usual = chance.randint(-25, -6)
+        usual, bells = chance.randint(-25, -6), bells_of(pupil.school_class)
         for day, last in last_lessons(lessons[pupil.school_class]):
             if day in pupil.ill or not has_card(pupil, day):
                 continue
             midnight = datetime.datetime.combine(day, datetime.time())
-            came = midnight + datetime.timedelta(minutes=FIRST_BELL + usual, seconds=int(chance.gauss(0, 150)))
+            came = midnight + datetime.timedelta(minutes=bells[1][0] + usual, seconds=int(chance.gauss(0, 150)))
             touches.append((came, user, 0))
             if chance.random() > 0.02:
-                touches.append((midnight + datetime.timedelta(minutes=BELLS[last][1], seconds=chance.randint(90, 1500)), user, 1))
+                touches.append((midnight + datetime.timedelta(minutes=bells[last][1], seconds=chance.randint(90, 1500)), user, 1))
     return "".join(line(*touch) for touch in sorted(touches)), users
 
 
