@@ -22,7 +22,8 @@ struct AwayHints: Sendable {
                 """
                 select array(
                     select person_id from gate_passage
-                    where person_id = any(\(all.map(\.id))) and day = \(day) and not ended and passed_at <= \(ends))
+                    where person_id = any(\(all.map(\.id))) and school_id = \(lesson.learners.school) and day = \(day) and not ended
+                        and passed_at <= \(ends))
                 where (select max(day) from gate_passage where school_id = \(lesson.learners.school) and day <= \(day) and not ended) = \(day)
                 """, as: [UUID].self)
         }
