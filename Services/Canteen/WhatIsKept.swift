@@ -36,6 +36,7 @@ enum WhatIsKept {
         KeptTable("meal_wish", about: ["person_id"], merely: ["said_by"], isForGuardians: true, .deleted),
         KeptTable("replaced_wish", about: ["person_id"], merely: ["said_by", "replaced_by"], isForGuardians: true, .deleted),
         KeptTable("lapsed_giver", about: ["person_id"], merely: ["giver_id"], isForGuardians: true, .deleted),
+        KeptTable("home_day", about: ["person_id"], hides: ["subject_id"], .deleted),
         KeptTable("uneaten_meal", about: ["person_id"], .deleted),
         KeptTable("noted_lesson", about: ["person_id"], .deleted),
         KeptTable("month_person", about: ["person_id"], .blanked("name = ''")),

@@ -8,6 +8,20 @@ struct DiningPlace: Sendable, Hashable {
     let school: UUID
     let schoolClass: UUID
 
+    /// `person_id, school_id, class_id, day`: the begun days on which the pupil was really at the school.
+    ///
+    /// A backdated order also leaves a begun day for a pupil who has been gone for days. It counts only if he passed a gate of
+    /// that school, or bought something there, on that day.
+    static let begunDays: SQL = """
+        (select * from \(Directory.begunDays) b
+        where coalesce((
+                select max(coalesce(s.until_on, 'infinity')) >= b.day - 1 from \(Directory.allStays) s
+                where s.person_id = b.person_id and s.school_id = b.school_id and coalesce(s.from_on <= b.day, true)), true)
+            or exists (
+                select from gate_day g where g.school_id = b.school_id and g.day = b.day and g.person_id = b.person_id and not g.ended offset 0)
+            or exists (select from sale where sale.person_id = b.person_id and sale.day = b.day and sale.school_id = b.school_id offset 0))
+        """
+
     /// Returns a subquery with `school_id, class_id` of a pupil's place on a day. It has no row if he is in no class then.
     ///
     /// A pupil whom two orders of one day took from two schools eats at the one where he had a stay before that day. A school at which
@@ -24,7 +38,7 @@ struct DiningPlace: Sendable, Hashable {
                     where w.person_id = b.person_id and w.school_id = b.school_id
                         and (w.from_on = b.day or w.is_standing and w.from_on < b.day) offset 0
                 ) then 3 else 1 end as rank
-            from \(Directory.begunDays) b cross join lateral (
+            from \(begunDays) b cross join lateral (
                 select max(coalesce(s.from_on, '-infinity')) as since from \(Directory.allStays) s
                 where s.person_id = b.person_id and s.school_id = b.school_id and coalesce(s.from_on < b.day, true)) earlier
             where b.person_id = \(pupil) and b.day = \(day)

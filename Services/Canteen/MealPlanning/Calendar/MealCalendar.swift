@@ -10,11 +10,36 @@ struct MealCalendar: Sendable, Equatable {
         let last: Day
     }
 
+    /// A day of a class or a pupil whose meals went off, or came back, after ordering had closed.
+    struct LateChange: Codable, Sendable, Equatable {
+        let subject: UUID
+        let day: Day
+        let atDeadline: StayingHome.Cooking
+    }
+
     var schoolDays = SchoolDays()
     /// The kitchen's days without meals.
     var breaks: [Break] = []
     /// Days that have a menu.
     var served: Set<Day> = []
+    /// The late changes by day, as `FollowHomeDays` has noted them.
+    var lateChanges: [Day: [LateChange]] = [:]
+
+    /// Returns what keeps a class, or one pupil of it, at home on a day; nil if the meals are as ordered.
+    func home(on day: Day, of schoolClass: UUID?, pupil: UUID? = nil) -> StayingHome? {
+        let schoolClass: UUID = schoolClass ?? SchoolDays.noClass
+        let learning: LearningDay = schoolDays.learningDay(day, of: schoolClass, pupil: pupil)
+        var atDeadline: StayingHome.Cooking = StayingHome.Cooking(learning)
+        // Nothing is cooked on a day off, however late it was declared.
+        if let late = lateChanges[day], !isDayOff(day, for: schoolClass) {
+            func then(_ subject: UUID, _ latest: LearningDay) -> StayingHome.Cooking {
+                late.first { $0.subject == subject }?.atDeadline ?? StayingHome.Cooking(latest)
+            }
+            let own: StayingHome.Cooking = pupil.map { then($0, schoolDays.ownDay(day, of: $0)) } ?? .asOrdered
+            atDeadline = max(own, then(schoolClass, schoolDays.learningDay(day, of: schoolClass)))
+        }
+        return learning.areMealsOff || atDeadline != .asOrdered ? StayingHome(day: learning, atDeadline: atDeadline) : nil
+    }
 
     /// Whether the school's calendar or the kitchen marks a day as without meals; then nothing is cooked, menu or not.
     ///
@@ -52,14 +77,17 @@ struct MealCalendar: Sendable, Equatable {
         return calendar
     }
 
-    /// Returns SQL columns with the kitchen's breaks and menu days in a period, for a query that has `school.id`.
+    /// Returns SQL columns with the kitchen's breaks, menu days and late changes in a period, for a query that has `school.id`.
     ///
     /// School days are not among them: they come from Directory.
     static func columns(from first: Day, through last: Day) -> SQL {
         let breaks: SQL = "meal_break where school_id = school.id and until_on >= \(first) and from_on <= \(last) order by from_on"
         return """
             array(select from_on from \(breaks)) as breaks_from, array(select until_on from \(breaks)) as breaks_until,
-                array(select day from menu where school_id = school.id and day between \(first) and \(last)) as served_days
+                array(select day from menu where school_id = school.id and day between \(first) and \(last)) as served_days,
+                (select coalesce(jsonb_agg(jsonb_build_object('subject', subject_id, 'day', day, 'atDeadline', cooking_at_deadline)), '[]')
+                from home_day where school_id = school.id and day between \(first) and \(last) and cooking <> cooking_at_deadline
+                ) as late_changes
             """
     }
 
@@ -80,6 +108,7 @@ extension MealCalendar: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             breaks: zip(row["breaks_from", as: [Day].self], row["breaks_until", as: [Day].self]).map { Break(first: $0, last: $1) },
-            served: Set(row["served_days", as: [Day].self]))
+            served: Set(row["served_days", as: [Day].self]),
+            lateChanges: Dictionary(grouping: row["late_changes", as: JSON<[LateChange]>.self].value, by: \.day))
     }
 }

@@ -14,14 +14,19 @@ enum WhenMealDaysChange {
     /// - Parameters:
     ///   - placed: what follows in the same transaction from a change of these pupils' stays.
     ///   - rightsChanged: what follows in the same transaction from a change of these people's rights.
+    ///   - homeChanged: what follows in the same transaction when a school's meals go off or come back on these days.
     static func hearing(
         placed: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
-        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void,
+        homeChanged: @escaping @Sendable (UUID, [Day], borrowing Transaction) throws -> Void
     ) -> Hearing {
         let directory = DirectoryParts.hearing(
             queue: "canteen.directory", placed: { changed, tx, _ in try placed(changed.pupils, tx) },
             daysChanged: { schools, tx, outbox in
-                for school in schools.sorted() { try react(school, at: Date(), in: tx, outbox) }
+                for school in schools.sorted() {
+                    try homeChanged(school, FollowHomeDays.run(at: school, now: Date(), in: tx), tx)
+                    try react(school, at: Date(), in: tx, outbox)
+                }
             }, rightsChanged: rightsChanged)
         return Hearing(queue: directory.queue, afterBatch: { await CanteenNews.ordersChanged.tell($0) }, directory.subscriptions)
     }

@@ -11,6 +11,8 @@ struct KitchenWeek: Sendable {
     let neighbours: (before: Day?, after: Day?)
     /// Whether one of the children who were asked about changes his place in that week or later.
     let hasMoves: Bool
+    /// The last day of the reader's rights, for each of those children for whom they end.
+    let rightsEnd: [UUID: Day]
 
     /// How many days ahead the first one that can be ordered is looked for: beyond the summer holidays.
     private static let lookAhead = 100
@@ -18,7 +20,8 @@ struct KitchenWeek: Sendable {
     /// Returns the first day with a menu that a class can still order.
     func firstOpenDay(for schoolClass: UUID?, at now: Date, in zone: SchoolZone) -> Day? {
         calendar.served.sorted().first {
-            rules.isOpen($0, at: now, in: zone) && !calendar.isDayOff($0, for: schoolClass)
+            rules.of(schoolClass, on: $0, by: calendar.schoolDays).isOpen($0, at: now, in: zone)
+                && !calendar.isDayOff($0, for: schoolClass)
         }
     }
 
@@ -30,20 +33,23 @@ struct KitchenWeek: Sendable {
 
     /// Returns the week around a day, and the weeks after it, for each of these schools, by school id.
     static func of(
-        _ schools: [UUID], around day: Day, for children: [UUID] = [], in transaction: borrowing Transaction
+        _ schools: [UUID], around day: Day, for children: [UUID] = [], reader: UUID? = nil, in transaction: borrowing Transaction
     ) throws -> [UUID: KitchenWeek] {
         guard !schools.isEmpty else { return [:] }
+        let endings: SQL = "\(Directory.endsOfGuardianships) e where guardian_id = \(reader)::uuid order by child_id, until_on"
         let rows = try transaction.records(
             """
             select school.id, \(MealCalendar.columns(from: day.monday, through: day.monday + lookAhead)),
                 \(MenuOfDay.neighbourColumns(of: day)),
-                closes_at, is_day_before, is_uneaten_paid, \(DiningPlace.changes(of: children, from: day.monday)) as has_moves
+                \(OrderRules.columns), \(DiningPlace.changes(of: children, from: day.monday)) as has_moves,
+                array(select child_id from \(endings)) as ending_for, array(select until_on from \(endings)) as ending_on
             from unnest(\(schools)) as school (id) left join order_rules on order_rules.school_id = school.id
             """
         ) { row in
             let week = try KitchenWeek(
                 calendar: MealCalendar(row: row), rules: OrderRules(row: row), neighbours: (row["day_before"], row["day_after"]),
-                hasMoves: row["has_moves"])
+                hasMoves: row["has_moves"],
+                rightsEnd: Dictionary(zip(row["ending_for", as: [UUID].self], row["ending_on", as: [Day].self])) { $1 })
             return (try row["id", as: UUID.self], week)
         }
         var weeks = Dictionary(rows, uniquingKeysWith: { first, _ in first })

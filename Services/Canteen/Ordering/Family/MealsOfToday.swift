@@ -11,7 +11,7 @@ struct MealsOfToday: Encodable, Sendable {
         let dishes: String
         /// Whether it is only on the menu: neither ordered nor bought.
         let isUnordered: Bool
-        /// Whether a trip has cancelled it, so that the family has nothing to order.
+        /// Whether a trip or a day at home has cancelled it, so that the family has nothing to order.
         var isCancelled = false
     }
 
@@ -30,8 +30,10 @@ struct MealsOfToday: Encodable, Sendable {
             }
             guard !eater.isAway else { return [] }
             let served = try MenuOfDay.served(school: child.schoolID, day: visit.today, in: tx)
-            guard !served.isEmpty, try !MealCalendar.of(child.schoolID, on: visit.today, in: tx).isDayOff(visit.today, for: child.classID)
-            else { return [] }
+            guard !served.isEmpty else { return [] }
+            let calendar: MealCalendar = try MealCalendar.of(child.schoolID, on: visit.today, in: tx)
+            let home: StayingHome? = calendar.home(on: visit.today, of: child.classID, pupil: child.id)
+            guard !calendar.isDayOff(visit.today, for: child.classID), home?.cooking != .forNobody else { return [] }
             return eater.meals(of: served)
         }
         return fragment(own.map { Meal($0, isUnordered: false, visit) }, of: id, on: visit.today, visit, pages)
@@ -45,9 +47,9 @@ struct MealsOfToday: Encodable, Sendable {
             return try Places(of: child, on: day, in: tx).all
         }
         let meals: [Meal] = own.map { place in
-            let isUnordered: Bool = !place.isOrdered && place.bill?.isPaid != true && place.atTill == nil
+            let isUnordered: Bool = (!place.isOrdered || place.isKeptHome) && place.bill?.isPaid != true && place.atTill == nil
             var meal = Meal(place.served, isUnordered: isUnordered, visit)
-            meal.isCancelled = place.absence?.cancelsForTrip == true
+            meal.isCancelled = place.absence?.cancelsForTrip == true || place.isKeptHome
             return meal
         }
         return fragment(meals, of: id, on: day, visit, pages)

@@ -31,6 +31,10 @@ struct MealsPage: Page {
         let isWithoutMenu: Bool
         /// Said where the child's class has no lessons, while others have.
         let isDayOff: Bool
+        /// Whether that is because the class has holidays of its own.
+        let isOnHoliday: Bool
+        /// Said where the reader's access to the child ends before the day.
+        let isAfterRights: Bool
         /// Said where he will have left by the day.
         let isGone: Bool
         /// What the week's meals give him, drawn; nil where the menu does not say.
@@ -119,8 +123,9 @@ extension MealsPage {
 
     /// Nil where there is nothing that the reader could order for the child, and on a day that has passed.
     private static func deadline(of child: ChildRecord, _ read: Reading, _ visit: Visit) -> (words: String, isOpen: Bool)? {
-        guard read.day >= visit.today, read.mayOrder.contains(child.id), read.places.contains(where: { $0.child.id == child.id }),
-            let rules = read.rules[child.schoolID]
+        guard read.day >= visit.today, read.mayOrder.contains(child.id), !read.afterRights.contains(child.id),
+            let place = read.places.first(where: { $0.child.id == child.id }), !place.isKeptHome,
+            let rules = read.rules[child.schoolID]?.ofShift(place.shift)
         else { return nil }
         let zone = read.zones[child.schoolID] ?? visit.zone
         let (closes, isOpen) = (rules.closing(of: read.day, in: zone, visit), rules.isOpen(read.day, at: visit.now, in: zone))
@@ -134,6 +139,8 @@ extension MealsPage {
             let isDayOff: Bool =
                 places.isEmpty && !isGone
                 && read.calendars[child.schoolID]?.isDayOff(read.day, for: child.classID) == true
+            let home: StayingHome? = read.calendars[child.schoolID]?.home(on: read.day, of: child.classID)
+            let isAfterRights: Bool = read.mayOrder.contains(child.id) && read.afterRights.contains(child.id)
             return Table(
                 id: "table-\(index)", name: read.children.count == 1 ? nil : child.name?.given ?? child.pupilCode,
                 accent: child.accent.rawValue,
@@ -144,7 +151,7 @@ extension MealsPage {
                         state: place.state(
                             read.day, read.rules[child.schoolID], share: share,
                             hidesAbsence: read.hidesAbsence.contains(child.id), visit),
-                        order: read.mayOrder.contains(child.id)
+                        order: read.mayOrder.contains(child.id) && !isAfterRights
                             ? OrderButton(place, read.day, read.rules[child.schoolID], read.zones[child.schoolID] ?? visit.zone, visit)
                             : nil,
                         // What he must not eat is read by those who feed him, not by everybody who may read the menu.
@@ -156,7 +163,8 @@ extension MealsPage {
                     return meal
                 }, isNone: places.isEmpty && !isDayOff && !isGone,
                 isWithoutMenu: !read.schoolsWithMenu.contains(child.schoolID),
-                isDayOff: isDayOff, isGone: isGone, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
+                isDayOff: isDayOff, isOnHoliday: isDayOff && home?.day.homePeriod?.kind == .holidays,
+                isAfterRights: isAfterRights && !places.isEmpty, isGone: isGone, week: read.weeks[child.id]?.svg(id: "week-\(index)", visit),
                 links: kids[index], deadline: deadlines[index])
         }
     }
@@ -165,6 +173,8 @@ extension MealsPage {
         let children: [ChildRecord]
         let mayBan: Set<UUID>
         let mayOrder: Set<UUID>
+        /// The children for whom the reader's rights end before the day.
+        let afterRights: Set<UUID>
         /// Of whom the reader sees the meals, and not the notes of absence.
         let hidesAbsence: Set<UUID>
         /// Who will have left by the day.
@@ -218,9 +228,10 @@ extension MealsPage {
             var usual: [UUID] = Self.schools(of: present)
             if usual.isEmpty, let first = try chosen ?? Directory.places(of: viewer, .seeMenu, in: tx).first?.schoolID { usual = [first] }
             let start: Day = askedDay ?? visit.today
-            var kitchens = try KitchenWeek.of(usual, around: start, for: own.map(\.id), in: tx)
+            var kitchens = try KitchenWeek.of(usual, around: start, for: own.map(\.id), reader: viewer.personID, in: tx)
             let ordering: [ChildRecord] = own.filter { [mayOrder] in mayOrder.contains($0.id) && !$0.hasLeft }
             let day: Day = try askedDay ?? Self.firstOpenDay(for: ordering, kitchens, visit, in: tx) ?? visit.today
+            afterRights = Set((kitchens.values.first?.rightsEnd ?? [:]).filter { $0.value < day }.keys)
             let hasMoves: Bool = kitchens.values.contains(where: \.hasMoves)
             let moves = try FamilyPlaces(of: own.filter { hasMoves || $0.hasLeft }.map(\.id), around: day, in: tx)
             // A leaver is named on his own page, and on the family's for the days on which he still ate at school.
@@ -308,6 +319,7 @@ extension MealsPage {
             for child in children {
                 var eaten: [Day: [PublishedMeal]] = [:]
                 var meals: [Day: [MealKind]] = [:]
+                var atHome: Set<Day> = []
                 let seats: [Day: FamilyPlaces.Seat] = try moves.seats(of: child, eaters[child.id] ?? Eater(), in: tx)
                 for (day, seat) in seats {
                     guard let menu = served[seat.school]?[day], calendars[seat.school]?.isDayOff(day, for: seat.schoolClass) != true
@@ -316,11 +328,16 @@ extension MealsPage {
                     eaten[day] = own
                     guard !own.isEmpty else { continue }
                     let isAway: Bool = read.away[child.id]?.contains(day) == true
-                    meals[day] = own.map(\.kind).filter { !isAway && read.orders[day]?[child.id, $0, at: seat.school].isWanted == true }
+                    let home: StayingHome? = calendars[seat.school]?.home(on: day, of: seat.schoolClass, pupil: child.id)
+                    if home?.cooking == .forNobody { atHome.insert(day) }
+                    meals[day] = own.map(\.kind).filter { meal in
+                        guard !isAway, let order = read.orders[day]?[child.id, meal, at: seat.school] else { return false }
+                        return order.isWanted && home?.atDeadline.keepsOrder(comes: order.comes) != false
+                    }
                 }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
                 food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eaten[$0] ?? []) })
-                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals, enrolled: Set(seats.keys)))
+                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals, atHome: atHome, enrolled: Set(seats.keys)))
             }
         }
     }

@@ -18,6 +18,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
         let meals: [String]
         /// Whether the child could eat on that day at all.
         let isServed: Bool
+        /// Whether his meals are off because he has no lessons at the school.
+        let isAtHome: Bool
         /// Whether the child is no pupil of the school on that day.
         let isGone: Bool
         let isShown: Bool
@@ -32,6 +34,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
     struct Ordered: Sendable {
         let child: ChildRecord
         let meals: [Day: [MealKind]]
+        /// The days on which his meals are off because he has no lessons at the school.
+        let atHome: Set<Day>
         /// The days of the week on which he is a pupil of a school.
         let enrolled: Set<Day>
     }
@@ -55,7 +59,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
                 cells: days.map { day in
                     Cell(
                         meals: (one.meals[day] ?? []).map { visit.tr($0.title).lowercased() },
-                        isServed: one.meals[day] != nil, isGone: !one.enrolled.contains(day), isShown: day == shown)
+                        isServed: one.meals[day] != nil, isAtHome: one.atHome.contains(day),
+                        isGone: !one.enrolled.contains(day), isShown: day == shown)
                 })
         }
     }

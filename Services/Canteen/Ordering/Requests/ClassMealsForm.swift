@@ -47,9 +47,11 @@ struct ClassMealsForm {
             }
             let roll: MealRoll = try MealRoll(of: [record], at: record.schoolID, on: day, in: tx)
             let places = try Places(of: roll, in: tx)
+            let rules: OrderRules = try OrderRules.of(record.schoolID, in: tx).of(schoolClass, on: day, by: places.calendar.schoolDays)
+            guard try rules.isOpen(day, at: visit.now, in: Directory.zone(of: record.schoolID, in: tx)) else { throw closed }
             let choices = places.all.compactMap { place -> OrderMeals.Choice? in
                 // What the family has said is the family's.
-                guard place.order.family == nil else { return nil }
+                guard isStanding ? place.order.family == nil : place.isForClassToSay else { return nil }
                 if let everybody {
                     return place.meal == everybody && !place.isOrdered
                         ? .init(child: place.child.id, meal: place.meal, isWanted: true) : nil

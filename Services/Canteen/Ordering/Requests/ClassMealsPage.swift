@@ -55,9 +55,16 @@ struct ClassMealsPage: Page {
     let rows: [Row]
     let isEmpty: Bool
     let nothing: StateBlock
-    /// A sentence on when ordering closes or closed.
+    /// A sentence on when ordering closes or closed; empty if nothing is cooked for the class.
     let deadline: String
+    /// Whether the reader can change the day's order.
     let isOpen: Bool
+    /// Whether the whole class can be ordered for with one press.
+    let offersEverybody: Bool
+    /// Whether the ticks can be saved for all days; they cannot while they only say who comes on this one.
+    let offersStanding: Bool
+    /// Sentences on why the class stays at home.
+    let home: String?
     let rations: String
     /// The address of the class's meal sheet for this month; nil for a user who may not see it.
     let sheet: String?
@@ -100,8 +107,14 @@ extension ClassMealsPage {
             : Routes.address("/canteen/classes/{class}/meals", schoolClass)
         days = Pager.ofMenuDays(visit, read.day, read.neighbours)
         day = read.day.iso
-        let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
-        self.isOpen = isOpen
+        let rules: OrderRules = read.rules.of(schoolClass, on: read.day, by: places.calendar.schoolDays)
+        let isOpen = rules.isOpen(read.day, at: visit.now, in: read.zone)
+        let ofClass: StayingHome? = places.home(of: schoolClass)
+        self.isOpen = isOpen && ofClass?.cooking != .forNobody
+        offersEverybody = isOpen && ofClass == nil
+        offersStanding = !places.all.contains(where: \.mayStayHome)
+        let asksWhoComes: Bool = isOpen && ofClass?.cooking == .forThoseWhoCome && !places.all.isEmpty
+        home = ofClass.map { $0.sentence(visit) + (asksWhoComes ? " " + visit.tr("Tick the meals of those who come.") : "") }
         columns = places.meals.map { meal in
             let ordered = places.portions(of: meal)
             return Column(
@@ -116,24 +129,31 @@ extension ClassMealsPage {
             // A row without a tag would read as that of a pupil without allergies.
             let withheld: [Tag] =
                 read.unmet.contains(pupil.id) ? [Tag.plain(visit.tr("new pupil: allergies and diet are shown from the first day"))] : []
+            let ofDay: [Tag?] = [
+                own.first?.homeTag(besides: ofClass, visit),
+                places.finishing.contains(pupil.id) ? Tag.plain(visit.tr("moved or left, finishes the day here")) : nil,
+            ]
+            let notes: [Tag] = Self.notes(own, free: read.free[pupil.id], visit) + ofDay.compactMap(\.self)
             return Row(
                 number: index + 1, name: name,
                 notes: own.compactMap { $0.lapse(visit) }
-                    + (read.isLedLater || read.unmet.contains(pupil.id) ? withheld : Self.notes(own, free: read.free[pupil.id], visit)),
+                    + (read.isLedLater || read.unmet.contains(pupil.id) ? withheld : notes),
                 cells: places.meals.map { meal in
                     let value = "\(pupil.id.text).\(meal.rawValue)"
                     let place = own.first { $0.meal == meal }
                     return Cell(
                         value: value, words: "\(name): \(visit.tr(meal.title))", isOrdered: place?.isOrdered ?? false,
-                        isOpen: isOpen && place != nil && place?.order.family == nil && place?.absence?.isInTime != true,
+                        isOpen: isOpen && place?.isForClassToSay == true && place?.isKeptHome == false && place?.absence?.isInTime != true,
                         isServed: place != nil,
-                        reason: place?.order.family.map { $0 ? visit.tr("ordered by the family") : visit.tr("the family: does not eat") })
+                        reason: place.flatMap { Self.familyWord($0, visit) })
                 })
         }
         isEmpty = places.all.isEmpty
         nothing = Self.nothing(read, visit)
-        let closes = read.rules.closing(of: read.day, in: read.zone, visit)
-        deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
+        let closes = rules.closing(of: read.day, in: read.zone, visit)
+        deadline =
+            ofClass?.atDeadline == .forNobody
+            ? "" : isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
         rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
         let ofMonth: KeyValuePairs<String, (any AddressValue)?> = ["month": SheetMonth(of: visit.today).iso, "class": schoolClass]
         sheet = read.seesSheet ? Routes.address("/canteen/schools/{school}/meal-sheet", read.record.schoolID, query: ofMonth) : nil
@@ -144,6 +164,12 @@ extension ClassMealsPage {
             $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
         }
         alarm = errors.line
+    }
+
+    /// Returns what the family has said of a meal, unless that is an order which a day at home has taken off.
+    private static func familyWord(_ place: Place, _ visit: Visit) -> String? {
+        guard let isWanted = place.order.family else { return nil }
+        return isWanted ? place.isCookedFor ? visit.tr("ordered by the family") : nil : visit.tr("the family: does not eat")
     }
 
     private static func nothing(_ read: Reading, _ visit: Visit) -> StateBlock {

@@ -10,7 +10,7 @@ struct ClassesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let address: String
-        /// The portions ordered by meal: «Завтрак 24, Обед 26».
+        /// The portions ordered by meal: «Завтрак 24, Обед 26»; or why the class stays at home.
         let ordered: String?
         /// What is still to be done for the class: a request, a confirmation, or unpaid meals.
         let waits: String?
@@ -36,10 +36,14 @@ extension ClassesPage {
         title = visit.tr("Class meals")
         showsRefunds = visit.sections.contains("refunds")
         days = Pager.ofMenuDays(visit, read.day, read.neighbours)
-        let isOpen = read.rules.isOpen(read.day, at: visit.now, in: read.zone)
-        let closes = read.rules.closing(of: read.day, in: read.zone, visit)
-        deadline = isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
+        let shifts: Set<Int> = Set(read.places.all.map(\.shift))
+        deadline = read.rules.sentence(on: read.day, shifts: shifts, at: visit.now, in: read.zone, visit) { isOpen, closes in
+            isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
+        }
         classes = read.classes.map { record in
+            let rules: OrderRules = read.rules.of(record.id, on: read.day, by: read.places.calendar.schoolDays)
+            let isOpen: Bool = rules.isOpen(read.day, at: visit.now, in: read.zone)
+            let home: StayingHome? = read.places.home(of: record.id)
             let own = read.places.all.filter { $0.schoolClass?.id == record.id }
             let counts = read.places.meals.compactMap { meal -> String? in
                 let count = own.count { $0.meal == meal && $0.isOrdered }
@@ -51,9 +55,9 @@ extension ClassesPage {
             let waits: String? =
                 if refused > 0 {
                     visit.trn(refused, "%d could not pay", "%d could not pay")
-                } else if !isOpen, !counts.isEmpty, !isConfirmed, read.day <= visit.today {
+                } else if !isOpen, own.contains(where: { $0.isOrdered && !$0.isKeptHome }), !isConfirmed, read.day <= visit.today {
                     visit.tr("who ate?")
-                } else if isOpen, counts.isEmpty, !read.places.calendar.isDayOff(read.day, for: record.id) {
+                } else if isOpen, counts.isEmpty, read.places.awaitsRequest(of: record.id) {
                     visit.tr("no request")
                 } else {
                     nil
@@ -62,9 +66,10 @@ extension ClassesPage {
                 read.areLedLater
                 ? Routes.address("/canteen/coming-classes/{class}/meals", record.id, query: ["day": read.day])
                 : Routes.address("/canteen/classes/{class}/meals", record.id, query: ["day": read.day])
+            let words: [String] = counts + [home?.why(visit)].compactMap(\.self)
             return Row(
                 name: record.name.text, address: address,
-                ordered: counts.isEmpty ? nil : counts.joined(separator: ", "), waits: waits, isDone: isConfirmed && refused == 0)
+                ordered: words.isEmpty ? nil : words.joined(separator: ", "), waits: waits, isDone: isConfirmed && refused == 0)
         }
         hasClasses = !classes.isEmpty
         isEmpty = read.places.all.isEmpty

@@ -66,6 +66,8 @@ struct EatenPage: Page {
     let isUneatenPaid: Bool
     /// A sentence counting the children whose meal the budget covers; nil if there are none.
     let covered: String?
+    /// Sentences on why the class stays at home.
+    let home: String?
     let alarm: String?
     /// A text with the number of portions ordered, and how many of those children are absent.
     let portions: String
@@ -118,6 +120,7 @@ extension EatenPage {
             coveredCount == 0
             ? nil
             : visit.tr("With free meals: %@. The budget pays for those who ate, and the family only what is above the rate.", coveredCount)
+        home = places.home(of: schoolClass)?.sentence(visit)
         alarm = errors.line
         portions = [visit.trn(places.portions(of: meal), "%d portion", "%d portions"), places.absentWords(of: meal, visit)]
             .compactMap(\.self).joined(separator: "; ")
@@ -203,6 +206,7 @@ extension EatenPage.Row {
         // A refusal is no longer anybody's concern once the meal is paid at a till.
         state = place.bill.flatMap { $0.state == .refused && !place.isUnpaid ? nil : $0.tag(visit) }
         var notes = place.diets.map { Tag.alarm($0.words(visit)) } + [place.absence?.tag(visit)].compactMap(\.self)
+        if let home = place.homeTag(besides: read.places.home(of: read.record.id), visit) { notes.append(home) }
         if place.bill == nil, let lapse = place.lapse(visit) { notes.append(lapse) }
         let isGirl = place.child.gender == .female
         if let sold = place.atTill {

@@ -17,6 +17,8 @@ struct EatersOfToday: Encodable, Sendable {
 
     let meals: [Meal]
     let address: String
+    /// Sentences on why the class stays at home, and on pupils whom an order has moved during the day.
+    let notes: [String]
 
     /// When more children than this do not eat, their names are left out.
     private static let maximumNames = 8
@@ -27,6 +29,7 @@ struct EatersOfToday: Encodable, Sendable {
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             return try Places(of: record, on: visit.today, in: tx)
         }
+        let home: StayingHome? = places.home(of: schoolClass)
         let today = EatersOfToday(
             meals: places.meals.map { meal in
                 let own = places.of(meal)
@@ -34,8 +37,9 @@ struct EatersOfToday: Encodable, Sendable {
                 return Meal(
                     title: visit.tr(meal.title), eaters: visit.tr("%@ of %@", places.portions(of: meal), own.count),
                     absent: places.absentWords(of: meal, visit),
-                    others: others.isEmpty || others.count > maximumNames ? nil : others.joined(separator: ", "))
-            }, address: Routes.address("/canteen/classes/{class}/meals", schoolClass))
+                    others: home != nil || others.isEmpty || others.count > maximumNames ? nil : others.joined(separator: ", "))
+            }, address: Routes.address("/canteen/classes/{class}/meals", schoolClass),
+            notes: [home?.sentence(visit), places.finishingWords(visit)].compactMap(\.self))
         let text = today.meals.isEmpty ? nil : pages.render(today, template: "requests/eaters", language: visit.language)
         return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
     }

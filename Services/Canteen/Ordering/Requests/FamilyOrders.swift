@@ -13,19 +13,21 @@ struct OrderButton: Encodable, Sendable, Equatable {
     let meal: String
     /// The value submitted: `yes` to order, `no` to cancel.
     let wanted: String
-    /// The labels of the two buttons: for this day, and for every day from it on.
+    /// The labels of the two buttons: for this day, and for every day from it on. A day on which he may stay at home has only the first.
     let title: String
-    let standing: String
+    let standing: String?
 
     init?(_ place: Place, _ day: Day, _ rules: OrderRules?, _ zone: SchoolZone, _ visit: Visit) {
-        guard rules?.isOpen(day, at: visit.now, in: zone) == true, place.bill == nil, place.absence?.isInTime == nil else { return nil }
+        guard rules?.ofShift(place.shift).isOpen(day, at: visit.now, in: zone) == true, place.bill == nil,
+            place.absence?.isInTime == nil, !place.isKeptHome
+        else { return nil }
         action = Routes.address("/canteen/children/{child}/orders", place.child.id)
         self.day = day.iso
         meal = place.meal.rawValue
-        let isOrder = !place.order.isWanted
+        let isOrder = !place.order.isWanted || !place.isAtSchool
         wanted = isOrder ? "yes" : "no"
-        title = isOrder ? visit.tr("Order") : visit.tr("Cancel this day")
-        standing = isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")
+        title = isOrder ? place.mayStayHome ? visit.tr("Comes to school: order") : visit.tr("Order") : visit.tr("Cancel this day")
+        standing = place.mayStayHome ? nil : isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")
     }
 }
 

@@ -29,8 +29,8 @@ struct FamilyWords: Sendable, Equatable {
     ///
     /// - Throws: `OrderMeals.Refused`.
     func restore(_ child: ChildRecord, _ meal: MealKind, on day: Day, by: UUID, in tx: borrowing Transaction, at now: Date) throws {
-        let zone = try Directory.zone(of: child.schoolID, in: tx)
-        guard try OrderRules.of(child.schoolID, in: tx).isOpen(day, at: now, in: zone) else { throw OrderMeals.Refused.closed }
+        let deadline: Date? = try OrderRules.deadlines(of: child.id, on: [day], otherwiseAt: child.schoolID, in: tx)[day]?.at
+        guard let deadline, now < deadline else { throw OrderMeals.Refused.closed }
         // A standing word that is as it was stays its giver's.
         let keepsStanding: Bool = try fromDay != nil && Self.of(child, meal, on: day, in: tx).fromDay == fromDay
         let undone: SQL = """

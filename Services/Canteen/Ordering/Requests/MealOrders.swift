@@ -16,6 +16,10 @@ struct MealOrder: Sendable, Equatable {
     var family: Bool?
     /// Whether an order has ended because the meal is free no more; such an order counts as not made.
     var hasLapsed = false
+    /// The sides that have said that the child comes on a day on which he may stay at home.
+    var comesBy: Set<OrderSide> = []
+
+    var comes: Bool { !comesBy.isEmpty }
 
     var isWanted: Bool { family ?? schoolClass ?? false }
 
@@ -47,7 +51,7 @@ struct MealOrders: Sendable, Equatable {
     ) throws {
         let rows: [Wish?] = try transaction.records(
             """
-            select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free,
+            select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
                 w.free_counts_from, free.free_from, free.free_until
             from (
                 select distinct on (person_id, school_id, meal, side) * from \(MealWishes.rows(of: children)) w
@@ -68,7 +72,7 @@ struct MealOrders: Sendable, Equatable {
         var away: [UUID: Set<Day>] = [:]
         let rows: [(day: Day, wish: Wish?, isAway: Bool)] = try transaction.records(
             """
-            select w.day, w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free,
+            select w.day, w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
                 w.free_counts_from, free.free_from, free.free_until,
                 exists (
                     select from absence a where a.person_id = w.person_id and a.day = w.day and a.is_in_time
@@ -92,7 +96,7 @@ struct MealOrders: Sendable, Equatable {
         return (Dictionary(days.map { ($0, MealOrders(wishes[$0] ?? [])) }) { $1 }, away)
     }
 
-    private typealias Wish = (key: Key, side: OrderSide, isWanted: Bool, hasLapsed: Bool)
+    private typealias Wish = (key: Key, side: OrderSide, isWanted: Bool, hasLapsed: Bool, comes: Bool)
 
     /// Nil for a meal or a side that only a newer version knows.
     private static func wish(in row: DatabaseRow, on day: Day) throws -> Wish? {
@@ -105,12 +109,14 @@ struct MealOrders: Sendable, Equatable {
         let first: Day = try row["from_on"]
         let counted: Day = try max(first, row["free_counts_from", as: Day?.self] ?? first)
         let wasFree: Bool = try row["was_free", as: Bool.self] || free.hasAny(from: counted, before: day)
-        return (key, side, isWanted, isWanted && wasFree && !free.contains(day))
+        let comes: Bool = try row["says_he_comes"]
+        return (key, side, isWanted, isWanted && wasFree && !free.contains(day), isWanted && comes)
     }
 
     private init(_ wishes: [Wish?]) {
         var said: [Key: MealOrder] = [:]
-        for case let (key, side, isWanted, hasLapsed)? in wishes {
+        for case let (key, side, isWanted, hasLapsed, comes)? in wishes {
+            if comes, !hasLapsed { said[key, default: MealOrder()].comesBy.insert(side) }
             switch side {
             case _ where hasLapsed: said[key, default: MealOrder()].hasLapsed = true
             case .schoolClass: said[key, default: MealOrder()].schoolClass = isWanted

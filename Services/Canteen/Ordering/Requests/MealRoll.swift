@@ -9,6 +9,7 @@ struct MealRoll: Sendable {
         let pupil: UUID
         let schoolClass: UUID
         let isComing: Bool
+        let isByStay: Bool
     }
 
     let school: UUID
@@ -20,6 +21,8 @@ struct MealRoll: Sendable {
     let classOf: [UUID: ClassRecord]
     /// The pupils whose stay in their class has not begun yet.
     let coming: Set<UUID>
+    /// The pupils who finish the day with a class on whose list they are no longer.
+    let finishing: Set<UUID>
 
     /// Reads the roll of some classes of a school.
     init(of classes: [ClassRecord], at school: UUID, on day: Day, in tx: borrowing Transaction) throws {
@@ -62,22 +65,23 @@ struct MealRoll: Sendable {
         self.classOf = classOf
         pupils = classes.flatMap { byClass[$0.id] ?? [] } + others.filter { classOf[$0.id] == nil }
         coming = Set(seats.filter(\.isComing).map(\.pupil))
+        finishing = Set(classOf.keys).subtracting(seats.filter(\.isByStay).map(\.pupil))
     }
 
     /// - Parameter condition: This chooses among the stays and begun days `s` by their class.
     private static func seats(at school: UUID, where condition: SQL, on day: Day, in tx: borrowing Transaction) throws -> [Seat] {
-        let rows: [(UUID, UUID, Bool)] = try tx.rows(
+        let rows: [(UUID, UUID, Bool, Bool)] = try tx.rows(
             """
-            select seat.person_id, seat.class_id, seat.is_coming from (
-                select s.person_id, s.class_id, s.is_coming from \(Directory.allStays) s
+            select seat.person_id, seat.class_id, seat.is_coming, seat.is_by_stay from (
+                select s.person_id, s.class_id, s.is_coming, true as is_by_stay from \(Directory.allStays) s
                 where s.school_id = \(school) and \(condition) and \(DiningPlace.stayIncludes("\(day)"))
                 union all
-                select s.person_id, s.class_id, false from \(Directory.begunDays) s
+                select s.person_id, s.class_id, false, false from \(Directory.begunDays) s
                 where s.school_id = \(school) and s.day = \(day) and \(condition) offset 0
             ) seat
             where case when exists (select from \(Directory.begunDays) b where b.person_id = seat.person_id and b.day = \(day) offset 0)
                 then seat.class_id = (select class_id from \(DiningPlace.row(of: "seat.person_id", on: "\(day)")) place) else true end
-            """, as: UUID.self, UUID.self, Bool.self)
-        return rows.map { Seat(pupil: $0.0, schoolClass: $0.1, isComing: $0.2) }
+            """, as: UUID.self, UUID.self, Bool.self, Bool.self)
+        return rows.map { Seat(pupil: $0.0, schoolClass: $0.1, isComing: $0.2, isByStay: $0.3) }
     }
 }

@@ -48,5 +48,7 @@ extension Place {
     var price: Money { bill.flatMap { $0.state == .refused ? $0.amount : nil } ?? served.meal.price }
 
     /// Whether the school's rule charges this ordered meal even if uneaten; never for a meal that a category covers.
-    func isChargedUnticked(_ rules: OrderRules) -> Bool { rules.isUneatenPaid && isOrdered && box == .eaten && !isCovered }
+    ///
+    /// Nor does it charge a child whom the school has sent home, however late the kitchen learned of it.
+    func isChargedUnticked(_ rules: OrderRules) -> Bool { rules.isUneatenPaid && isOrdered && isAtSchool && box == .eaten && !isCovered }
 }

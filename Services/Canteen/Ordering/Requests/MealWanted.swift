@@ -18,7 +18,10 @@ struct MealWanted: Sendable {
         self.meal = meal
         self.day = day
         let orders = try MealOrders(of: [child.id], at: [child.schoolID], on: day, in: tx)
-        onDay = orders[child.id, meal, at: child.schoolID].isWanted
+        let order: MealOrder = orders[child.id, meal, at: child.schoolID]
+        let days: SchoolDays = try Directory.schoolDays(of: child.schoolID, in: tx)
+        let learning: LearningDay = days.learningDay(day, of: child.classID ?? SchoolDays.noClass, pupil: child.id)
+        onDay = order.isWanted && (order.comes || StayingHome.Cooking(learning) != .forThoseWhoCome)
         let standing = try MealOrders(
             of: [child.id], at: [child.schoolID], on: day, isStandingOnly: true, in: tx)
         fromDayOn = standing[child.id, meal, at: child.schoolID].isWanted

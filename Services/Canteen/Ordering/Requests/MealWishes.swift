@@ -9,7 +9,7 @@ import Postgres
 /// a pupil who was only expected in that class counts while he has a stay there.
 enum MealWishes {
     private static let columns: SQL =
-        "person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at, was_free, free_counts_from"
+        "person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at, was_free, free_counts_from, says_he_comes"
 
     /// Sorts the rows `w` of one child, school, meal and side so that the deciding one comes first.
     static let precedence: SQL = "w.from_on desc, w.is_replaced, case when w.is_replaced then w.said_at end desc, w.is_standing"
@@ -55,7 +55,7 @@ enum MealWishes {
             order by person_id, meal, is_standing
             on conflict (person_id, meal, side, is_standing, from_on, school_id, said_by) do update set is_wanted = excluded.is_wanted,
                 said_at = excluded.said_at, was_free = excluded.was_free, free_counts_from = excluded.free_counts_from,
-                replaced_by = excluded.replaced_by
+                replaced_by = excluded.replaced_by, says_he_comes = excluded.says_he_comes
             """,
         ])
     }

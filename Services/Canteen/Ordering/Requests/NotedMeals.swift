@@ -45,6 +45,17 @@ struct NotedMeals: Sendable {
         }
     }
 
+    /// Publishes anew the running notes about a school's pupils whose meals have gone off or come back on some of these days.
+    static func retell(at school: UUID, on days: [Day], now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        guard !days.isEmpty else { return }
+        let pupils: [UUID] = try tx.rows(
+            """
+            select distinct a.person_id from \(Directory.allStays) s join absence a on a.person_id = s.person_id
+            where s.school_id = \(school) and a.day = any(\(days)) and \(DiningPlace.stayIncludes("a.day"))
+            """, as: UUID.self)
+        try retell(about: pupils, at: now, in: tx, outbox)
+    }
+
     /// Publishes the meals and remembers them.
     ///
     /// - Parameter isRetold: This says that the note itself is unchanged, so that the event needs a version beyond the note's.
@@ -76,7 +87,8 @@ struct NotedMeals: Sendable {
             let places: [Place] = try Places(of: child, on: day, in: tx).all
             let coverage: Coverage? = try Coverage.of(id, at: school, on: day, in: tx)
             let isSubsidised: Bool = try KnownSubsidy.holds(for: id, on: day, in: tx)
-            let meals: [CancelledMeal] = places.filter(\.order.isWanted).map { place in
+            // A note neither saves nor misses a meal of a day that the child spends at home anyway.
+            let meals: [CancelledMeal] = places.filter { $0.order.isWanted && $0.isCookedFor && $0.isAtSchool }.map { place in
                 let share: Money = isSubsidised ? .zero : place.familyShare(among: places, coverage)
                 return CancelledMeal(day: day, meal: place.meal.rawValue, price: share)
             }

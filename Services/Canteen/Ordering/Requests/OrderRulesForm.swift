@@ -12,6 +12,13 @@ struct OrderRulesForm {
         let isDayBefore = Input<Bool>.choice(
             "day", .tr("On which day"), among: [("same", false, .tr("on the day itself")), ("before", true, .tr("on the weekday before"))]
         ).or(false)
+        let secondClosesAt = Input.time(
+            "second-time", .tr("The second shift orders until"), hint: .tr("Leave it empty if both shifts have one deadline.")
+        ).optional
+        let isSecondDayBefore = Input<Bool>.choice(
+            "second-day", .tr("On which day for the second shift"),
+            among: [("same", false, .tr("on the day itself")), ("before", true, .tr("on the weekday before"))]
+        ).or(false)
         let isUneatenPaid = Input<Bool>.choice(
             "uneaten", .tr("Who ordered and did not eat"),
             among: [("free", false, .tr("pays nothing")), ("paid", true, .tr("pays, if it was not cancelled in time"))]
@@ -25,12 +32,16 @@ struct OrderRulesForm {
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let inputs = Self.inputs
-        let rules = OrderRules(
-            closesAt: try reader.read(inputs.closesAt), isDayBefore: reader[inputs.isDayBefore] ?? false,
-            isUneatenPaid: reader[inputs.isUneatenPaid] ?? false)
+        let (closesAt, secondClosesAt) = try reader.read(inputs.closesAt, inputs.secondClosesAt)
+        let sent = OrderRules(
+            closesAt: closesAt, isDayBefore: reader[inputs.isDayBefore] ?? false, isUneatenPaid: reader[inputs.isUneatenPaid] ?? false,
+            secondShift: secondClosesAt.map { .init(closesAt: $0, isDayBefore: reader[inputs.isSecondDayBefore] ?? false) })
+        let namesSecondShift: Bool = reader.has(inputs.secondClosesAt)
         try await database.transaction { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let before = try OrderRules.of(school.id, in: tx)
+            var rules: OrderRules = sent
+            if !namesSecondShift { rules.secondShift = before.secondShift }
             try rules.save(for: school.id, by: visit.viewer.personID, in: tx, at: visit.now)
             if (before.closesAt, before.isDayBefore) != (rules.closesAt, rules.isDayBefore) {
                 try MenuOfDay.tellAgain(of: school.id, from: school.zone.day(of: visit.now), in: tx, outbox)

@@ -43,6 +43,7 @@ extension Place {
         if visit.viewer.isPupil {
             if box == nil || isUnpaid { return visit.tr("Eaten with the class.") }
             if atTill != nil { return visit.tr("Bought at the till.") }
+            if let words = homeState(visit) { return words }
             return isExpected && day >= visit.today ? visit.tr("Ordered.") : nil
         }
         if box == .second { return visit.tr("Bought at the till.") }
@@ -52,6 +53,7 @@ extension Place {
         case .refused: return visit.tr("Eaten with the class and not paid: there was not enough money.")
         case .undone, nil: break
         }
+        if let words = homeState(visit) { return words }
         if order.awaitsNewOrder, day >= visit.today {
             return visit.tr("Not ordered: the meal is no longer free, and its order has ended. You can order it anew.")
         }
@@ -72,7 +74,7 @@ extension Place {
                 absence?.isTrip == true
                 ? visit.tr("The kitchen heard of the trip when it cooked already.")
                 : visit.tr("The child does not come, but you told so when the kitchen cooked already.")
-            let isPaid = rules?.isUneatenPaid == true && !isCovered
+            let isPaid = rules?.isUneatenPaid == true && !isCovered && share > .zero
             return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
         case nil:
             return day < visit.today ? nil : order.family == true ? visit.tr("Ordered by the family.") : visit.tr("Ordered with the class.")

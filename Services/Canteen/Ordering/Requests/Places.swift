@@ -41,6 +41,10 @@ struct Place: Sendable {
     let isRefundedAtTill: Bool
     /// Whether one of the child's categories pays for this meal, in part or in full.
     let isCovered: Bool
+    /// What keeps the child at home on the day; nil if nothing does.
+    let home: StayingHome?
+    /// The shift of the child's class on the day, which decides the deadline for orders.
+    let shift: Int
 
     var meal: MealKind { served.meal.kind }
     var bill: Bill? { bills.last }
@@ -53,10 +57,20 @@ struct Place: Sendable {
     }
     /// Whether the budget is still to pay. A meal from a till stays as it was paid, also when the category came later.
     var awaitsBudget: Bool { isCovered && atTill == nil && bill?.isPaid != true }
-    /// Whether a portion is cooked for the child: it is ordered, and no absence was reported in time.
-    var isOrdered: Bool { order.isWanted && absence?.isInTime != true }
+    /// Whether nothing kept the child at home when ordering closed.
+    var isCookedFor: Bool { home?.atDeadline.keepsOrder(comes: order.comes) ?? true }
+    /// Whether nothing keeps the child at home by the latest calendar.
+    var isAtSchool: Bool { home?.cooking.keepsOrder(comes: order.comes) ?? true }
+    /// Whether the child may stay at home, so that only an order for this one day holds.
+    var mayStayHome: Bool { home?.cooking == .forThoseWhoCome }
+    /// Whether no order can hold on the day, because the child has no lessons at the school.
+    var isKeptHome: Bool { home?.cooking == .forNobody }
+    /// Whether the class's teacher decides: the family has said nothing, or has ordered the meal without saying that the child comes.
+    var isForClassToSay: Bool { order.family == nil || mayStayHome && order.family == true && !order.comesBy.contains(.family) }
+    /// Whether a portion is cooked for the child: it is ordered, and neither an absence nor a day at home was known in time.
+    var isOrdered: Bool { order.isWanted && absence?.isInTime != true && isCookedFor }
     /// The meal is ordered and the child is not known to be away for the day.
-    var isExpected: Bool { isOrdered && absence?.isInTime == nil }
+    var isExpected: Bool { isOrdered && absence?.isInTime == nil && isAtSchool }
 }
 
 /// Who eats what on a day, of the pupils of a class or a whole school.
@@ -70,6 +84,8 @@ struct Places: Sendable {
     let calendar: MealCalendar
     /// Whether it is a day off for all of these children.
     let isDayOff: Bool
+    /// The pupils of a roll who finish the day with a class on whose list they are no longer.
+    private(set) var finishing: Set<UUID> = []
 
     /// The kinds of meal that somebody could eat, in the order of the day.
     var meals: [MealKind] { MealKind.allCases.filter { kind in all.contains { $0.meal == kind } } }
@@ -93,6 +109,7 @@ struct Places: Sendable {
     /// Reads the places of the pupils on a roll, in its order.
     init(of roll: MealRoll, in tx: borrowing Transaction) throws {
         try self.init(of: roll.pupils, classes: roll.classOf, school: roll.school, on: roll.day, in: tx)
+        finishing = roll.finishing
     }
 
     /// Reads one child's places at the school where he eats on a day.
@@ -128,6 +145,8 @@ struct Places: Sendable {
         for child in children where eaters[child.id]?.isAway != true {
             let own = eaters[child.id].flatMap { mealsOf[$0] } ?? []
             if own.isEmpty { unserved.append(child) }
+            let home: StayingHome? = calendar.home(on: day, of: classID(child), pupil: child.id)
+            let shift: Int = classID(child).map { calendar.schoolDays.shift(of: $0, on: day) } ?? 1
             all += own.map { one in
                 let kind = one.meal.kind
                 let sold: [Serving] = records.servings[child.id]?.filter { $0.meal == kind && $0.till != nil } ?? []
@@ -136,7 +155,7 @@ struct Places: Sendable {
                     absence: records.absences[child.id], diets: records.diets[child.id] ?? [],
                     bills: records.bills(of: child.id, for: kind, at: school),
                     atTill: sold.first { !$0.wasRefunded }, isRefundedAtTill: sold.contains { $0.wasRefunded },
-                    isCovered: eaters[child.id]?.covered.contains(kind) ?? false)
+                    isCovered: eaters[child.id]?.covered.contains(kind) ?? false, home: home, shift: shift)
             }
         }
         self.all = all.filter { $0.bill != nil || !classesOff.contains(classID($0.child)) }

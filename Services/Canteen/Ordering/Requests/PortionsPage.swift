@@ -14,6 +14,8 @@ struct PortionsPage: Page {
     let livePath: String
     let closesAt: Field
     let dayBefore: Field
+    /// The fields of the second shift's deadline; empty for a school with one shift.
+    let secondShift: [Field]
     let uneaten: Field
     let saved: String?
     /// Whether the form of ordering rules is expanded, as it is just after saving or a validation error.
@@ -68,6 +70,8 @@ struct Portions: Encodable, Sendable, Equatable {
     let silent: String?
     /// Classes that eat nothing because of a trip.
     let onTrip: String?
+    /// Sentences on who stays at home and why, and on pupils whom an order has moved during the day.
+    let notes: [String]
     let nothing: StateBlock
 }
 
@@ -79,10 +83,10 @@ extension Portions {
         let rules = try OrderRules.of(school.id, in: tx)
         let ordered = places.all.filter(\.isOrdered)
         let now = max(visit.now, Date())
-        let closes = rules.closing(of: day, in: school.zone, visit)
-        deadline =
-            rules.isOpen(day, at: now, in: school.zone)
-            ? visit.tr("Classes order until %@", closes) : visit.tr("Ordering closed at %@", closes)
+        deadline = rules.sentence(on: day, shifts: Set(places.all.map(\.shift)), at: now, in: school.zone, visit) { isOpen, closes in
+            isOpen ? visit.tr("Classes order until %@", closes) : visit.tr("Ordering closed at %@", closes)
+        }
+        notes = places.homeWords(of: records, visit) + [places.finishingWords(visit)].compactMap(\.self)
         summary = places.meals.map { meal in "\(visit.tr(meal.title)): \(ordered.count { $0.meal == meal })" }.joined(separator: ", ")
         let byMeal = Dictionary(grouping: ordered, by: \.served.id)
         var served: [MenuOfDay.Served] = []
@@ -122,7 +126,7 @@ extension Portions {
         let away: Set<UUID> = places.classesOnTrip
         onTrip = away.isEmpty ? nil : records.filter { away.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         let attended = places.attendedClasses.subtracting(away)
-        let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
+        let awaited = records.filter { attended.contains($0.id) && places.awaitsRequest(of: $0.id) }
         let quiet = awaited.filter { byClass[$0.id] == nil }.map(\.name.text)
         silent = quiet.isEmpty || places.all.isEmpty ? nil : quiet.joined(separator: ", ")
         let noMenu: StateBlock = .empty(
@@ -131,7 +135,9 @@ extension Portions {
         nothing =
             places.all.isEmpty
             ? places.isDayOff ? .dayOff(visit) : noMenu
-            : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
+            : places.all.allSatisfy(\.isKeptHome)
+                ? .empty(visit.tr("No meals on this day"), visit.tr("All pupils stay at home."))
+                : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
     }
 
     /// Returns the children's diets with their counts («2 × диета: стол 5»), the most frequent first.
@@ -175,14 +181,15 @@ extension PortionsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
         let inputs = OrderRulesForm.inputs
-        let (day, neighbours, rules, portions, waiting, unchecked) = try await database.read { tx in
+        let (day, neighbours, rules, portions, waiting, unchecked, shifts) = try await database.read { tx in
             guard let school = try Directory.schools(of: visit.viewer, .editMenu, in: tx).first else { throw Problem.notFound }
             let today = school.zone.day(of: visit.now)
             let day = try visit.query(CanteenInputs.day) ?? MealCalendar.nextDay(at: school.id, from: today, in: tx) ?? today
             let unchecked: UUID? = try ChangedYear.of(school.id, in: tx)?.isChecked == false ? school.id : nil
             return (
                 day, try MenuOfDay.neighbours(school: school.id, day: day, in: tx), try OrderRules.of(school.id, in: tx),
-                try Portions(school: school, day: day, in: tx, visit), try Complaint.waiting(at: school.id, in: tx), unchecked
+                try Portions(school: school, day: day, in: tx, visit), try Complaint.waiting(at: school.id, in: tx), unchecked,
+                try Directory.schoolDays(of: school.id, in: tx).allShifts
             )
         }
         title = visit.tr("Portions to cook")
@@ -191,6 +198,13 @@ extension PortionsPage {
         livePath = Routes.address("/canteen/kitchen/portions/live", query: ["day": day])
         closesAt = form.field(inputs.closesAt, rules.closesAt)
         dayBefore = form.field(inputs.isDayBefore, rules.isDayBefore)
+        secondShift =
+            shifts.count == 1
+            ? []
+            : [
+                form.field(inputs.secondClosesAt, .some(rules.secondShift?.closesAt)),
+                form.field(inputs.isSecondDayBefore, rules.ofShift(2).isDayBefore),
+            ]
         uneaten = form.field(inputs.isUneatenPaid, rules.isUneatenPaid)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         areRulesOpen = saved != nil || !errors.messages.isEmpty

@@ -44,14 +44,14 @@ enum WhenChildIsAway {
             """, as: UUID.self, UUID.self)
         for (place, child) in lost {
             guard let school = try Directory.child(child, in: tx)?.schoolID else { continue }
-            let zone: SchoolZone = try Directory.zone(of: school, in: tx)
-            let rules: OrderRules = try OrderRules.of(school, in: tx)
             let away: [Day: UUID] = try days(of: child, in: tx)
             let own: SQL = "person_id = \(child) and note_id = \(place)"
-            for (day, isInTime) in try tx.rows("select day, is_in_time from absence where \(own)", as: Day.self, Bool.self) {
+            let stored: [(Day, Bool)] = try tx.rows("select day, is_in_time from absence where \(own)", as: Day.self, Bool.self)
+            let deadlines = try OrderRules.deadlines(of: child, on: stored.map(\.0), otherwiseAt: school, in: tx)
+            for (day, isInTime) in stored {
                 if let other = away[day] {
                     try tx.execute("update absence set note_id = \(other) where \(own) and day = \(day)")
-                } else if !isInTime || rules.isOpen(day, at: now, in: zone) {
+                } else if !isInTime || deadlines[day].map({ now < $0.at }) == true {
                     try tx.execute("delete from absence where \(own) and day = \(day)")
                 }
             }
@@ -73,7 +73,7 @@ enum WhenChildIsAway {
         let known = Set(stored.map(\.day))
         let away = try days(of: note.personID, in: transaction)
         let changing: [Day] = Array(known.symmetricDifference(away.keys))
-        let deadlines = try deadlines(of: note.personID, on: changing, otherwiseAt: note.schoolID, in: transaction)
+        let deadlines = try OrderRules.deadlines(of: note.personID, on: changing, otherwiseAt: note.schoolID, in: transaction)
         func isOpen(_ day: Day, at moment: Date) -> Bool { deadlines[day].map { moment < $0.at } ?? false }
         // He comes after all: he eats wherever his meal was cooked anyway, or can still be ordered.
         let back = stored.filter { away[$0.day] == nil && (!$0.isInTime || isOpen($0.day, at: now)) }.map(\.day)
@@ -102,20 +102,6 @@ enum WhenChildIsAway {
             try one.publish(isRetold: one.note != note.noteID, at: note.schoolID, in: transaction, outbox)
         }
         CanteenNews.ordersChanged.note([note.schoolID] + Set(deadlines.values.map(\.school)))
-    }
-
-    /// Returns when ordering closes for each of these days, at the school where the child eats on it.
-    private static func deadlines(
-        of child: UUID, on days: [Day], otherwiseAt usual: UUID, in tx: borrowing Transaction
-    ) throws -> [Day: (school: UUID, at: Date)] {
-        let places: [Day: DiningPlace] = try DiningPlace.of([child], on: days, in: tx)[child] ?? [:]
-        var deadlines: [Day: (school: UUID, at: Date)] = [:]
-        for (school, own) in Dictionary(grouping: days, by: { places[$0]?.school ?? usual }) {
-            let zone: SchoolZone = try Directory.zone(of: school, in: tx)
-            let rules: OrderRules = try OrderRules.of(school, in: tx)
-            for day in own { deadlines[day] = (school, rules.deadline(for: day, in: zone)) }
-        }
-        return deadlines
     }
 
     /// Stores a note; returns false if this version or a later one is already stored.

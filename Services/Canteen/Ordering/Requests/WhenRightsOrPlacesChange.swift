@@ -28,10 +28,8 @@ enum WhenRightsOrPlacesChange {
             ($0.child, $0.giver) < ($1.child, $1.giver)
         }
         for tie in changed {
-            let school: UUID? = try Directory.child(tie.child, in: tx)?.schoolID
-            let open: Day =
-                try school.map { try OrderRules.of($0, in: tx).firstOpenDay(at: now, in: Directory.zone(of: $0, in: tx)) }
-                ?? SchoolZone.moscow.day(of: now)
+            let child: ChildRecord? = try Directory.child(tie.child, in: tx)
+            let open: Day = try child.map { try OrderRules.firstOpenDay(for: $0, at: now, in: tx) } ?? SchoolZone.moscow.day(of: now)
             try record(tie, rightsUntil: ended[tie], from: open, in: tx)
         }
         try follow(pupils: changed.map(\.child), at: now, in: tx, outbox)

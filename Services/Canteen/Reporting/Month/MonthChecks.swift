@@ -7,7 +7,7 @@ import Postgres
 /// The problems that would make a month's reports wrong, to be reviewed before closing (SM-12); none blocks it.
 struct MonthChecks: Sendable {
     enum Kind: String, Sendable, CaseIterable {
-        /// A child was charged for a day on which he was absent, by the attendance register or a parents' note.
+        /// A child was charged for a day on which he was absent, by the attendance register, a parents' note or his class's day at home.
         case absent
         /// A category has paid more than it owes by today's documents and rates (`BudgetDay`).
         case overclaimed
@@ -70,7 +70,11 @@ struct MonthChecks: Sendable {
         let eaters = Array(Set(fed.map(\.person)))
         let away = try MissedDays.byRegister(of: eaters, in: month, roster, transaction).union(
             MissedDays.byNotes(of: eaters, in: month, transaction))
-        var found = fed.filter { away.contains($0.key) }.map {
+        let calendar = try MealCalendar.of(school, from: month.first, through: month.last, in: transaction)
+        func isClassAtHome(_ day: FedDay) -> Bool {
+            calendar.home(on: day.day, of: roster.seat(of: day.person, on: day.day)?.classID)?.cooking == .forNobody
+        }
+        var found = fed.filter { away.contains($0.key) || isClassAtHome($0) }.map {
             Finding(kind: .absent, subject: .pupil($0.person), day: $0.day, amount: $0.cost)
         }
 
@@ -96,11 +100,11 @@ struct MonthChecks: Sendable {
             }
         }
 
-        let calendar = try MealCalendar.of(school, from: month.first, through: month.last, in: transaction)
         let charged = Dictionary(grouping: fed) { roster.seat(of: $0.person, on: $0.day)?.classID }.mapValues { Set($0.map(\.day)) }
         for (schoolClass, held) in Dictionary(grouping: holdings, by: \.classID) {
             let missed = calendar.served.subtracting(charged[schoolClass] ?? []).filter { day in
-                day < today && !calendar.isDayOff(day, for: schoolClass) && held.contains { $0.rate(on: day) != nil }
+                day < today && !calendar.isDayOff(day, for: schoolClass) && calendar.home(on: day, of: schoolClass) == nil
+                    && held.contains { $0.rate(on: day) != nil }
             }
             found += missed.map { Finding(kind: .unconfirmed, subject: .schoolClass(schoolClass), day: $0) }
         }

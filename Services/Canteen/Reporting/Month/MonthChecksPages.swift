@@ -230,7 +230,7 @@ extension MonthChecks.Kind {
         switch self {
         case .absent:
             visit.tr(
-                "By the register or a note the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
+                "By the register, a note or the school's order the child was away. Ask the class teacher, whose sheet has the names. If he did not eat, dispute the charge."
             )
         case .overclaimed:
             visit.tr("A document or a rate was changed after these meals. If the change is right, the accountant recounts them.")

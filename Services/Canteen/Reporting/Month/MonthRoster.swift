@@ -109,7 +109,7 @@ extension MonthRoster {
         let stays = Dictionary(grouping: try Directory.stays(inClasses: classes, in: transaction), by: \.personID)
         let begun: [(UUID, Day, UUID)] = try transaction.rows(
             """
-            select person_id, day, class_id from \(Directory.begunDays) b
+            select person_id, day, class_id from \(DiningPlace.begunDays) b
             where school_id = \(school) and day between \(booked.month.first) and \(booked.month.last) order by day
             """, as: UUID.self, Day.self, UUID.self)
         var pupils: [UUID: [Seat]] = [:]

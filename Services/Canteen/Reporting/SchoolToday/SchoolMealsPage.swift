@@ -29,6 +29,8 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
     /// Sentences on the other meals and on the classes that have ordered nothing.
     let note: String
     let classes: [ClassRow]
+    /// Sentences on who stays at home and why, and on pupils whom an order has moved during the day.
+    let notes: [String]
 
     /// More classes without a request than this are counted, not named.
     private static let maximumNamed = 4
@@ -62,8 +64,9 @@ struct SchoolMeals: Encodable, Sendable, Equatable {
             ? visit.trn(all[first].ordered, "lunch is ordered", "lunches are ordered")
             : visit.trn(all.first?.ordered ?? 0, "portion is ordered", "portions are ordered")
         classes = records.compactMap { record in byClass[record.id].map { ClassRow(name: record.name.text, counts: counts($0)) } }
+        notes = places.homeWords(of: records, visit) + [places.finishingWords(visit)].compactMap(\.self)
         let attended = places.attendedClasses.subtracting(places.classesOnTrip)
-        let awaited = records.filter { attended.contains($0.id) && !places.calendar.isDayOff(day, for: $0.id) }
+        let awaited = records.filter { attended.contains($0.id) && places.awaitsRequest(of: $0.id) }
         let silent = awaited.filter { byClass[$0.id]?.contains(where: \.isOrdered) != true }
         let others = all.indices.filter { $0 != first || all[$0].eaten > 0 }.map { all[$0] }.map {
             $0.eaten > 0 ? visit.tr("%@: %@ have eaten.", $0.title, $0.eaten) : visit.tr("%@: %@ ordered.", $0.title, $0.ordered)

@@ -109,10 +109,18 @@ import Testing
         try await Counter.story(canteen) { counter in
             try await prepare()
             try await hear(2, moved: move, since: today - daysBack)
+            if daysBack > 0, move != .otherClass {
+                // She has been gone for days, until the gate says that she came.
+                try await expectEqual(classes(on: today), move == .leaving ? [] : [newClass])
+                try await expect(counter.till().get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body.contains("арахис"))
+                try await canteen.database.execute(
+                    "insert into gate_day (school_id, day, person_id) values (\(canteen.school), \(today), \(canteen.masha))")
+            }
             try await expectEqual(classes(on: today), [canteen.ownClass])
             try await expectEqual(classes(on: tomorrow), move == .leaving ? [] : [move == .otherClass ? canteen.otherClass : newClass])
             let list: String = try await counter.reader(canteen.cook).get("/canteen/kitchen/portions?day=\(today)").body
             #expect(list.contains("Обед: 1") && list.contains("Борщ") && list.contains("арахис"))
+            #expect(list.contains("где они начали день: 1"))
             let family: Browser = try await counter.mother()
             let week: String = try await family.get("/canteen/meals?day=\(today)").body
             #expect(week.contains("Заказано вместе с классом"))

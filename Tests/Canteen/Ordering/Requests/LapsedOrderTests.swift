@@ -84,6 +84,13 @@ import Web
                 let later: Browser.Seen = try await browser.post(path, ["day": (today + 2).iso, "meal": "lunch", "wanted": wanted])
                 #expect(last.status == .seeOther && later.status == .conflict)
             }
+            let earlier = Guardianship(childID: canteen.masha, topics: Topic.allCases, isPrimary: true, until: today)
+            let page: String = "/canteen/meals?day=\(today + 1)"
+            try await expect(browser.get(page).body.contains(path))
+            try await canteen.database.transaction { tx in
+                _ = try Directory.apply([Told(RightsChanged(personID: father, version: 2, roles: [], children: [earlier]))], in: tx)
+            }
+            try await expect(!browser.get(page).body.contains(path))
         }
     }
 
