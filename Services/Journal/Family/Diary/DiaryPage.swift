@@ -87,6 +87,8 @@ package struct DiaryPage: Page {
     package let section = "diary"
     let name: String
     let className: String
+    /// His moves in this week or soon after it.
+    let moves: [String]
     let accent: String
     let weeks: Pager
     let siblings: LinkRow?
@@ -162,7 +164,8 @@ extension DiaryPage {
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
         name = read.child.name?.given ?? read.child.pupilCode
-        className = read.className?.description ?? ""
+        className = read.moves.heading
+        moves = read.moves.sentences(visit).filter { !reasons.contains($0) }
         accent = read.child.accent.rawValue
         func address(_ child: UUID, _ week: Day?) -> String {
             Routes.address("/journal/children/{child}/diary", child, query: ["week": week])

@@ -13,8 +13,7 @@ struct DiaryReading: Sendable {
     let clubs: DiaryClubs
     /// The pupil's classes and schools over time; nil for a pupil without a class.
     let places: PupilPlaces?
-    /// The pupil's class in that week.
-    let className: ClassName?
+    let moves: DiaryMoves
     /// The timetables of the pupil's classes in that week, by class ID.
     let timetables: [UUID: SchoolTimetable]
     private(set) var remarks: [Remark] = []
@@ -52,8 +51,7 @@ struct DiaryReading: Sendable {
         let stays = try OwnStays(of: id, in: tx)
         let snapshots = try TimetableSnapshot.of(
             schools: stays.schoolsOfClubs(from: monday, to: sunday).union(needed.map(\.schoolID)), in: tx)
-        let other = homes.last.flatMap { $0.classID == child.classID || $0.classID == id ? nil : $0.classID }
-        className = try other.flatMap { try Directory.schoolClass($0, in: tx)?.name } ?? child.className
+        moves = try DiaryMoves(of: child, places, week: monday, today: today, in: tx)
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = needed.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
@@ -150,7 +148,9 @@ struct DiaryReading: Sendable {
     /// Returns the caption of a day without lessons, with the holiday's name if the school's calendar has one.
     func whyFree(_ day: Day, in classID: UUID, _ visit: Visit) -> String {
         // Who is in no class on that day waits neither for a timetable nor for the end of holidays.
-        guard classID != child.id else { return visit.tr("No lessons") }
+        guard classID != child.id else {
+            return places?.lastDay(before: day).map { DiaryMoves.away(since: $0 + 1, visit) } ?? visit.tr("No lessons")
+        }
         return timetables[classID]?.whyFree(classID, on: day, visit) ?? visit.tr("No lessons")
     }
 

@@ -48,6 +48,9 @@ struct PupilPlaces: Sendable {
         return place.classID == child.id ? nil : place.schoolID
     }
 
+    /// Returns the last day of the latest stay that is over by a day.
+    func lastDay(before day: Day) -> Day? { stays.compactMap(\.until).filter { $0 < day }.max() }
+
     /// Returns the places of a stretch of days, each once.
     func places(from: Day, to: Day) -> [Place] { from <= to ? (from...to).map(place(on:)).withoutRepeats : [] }
 
