@@ -147,6 +147,9 @@ import Testing
                 let body: String = try await head.get(path).body
                 #expect(body.contains("Из других журналов") && body.contains(">5  4<"))
             }
+            let pdf = try await head.bytes(TeacherAddress.printedRegister(otherClass, group: nil, query: ["subject": "Химия"]))
+            let printed: String = try await PrintedText.pages(of: pdf).joined().split(whereSeparator: \.isWhitespace).joined(separator: " ")
+            #expect(printed.contains("Из других журналов") && printed.contains("Белова Маша 5 4"), "\(printed)")
         }
     }
 
@@ -165,6 +168,18 @@ import Testing
             #expect(week.contains("§ 77") == isOwnSchool && !week.contains("name=\"done\""))
             let present: String = try await pupil.get(school.diary).body
             #expect(present.contains("Биология") && present.contains("§ 77") == isOwnSchool)
+            struct Diary: Decodable {
+                let className: String
+                let moves: [String]
+                let whyEmpty: String
+            }
+            func plain(_ text: String) -> String { text.replacing("\u{A0}", with: " ") }
+            let told: String = "С 23 ноября " + ["учится в 7 «А»", "учится в другой школе, в 7 «В»", "в этой школе не учится"][kind]
+            let before: Diary = try await json(pupil, school.diary)
+            let after: Diary = try await json(pupil, school.diary + "?week=2026-11-30")
+            #expect(plain(before.className) == "7 «Б»" && before.moves.map(plain) == [told] && plain(present).contains(told))
+            #expect(plain(after.className) == ["7 «А»", "7 «В»", ""][kind] && after.moves.isEmpty)
+            #expect(plain(after.whyEmpty) == (isLeaving ? told : ""))
             let short: String = try await pupil.get("/journal/children/\(school.masha.text)/homework-in-short?day=2026-11-23").body
             #expect(short.contains("§ 77") == isOwnSchool && !short.contains("name=\"done\""))
             let timetable: String = try await pupil.get("/journal/timetable?week=2026-11-23").body

@@ -3,6 +3,7 @@ import Foundation
 import Kernel
 import Paper
 import Postgres
+import Spreadsheet
 import Web
 
 /// The class journal on paper (AR-2 to AR-6): all of it as one book, or the spreads of one gradebook.
@@ -30,11 +31,26 @@ enum ClassBook {
         let parts = subjects.flatMap { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit).parts }
         let nothing = Paper.Part(chosen.subject, blocks: [.text(visit.tr("Nothing was written down in this period"))])
         // Loose sheets have no facing pages to keep, so no empty one stands between them.
-        let sheets = parts.map {
-            Paper.Part($0.title, side: $0.side == .left ? .any : $0.side, blocks: $0.blocks, signatures: $0.signatures)
+        let brought: [Paper.Block] = try broughtMarks(chosen, visit, in: tx)
+        let lastMarks: Int? = parts.lastIndex { $0.side == .left }
+        let sheets = parts.enumerated().map { place, part in
+            Paper.Part(
+                part.title, side: part.side == .left ? .any : part.side, blocks: part.blocks + (place == lastMarks ? brought : []),
+                signatures: part.signatures)
         }
         return try PaperHead(shown, visit, in: tx)
             .paper(
                 "\(visit.tr("Class journal of %@", chosen.learners.title)), \(chosen.subject)", sheets.isEmpty ? [nothing] : sheets, visit)
+    }
+
+    /// Returns the marks of other gradebooks that the register's page shows beside the averages; empty if nobody has any.
+    private static func broughtMarks(_ chosen: RegisterPage.Choice, _ visit: Visit, in tx: borrowing Transaction) throws -> [Paper.Block] {
+        let read: RegisterPage.Reading = try RegisterPage.Reading(chosen, visit, in: tx)
+        let rows: [TableRow] = read.learners.pupils.compactMap { pupil in
+            read.averages.brought(by: pupil.id, visit.language).map { TableRow([.text(pupil.listedName), .text($0)]) }
+        }
+        guard !rows.isEmpty else { return [] }
+        let columns: [TableColumn] = [TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Marks"))]
+        return [.heading(visit.tr("From other gradebooks")), .table(DataTable(columns: columns, rows: rows))]
     }
 }

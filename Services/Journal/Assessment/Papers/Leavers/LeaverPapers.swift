@@ -95,8 +95,8 @@ struct LeaverPapers: Sendable {
     }
 
     /// Returns the statement («Выписка»): the last year's marks, period by period, and its results so far (MV-5).
-    func statement(_ visit: Visit) -> Paper {
-        var blocks: [Paper.Block] = facts(visit).map { .fact($0.title, .text($0.value)) }
+    func statement(_ visit: Visit) -> OfficialPaper {
+        var blocks: [OfficialPaper.Block] = particulars(visit) + [.heading("\(visit.tr("Marks")), \(head.period)")]
         let terms = (parts.periods.isEmpty ? [parts.year] : parts.periods).filter { term in
             term.firstDay <= leaving.lastDay && leaving.stays.contains { $0.meets(term.starts...term.ends) }
         }
@@ -117,39 +117,34 @@ struct LeaverPapers: Sendable {
             ]
             blocks += [.heading(parts.columnTitle(term.part, visit)), .table(DataTable(columns: columns, rows: rows))]
         }
-        blocks.append(.text(visit.tr("The average is weighted.") + " " + visit.tr("«5×2» is a mark of weight 2, «2→4» another attempt.")))
+        blocks.append(
+            .paragraph(visit.tr("The average is weighted.") + " " + visit.tr("«5×2» is a mark of weight 2, «2→4» another attempt.")))
         if results.contains(where: { $0.year == parts.year.year }) {
             blocks += [.heading(visit.tr("Results of interim assessment")), .table(table(earlierYears: [], visit))]
         }
-        return paper(visit.tr("Statement of marks"), blocks, visit)
+        return paper(visit.tr("Statement of marks").uppercased(), of: visit.today, number: "", blocks, visit)
     }
 
     /// Returns the certificate of study («Справка об обучении»), with the results of every year at this school (MV-6).
     func certificate(_ issue: StudyCertificate, _ visit: Visit) -> OfficialPaper {
-        var blocks: [OfficialPaper.Block] = [.heading(child.name?.full ?? child.pupilCode)]
-        blocks += facts(visit).map { OfficialPaper.Block.paragraph("\($0.title): \($0.value)") }
+        var blocks: [OfficialPaper.Block] = particulars(visit)
         let earlier = Set(results.filter { $0.part == ResultPart.year.key || $0.part == ResultPart.final.key }.map(\.year))
         let table = table(earlierYears: earlier.subtracting([parts.year.year]).sorted(), visit)
         if !table.rows.isEmpty { blocks += [.heading("\(visit.tr("Subjects and results")), \(head.period)"), .table(table)] }
-        return OfficialPaper(
-            letterhead: letterhead, kind: visit.tr("CERTIFICATE OF STUDY"),
-            date: visit.format.date(issue.issuedOn, thisYear: 0) + (visit.language == .russian ? "\u{A0}г." : ""),
-            number: "№ \(issue.number)", subject: "", blocks: blocks, signature: head.director, ending: .seal(visit.tr("L. S.")))
+        return paper(visit.tr("CERTIFICATE OF STUDY"), of: issue.issuedOn, number: "№ \(issue.number)", blocks, visit)
     }
 
-    /// Returns the name of the certificate's file.
-    func fileName(of issue: StudyCertificate, _ visit: Visit) -> String {
-        "\(visit.tr("Certificate of study No. %@", issue.number)), \(child.listedName), \(head.period)"
+    /// Returns the name of the file of a paper with this title.
+    func fileName(_ title: String) -> String { "\(title), \(child.listedName), \(head.period)" }
+
+    private func paper(_ kind: String, of day: Day, number: String, _ blocks: [OfficialPaper.Block], _ visit: Visit) -> OfficialPaper {
+        OfficialPaper(
+            letterhead: letterhead, kind: kind, date: visit.format.date(day, thisYear: 0) + (visit.language == .russian ? "\u{A0}г." : ""),
+            number: number, subject: "", blocks: blocks, signature: head.director, ending: .seal(visit.tr("L. S.")))
     }
 
-    private func paper(_ title: String, _ blocks: [Paper.Block], _ visit: Visit) -> Paper {
-        let part = Paper.Part(
-            child.name?.full ?? child.pupilCode, blocks: blocks,
-            signatures: [head.director, Paper.Signature(visit.tr("Place for the seal"))])
-        return head.paper(title, [part], visit)
-    }
-
-    private func facts(_ visit: Visit) -> [(title: String, value: String)] {
+    /// Returns the pupil's name and the facts about him, with which both papers begin.
+    private func particulars(_ visit: Visit) -> [OfficialPaper.Block] {
         let decision: String? = className.flatMap { conclusion?.decision(about: child, grade: $0.grade, visit) }
         let facts: [(String, String?)] = [
             (visit.tr("Date of birth"), birthday?.withYear ?? "______________"), (visit.tr("Time of study"), leaving.times(visit)),
@@ -157,7 +152,8 @@ struct LeaverPapers: Sendable {
             (visit.tr("Decision of the council"), decision),
             (visit.tr("Order of leaving"), "№ " + (leaving.order?.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")),
         ]
-        return facts.compactMap { title, value in value.map { (title, $0) } }
+        let lines: [OfficialPaper.Block] = facts.compactMap { title, value in value.map { .paragraph("\(title): \($0)") } }
+        return [.heading(child.name?.full ?? child.pupilCode)] + lines
     }
 
     private func result(_ subject: String, _ part: ResultPart, year: Int? = nil) -> TableCell {

@@ -51,7 +51,7 @@ package struct LeaverRoutes: Sendable {
 
     private func statement(_ visit: Visit, isFamily: Bool) async throws -> Answer {
         let papers = try await papers(visit, isFamily: isFamily)
-        return try await ReportCards.Printed(paper: papers.statement(visit), whose: papers.child.listedName).answer(visit)
+        return try await papers.statement(visit).answer(named: papers.fileName(visit.tr("Statement of marks")), visit)
     }
 
     /// Responds with the certificate of study, which gets its number when school or family first prints it.
@@ -62,6 +62,7 @@ package struct LeaverRoutes: Sendable {
                 to: papers.child.id, school: papers.leaving.schoolID, year: papers.parts.year.year, on: visit.today,
                 isKept: visit.method != .head, in: tx)
         }
-        return try await papers.certificate(issue, visit).answer(named: papers.fileName(of: issue, visit), visit)
+        let name: String = papers.fileName(visit.tr("Certificate of study No. %@", issue.number))
+        return try await papers.certificate(issue, visit).answer(named: name, visit)
     }
 }
