@@ -93,6 +93,27 @@ import Web
         LessonKey(classID: school.schoolClass, day: try day(text), number: number).lessonID.text
     }
 
+    @Test("a successor reads from which day which gradebooks are hers") func successorAhead() async throws {
+        struct Start: Decodable { let coming: [String] }
+        try await open()
+        try await school.serve { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            let successor: Browser = try await school.reader(school.stranger, client)
+            func coming() async throws -> [String] {
+                try JSONDecoder().decode(Start.self, from: try await successor.bytes("/journal/gradebook.json")).coming
+            }
+            try await expectEqual(deputy.post(form, fields(from: "2026-12-01")).status, .seeOther)
+            let told: [String] = try await coming()
+            #expect(
+                told.count == 1 && ["С 1", "декабря", "Биология", "1 группа", "Шахматы"].allSatisfy { told.joined().contains($0) },
+                "\(told)")
+            let page: String = try await successor.get("/journal/gradebook").body
+            #expect(page.contains("вы ведёте") && !page.contains("Ваши журналы появятся"))
+            for undo in try await undoAddresses(deputy) { _ = try await deputy.post(undo) }
+            try await expectEqual(coming(), [])
+        }
+    }
+
     @Test("the load of a teacher who has left needs somebody, until her role is back or it is handed over")
     func leaver() async throws {
         try await open()

@@ -50,6 +50,8 @@ package struct LessonsPage: Page {
     let due: [OwnDue]
     let classes: [Link]
     let hasClasses: Bool
+    /// A sentence for each later day on which gradebooks become his.
+    let coming: [String]
     /// Links that filter the gradebooks by class; empty unless the teacher has too many to list.
     let shelves: [LinkRow.Link]
     /// The gradebooks that the page lists: all, or those of the chosen class.
@@ -118,6 +120,9 @@ extension LessonsPage {
         hasWaiting = !waiting.isEmpty
         classes = own.gradebooks.map { Link(title: $0.title, address: $0.address) }
         hasClasses = !classes.isEmpty
+        coming = own.coming.sorted { $0.key < $1.key }.map { first, titles in
+            visit.tr("From %@ you teach: %@.", visit.format.date(first, thisYear: visit.today.year), titles.joined(separator: "; "))
+        }
         waitingCount = waiting.count
         (shelves, listed) = Self.shelved(own.gradebooks, visit)
         seesSchool = visit.sections.contains("school")

@@ -48,6 +48,8 @@ struct OwnLessons: Sendable {
     /// The meetings of the teacher's clubs and courses on the last day of the range.
     let meetings: [ClubTimetable.Meeting]
     let gradebooks: [Gradebook]
+    /// The titles of the gradebooks that are not the teacher's yet, by the day from which they will be.
+    let coming: [Day: [String]]
     /// Which parts of each lesson are recorded, by lesson ID.
     private let written: [UUID: Written]
 
@@ -79,6 +81,8 @@ extension OwnLessons {
         var gradebooks: [Gradebook] = []
         var meetings: [ClubTimetable.Meeting] = []
         var reasons: [String?] = []
+        var coming: [Day: [String]] = [:]
+        var otherClubs: [GroupRecord] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.
         let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
@@ -86,6 +90,9 @@ extension OwnLessons {
             let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
             reasons.append(timetable.whyFree(nil, on: to, visit))
             var known: Set<UUID> = []
+            let ahead: [TimetableLine] = timetable.lines(inYearWith: today).filter {
+                $0.teachers.contains(viewer.personID) && today < $0.from ?? today
+            }
             let classes = try Directory.classes(ofSchool: school, in: tx)
             let periods = Dictionary(
                 uniqueKeysWithValues: Set(classes.map(\.name.grade)).map { ($0, StudyPeriods(timetable.calendar, grade: $0, today: today)) }
@@ -106,6 +113,11 @@ extension OwnLessons {
                         let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
                         gradebooks.append(Gradebook(title: "\(name(part)) \(subject)", address: address, className: schoolClass.name))
                     }
+                    let lines: [TimetableLine] = ahead.filter { $0.group == part?.id ?? schoolClass.id && !may.allows(subject: $0.subject) }
+                    for subject in Set(lines.map(\.subject)).sorted() {
+                        guard let first = lines.filter({ $0.subject == subject }).compactMap(\.from).min() else { continue }
+                        coming[first, default: []].append("\(name(part)) \(subject)")
+                    }
                 }
                 for day in from...(to + 1) {
                     let slots = timetable.slots(of: schoolClass.id, on: day).filter { $0.teachers.contains(viewer.personID) }
@@ -122,15 +134,22 @@ extension OwnLessons {
                     }
                 }
             }
-            for group in try Directory.groups(ofSchool: school, in: tx)
-            where ClubLessons.kinds.contains(group.kind) && powers.may(.enterLessons, group.id) {
+            let clubs: [GroupRecord] = try Directory.groups(ofSchool: school, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
+            otherClubs += clubs.filter { !powers.may(.enterLessons, $0.id) }
+            for group in clubs where powers.may(.enterLessons, group.id) {
                 gradebooks.append(Gradebook(title: group.title, address: Routes.address("/journal/groups/{group}/journal", group.id)))
             }
             meetings += try ClubTimetable.of(school: school, in: tx).meetings(on: to) { !$0.isClosed && powers.may(.enterLessons, $0.id) }
         }
+        let appointments: [GroupPeople.Teacher] = try GroupPeople.teachers(of: meetings.map(\.group.id) + otherClubs.map(\.id), in: tx)
+            .filter { $0.personID == viewer.personID }
+        for club in otherClubs {
+            let days: [Day] = appointments.filter { $0.groupID == club.id }.compactMap(\.from).filter { today < $0 }
+            if let first = days.min() { coming[first, default: []].append(club.title) }
+        }
+        self.coming = coming
         // A head may write for every club.
-        let taught = try GroupPeople.teachers(of: meetings.map(\.group.id), in: tx)
-            .filter { $0.personID == viewer.personID && $0.isThere(on: to) }.map(\.groupID)
+        let taught = appointments.filter { $0.isThere(on: to) }.map(\.groupID)
         self.meetings = meetings.filter { taught.contains($0.group.id) }
         func order(_ lesson: Lesson) -> (Day, Int, Int) { (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number) }
         lessons.sort { order($0) < order($1) }
