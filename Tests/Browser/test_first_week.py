@@ -237,7 +237,9 @@ def test_a_new_school_is_led_to_its_first_mark_lunch_and_passage(visitor: Callab
 
     # The curator's page was open all the time.
     curator.evaluate("document.dispatchEvent(new Event('visibilitychange'))")
-    expect(curator.locator(".needs-open > li > :first-child")).to_have_text(["Приглашения", "Защита входа"])
+    expect(curator.locator(".needs-open > li > :first-child")).to_have_text(
+        ["Ученики, родители и сотрудники", "Приглашения", "Защита входа"])
+    expect(line(curator, "people")).to_contain_text("Нет классного руководителя")
     curator.set_viewport_size(PHONE)
     fits(curator)
 

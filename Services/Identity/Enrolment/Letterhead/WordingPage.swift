@@ -36,7 +36,11 @@ struct WordingPage: Page {
         ]
         sentences = [
             field(.preamble), field(.admission), field(.leaving), field(.move), field(.control),
-            field(.certificate, hint: visit.tr("Add the form of study or the licence, if you name them.")),
+            field(
+                .certificate,
+                hint: visit.tr(
+                    "Add the form of study or the licence, if you name them. A leaver's papers take only the letterhead, without these words."
+                )),
         ]
     }
 }

@@ -14,6 +14,10 @@ struct PeoplePage: Page {
         let detail: String?
         let login: String?
         let formerly: String?
+        /// The pupils to whom the office has ended his rights.
+        let ended: [FormerParentLine]
+        /// False for a former parent who has nothing else to do with the reader's schools.
+        let hasCard: Bool
     }
 
     /// A school whose people the reader keeps, with the pages on which he does.
@@ -44,7 +48,7 @@ struct PeoplePage: Page {
     let hasOldMenu: Bool
 
     init(
-        _ visit: Visit, text: String, found: [FindPeople.Found], labels: ClassmateLabels, limit: Int,
+        _ visit: Visit, text: String, found: [FindPeople.Found], former: [FormerParent], labels: ClassmateLabels, limit: Int,
         schools: [School] = [], mayConnect: Bool = false, isCurator: Bool = false, hasMergings: Bool = false
     ) {
         self.schools = schools
@@ -61,11 +65,14 @@ struct PeoplePage: Page {
                 ? visit.tr("The first %@. Write more to find fewer.", "\(found.count)")
                 : visit.trn(found.count, "%d person", "%d people")
         people = found.map { person in
-            Person(
+            let ended: [FormerParent] = former.filter { $0.id == person.id }
+            let hasCard: Bool = ended.allSatisfy(\.hasCard)
+            return Person(
                 id: person.id, name: labels.fullName(of: person.id, person.name),
-                what: visit.what(person.kind, className: person.className, roles: person.roles),
+                what: hasCard ? visit.what(person.kind, className: person.className, roles: person.roles) : visit.tr("former representative"),
                 detail: person.children.isEmpty ? nil : visit.tr("Children: %@", person.children.joined(separator: "; ")),
-                login: person.login, formerly: visit.formerly(person.formerNames))
+                login: person.login, formerly: visit.formerly(person.formerNames),
+                ended: ended.map { FormerParentLine($0, visit) }, hasCard: hasCard)
         }
     }
 }
@@ -102,6 +109,8 @@ struct PersonPage: Page {
     let parents: String?
     /// Of a pupil: his moves and his leaving.
     var orders: PupilOrders?
+    /// Of a pupil: the parents whose rights the office has ended.
+    var formerParents: [FormerParentLine] = []
     let login: String?
     let lastSeen: String?
     let mustChange: Bool

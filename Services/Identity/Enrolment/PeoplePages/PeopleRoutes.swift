@@ -40,7 +40,8 @@ struct PeopleRoutes: Sendable {
             let viewer = visit.viewer
             return try await cabinet.database.read { transaction -> PeoplePage in
                 let schools = try SchoolsOf.keeper(viewer.personID, [.curator, .secretary], in: transaction)
-                let search = FindPeople(text: text, schools: schools)
+                let former: [FormerParent] = text.trimmed.isEmpty ? [] : try FormerParent.all(at: schools, in: transaction)
+                let search = FindPeople(text: text, schools: schools, others: former.map(\.id))
                 let mayConnect = try !Directory.places(of: viewer, .connectModules, in: transaction).isEmpty
                 let curated: [UUID] = try SchoolsOf.keeper(viewer.personID, [.curator], in: transaction)
                 let hasMergings: Bool? = try transaction.first(
@@ -59,7 +60,7 @@ struct PeopleRoutes: Sendable {
                 let found = try search.run(in: transaction)
                 let labels = try ClassmateLabels(of: found.filter { $0.kind == .pupil }.map(\.id), in: transaction)
                 return PeoplePage(
-                    visit, text: text, found: found, labels: labels, limit: search.limit, schools: kept,
+                    visit, text: text, found: found, former: former, labels: labels, limit: search.limit, schools: kept,
                     mayConnect: mayConnect, isCurator: !curated.isEmpty, hasMergings: hasMergings == true)
             }
         }
@@ -114,6 +115,7 @@ struct PeopleRoutes: Sendable {
         let admission: PupilAdmission? = try PupilAdmission(of: id, at: [own], in: tx)
         var page: PersonPage = PersonPage(visit, card, safety, mayPassword: false, isKept: false, admission: admission)
         page.orders = try PupilOrders(of: id, at: [own], visit, in: tx)
+        page.formerParents = try FormerParent.all(at: [own], of: id, in: tx).map { FormerParentLine($0, visit) }
         return page
     }
 
@@ -122,15 +124,16 @@ struct PeopleRoutes: Sendable {
         let viewer = visit.viewer.personID
         if let card = try await cabinet.database.read({ try Self.cardForHead(of: id, visit, in: $0) }) { return card }
         let found = try await cabinet.database.read {
-            transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?, PupilAdmission?)? in
+            transaction -> (PersonCard, OutOfReach?, PersonSafety, PupilOrders?, PupilAdmission?, [FormerParent])? in
             let mine = try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction)
             guard let card = try PersonCard.read(id, at: mine, in: transaction) else { return nil }
             let safety = try PersonSafety.read(id, for: viewer, in: transaction)
             let obstacle = try OutOfReach.of(id, for: viewer, in: transaction)
             let admission: PupilAdmission? = card.kind == .pupil ? try PupilAdmission(of: id, at: mine, in: transaction) : nil
-            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction), admission)
+            let former: [FormerParent] = card.kind == .pupil ? try FormerParent.all(at: mine, of: id, in: transaction) : []
+            return (card, obstacle, safety, try PupilOrders(of: id, at: mine, visit, in: transaction), admission, former)
         }
-        guard let (card, obstacle, safety, orders, admission) = found else { throw Problem.notFound }
+        guard let (card, obstacle, safety, orders, admission, former) = found else { throw Problem.notFound }
         let mayPassword = obstacle == nil && id != viewer
         let shared =
             obstacle == .shared && card.login != nil
@@ -146,6 +149,7 @@ struct PeopleRoutes: Sendable {
             visit, card, safety, mayPassword: mayPassword && refusal == nil, refusal: shared ?? above ?? refusal,
             hasPortal: cabinet.snils != nil && obstacle == nil, admission: admission)
         page.orders = orders
+        page.formerParents = former.map { FormerParentLine($0, visit) }
         return page
     }
 }

@@ -12,6 +12,8 @@ struct FindPeople: Sendable {
     /// The schools of whoever looks.
     let schools: [UUID]
     var limit = 60
+    /// Who is looked for besides the people of these schools.
+    var others: [UUID] = []
 
     struct Found: Sendable, Equatable {
         let id: UUID
@@ -46,7 +48,7 @@ struct FindPeople: Sendable {
                 \(FormerNames.listed(at: schools)) as former_names
             from (
                 select * from person p
-                where p.id = any(\(SchoolsOf.people(at: schools))) and not p.ended
+                where p.id = any(\(SchoolsOf.people(at: schools)) || \(others)::uuid[]) and not p.ended
                   and ((\(className != nil) and exists (
                             select from pupil u join class k on k.id = u.class_id
                             where u.person_id = p.id and k.grade = \(className?.grade ?? 0) and \(className?.letter ?? "") in (k.letter, '')

@@ -43,6 +43,8 @@ struct OwnProfile: Sendable, Equatable {
     let children: [Child]
     /// His children who have left their school.
     let leavers: [Child]
+    /// The days from which a school's office has ended his access to a child, or that of the parent who had let him in.
+    let accessEndedFrom: [Day]
     let sessions: [Session]
 
     static func read(_ id: UUID, now: Date, in transaction: borrowing Transaction) throws -> OwnProfile? {
@@ -73,7 +75,12 @@ struct OwnProfile: Sendable, Equatable {
             """
             select p.kind, p.surname, p.given_name, p.patronymic, p.birth_on, l.name as login, c.phone, c.email,
                 coalesce(c.email_confirmed, false) as email_confirmed, c.new_email, coalesce(c.language, 'ru') as language,
-                k.grade, k.letter, s.name as school_name, c.signature
+                k.grade, k.letter, s.name as school_name, c.signature,
+                array(
+                    select from_on from rights_ending where guardian_id = p.id and cancelled_at is null and carried_out_at is not null
+                    union select last_on + 1 from guardianship
+                    where guardian_id = p.id and ended and ended_by = 'office' and source = 'family'
+                    order by 1) as access_ended_from
             from person p left join login l on l.person_id = p.id left join contact c on c.person_id = p.id
             left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             left join school s on s.id = u.school_id
@@ -84,7 +91,8 @@ struct OwnProfile: Sendable, Equatable {
                 kind: InvitationKind(rawValue: row["kind"]) ?? .guardian, name: row.name(), birthDate: row["birth_on"], login: row["login"],
                 phone: row["phone"], email: row["email"], isEmailConfirmed: row["email_confirmed"], newEmail: row["new_email"],
                 language: row["language"], signature: row["signature"], className: row.optionalClassName(), schoolName: row["school_name"],
-                children: children.filter { !$0.hasLeft }, leavers: children.filter(\.hasLeft), sessions: sessions)
+                children: children.filter { !$0.hasLeft }, leavers: children.filter(\.hasLeft),
+                accessEndedFrom: row["access_ended_from"], sessions: sessions)
         }
     }
 }

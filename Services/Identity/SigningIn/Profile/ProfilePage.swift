@@ -65,6 +65,8 @@ struct ProfilePage: Page {
     let children: [Child]
     let hasChildren: Bool
     let leavers: [Child]
+    /// Since when he has no access to a child. Neither child nor school is named, as both may have changed since.
+    let endedAccess: [String]
     let code: FilledField
     let loginName: String
     let current: FilledField
@@ -131,6 +133,10 @@ struct ProfilePage: Page {
         }
         (children, leavers) = (profile.children.map(shown), profile.leavers.map(shown))
         hasChildren = !children.isEmpty
+        endedAccess = profile.accessEndedFrom.map {
+            visit.tr("The school has ended your access to a child's data from %@.", visit.format.date($0, thisYear: 0))
+        }
+        let awaitsChild: Bool = profile.children.isEmpty && profile.leavers.isEmpty && profile.accessEndedFrom.isEmpty
         letters = hasChildren ? "/notifier/letters" : nil
         code = field("code", nil)
         loginName = profile.login ?? ""
@@ -154,7 +160,7 @@ struct ProfilePage: Page {
         func isRefused(_ fields: String...) -> Bool { fields.contains { wrong[$0] != nil } }
         unfolded = Unfolded(
             name: isRefused("surname", "given", "patronymic"), contact: addressWaits || isRefused("phone", "email", "contact-password"),
-            signature: isRefused("signature"), code: profile.kind == .guardian && profile.children.isEmpty && profile.leavers.isEmpty || isRefused("code"),
+            signature: isRefused("signature"), code: profile.kind == .guardian && awaitsChild || isRefused("code"),
             password: isRefused("current", "password", "repeated"), login: isRefused("login", "login-password"))
     }
 }

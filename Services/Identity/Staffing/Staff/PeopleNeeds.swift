@@ -7,11 +7,16 @@ import Web
 
 /// Identity's lines of what a school still needs: people, invitations and a safe way in.
 struct PeopleNeeds: Sendable {
+    /// How many classes a line names.
+    private static let namedAtMost: Int = 6
+
     private let school: UUID
     private let hasPupils: Bool
     private let hasTeachers: Bool
     /// Whether the school was there last school year, and has not moved its pupils up since.
     private let isInLastYear: Bool
+    /// The names of the classes that have pupils and no class teacher, the youngest first.
+    private let unledClasses: [String]
     /// Staff with neither a login nor a code that is still good. Those without rights need none.
     private let uninvitedStaff: Int
     /// Classes of which nobody has registered or has such a code, the youngest first.
@@ -42,6 +47,12 @@ struct PeopleNeeds: Sendable {
                     and role in ('subjectTeacher', 'classTeacher')) as has_teachers,
                 exists (select from year_change where school_id = s.id and year = \(year - 1)
                     and state = 'applied') as has_changed_year,
+                array(select c.grade || '-' || c.letter from class c
+                where c.school_id = s.id and not c.ended
+                    and exists (select from pupil where class_id = c.id and not ended offset 0)
+                    and c.id <> all(array(select class_id from role_held
+                        where school_id = s.id and role = 'classTeacher' and class_id is not null and not ended))
+                order by c.grade, c.letter) as unled_classes,
                 (select count(distinct r.person_id) from role_held r
                 where r.school_id = s.id and not r.ended and r.role <> 'employee'
                     and not exists (select from login l where l.person_id = r.person_id offset 0)
@@ -63,9 +74,11 @@ struct PeopleNeeds: Sendable {
             let founded: Day = visit.zone.day(of: id.moment ?? visit.now)
             let isDue: Bool = (8...9).contains(visit.today.month) && (founded.year, founded.month) < (year, 6)
             let hasChangedYear: Bool = try row["has_changed_year"]
+            let unled: [String] = try row["unled_classes"]
             return try PeopleNeeds(
                 school: id, hasPupils: row["has_pupils"], hasTeachers: row["has_teachers"],
-                isInLastYear: isDue && !hasChangedYear, uninvitedStaff: row["uninvited_staff"],
+                isInLastYear: isDue && !hasChangedYear, unledClasses: unled.map { ClassName($0)?.text ?? $0 },
+                uninvitedStaff: row["uninvited_staff"],
                 uninvitedClasses: row["uninvited_classes"], hasChosenSecondStep: row["has_chosen_second_step"],
                 hasConfirmedAddress: row["has_confirmed_address"])
         }
@@ -75,10 +88,16 @@ struct PeopleNeeds: Sendable {
         let lists: String = Routes.address("/identity/schools/{school}/lists", school)
         if !hasPupils { return .init(visit.tr("Load the list of pupils."), at: lists, needing: .managePeople) }
         if !hasTeachers { return .init(visit.tr("Load the list of staff."), at: lists, needing: .managePeople) }
-        guard isInLastYear else { return nil }
+        if isInLastYear {
+            return .init(
+                visit.tr("The pupils are still in last year's classes."),
+                at: Routes.address("/identity/schools/{school}/year-change", school), needing: .changeYear)
+        }
+        guard !unledClasses.isEmpty else { return nil }
+        let named: [String] = unledClasses.prefix(Self.namedAtMost) + (unledClasses.count > Self.namedAtMost ? ["…"] : [])
         return .init(
-            visit.tr("The pupils are still in last year's classes."),
-            at: Routes.address("/identity/schools/{school}/year-change", school), needing: .changeYear)
+            visit.tr("Classes without a class teacher: %@", named.joined(separator: ", ")), at: "/identity/staff",
+            needing: .administer)
     }
 
     private func invitations(_ visit: Visit) -> SchoolNeeds.Gap? {

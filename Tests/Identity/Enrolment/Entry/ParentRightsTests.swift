@@ -8,6 +8,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Identity
 
@@ -191,6 +192,19 @@ import Testing
         try await expectEqual(school.database.rows(open, as: UUID.self), [olga])
     }
 
+    @Test("The parent reads since when he has no access, and nothing about the child") func profile() async throws {
+        try await school.story { [self] browser, story in
+            try await school.give("G2", login: "misha")
+            try await end("G2", in: -2)
+            _ = try await story.signIn(browser, "misha")
+            let page: String = try await browser.get("/identity/profile").body
+            #expect(page.contains("Школа закрыла вам доступ к данным ребёнка с \((today - 2).day)") && page.contains("канцелярию"))
+            #expect(!page.contains("Детей пока нет") && !page.contains("Анна"))
+            try await restore("G2")
+            try await expect(!browser.get("/identity/profile").body.contains("закрыла вам доступ"))
+        }
+    }
+
     @Test("The office ends and restores the rights on pages, and the log says so") func pages() async throws {
         try await school.story { [today, school] browser, story in
             try await school.give("S1", login: "savina")
@@ -209,10 +223,19 @@ import Testing
             for _ in 1...2 { try await expectEqual(browser.post(rights, form).status, .seeOther) }
             try await expect(browser.get(rights).body.contains("Решение суда № 2-14"))
             try await expect(browser.get(parents).body.contains("без прав с"))
+            let card: String = "/identity/people/\(try await school.id("P1").text)"
+            let own: String = "/identity/people/\(try await school.id("G2").text)"
+            let search: String = Routes.address("/identity/people", query: ["q": "Ветров Михаил"])
+            for page in [card, search] {
+                let body: String = try await browser.get(page).body
+                #expect(body.contains("бывший представитель") && body.contains("href=\"\(rights)\"") && !body.contains(own), "\(page)")
+            }
+            try await expectEqual(browser.get(own).status, .notFound)
             let again: Browser.Seen = try await browser.post(parents, ["surname": "Ветров", "given": "Михаил", "gender": "male"])
             #expect(again.status == .unprocessableContent && again.body.contains("отмените запись"))
             try await expectEqual(browser.post("\(rights)/restoration").status, .seeOther)
             try await expectEqual(school.rights("G2")?.children.count, 1)
+            for page in [card, search] { try await expect(!browser.get(page).body.contains("бывший представитель")) }
             try await expectEqual(
                 school.database.rows("select action from audit where action like 'parent-%' order by 1", as: String.self),
                 ["parent-rights-ended", "parent-rights-restored"])

@@ -79,6 +79,9 @@ import Testing
             try await Self.load(Self.pupils, browser, root)
             try await expect(browser.get(root + "/needs").body.contains("Загрузите список сотрудников"))
             try await Self.load("ФИО;Должность\nОрлов Глеб Ильич;Учитель\nЗуева Вера Львовна;Уборщица\n", browser, root)
+            try await expect(browser.get(root + "/needs").body.contains("Нет классного руководителя: 7"))
+            try await expect(browser.get(root + "/classes").body.contains("нет руководителя"))
+            try await Self.load("ФИО;Должность;Классное руководство\nОрлов Глеб Ильич;Учитель;7Б\n", browser, root)
             let loaded: String = try await browser.get(root + "/needs").body
             #expect(loaded.contains("data-need=\"people\" data-place=\"0\" data-done"))
             #expect(loaded.contains("Сотрудников без приглашения: 1."))
