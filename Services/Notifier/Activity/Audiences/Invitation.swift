@@ -3,8 +3,8 @@ import Postgres
 
 /// The SQL conditions under which a trip or a parents' evening, `announcement a`, concerns a pupil on its own day.
 ///
-/// They only take away. A pupil who will come into an invited class is asked from his first day there, because a future stay gives
-/// neither his family nor the class's teachers a right.
+/// A trip also asks about the school's own pupils whom an order brings into an invited class. Anybody else is asked from his first day
+/// there, because a future stay gives neither his family nor the class's teachers a right.
 enum Invitation {
     /// The first day of the trip or the day of the evening; null for any other announcement.
     static let day: SQL = """
@@ -39,6 +39,26 @@ enum Invitation {
             where ended.school_id = a.school_id and coalesce(ended.until_on, 'infinity') >= a.published_at::date - 2
                 and coalesce(ended.until_on, 'infinity') < \(day) and not \(includes("ended.person_id", on: day)))
         """
+    }
+
+    /// Returns the rows `person_id, class_id` of the school's pupils whom an order brings into a class of a trip by its day.
+    ///
+    /// A change of year brings nobody: the trip then stays with the pupils whom it was for.
+    ///
+    /// - Parameter child: the one pupil to ask about; nil for all.
+    static func newcomers(_ child: SQL? = nil, on day: SQL) -> SQL {
+        let isAsked: SQL = child.map { "arrival.person_id = \($0)" } ?? "true"
+        return """
+            (select arrival.person_id, arrival.class_id from \(Directory.allStays) arrival
+            where a.kind = 'trip' and \(isAsked) and arrival.school_id = a.school_id and arrival.is_coming
+                and \(day) between arrival.from_on and coalesce(arrival.until_on, 'infinity')
+                and 'guardians ' || arrival.class_id = any(a.audiences)
+                and exists (
+                    select from \(Directory.pupilsWithZones) here where here.person_id = arrival.person_id and here.school_id = a.school_id)
+                and not exists (
+                    select from \(Directory.comingPlaces) turn where turn.school_id = a.school_id and turn.day <= \(day))
+            offset 0)
+            """
     }
 
     /// Returns the array of the children to whom a guardian's rights end before a day.

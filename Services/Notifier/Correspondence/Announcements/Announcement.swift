@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -31,6 +32,8 @@ struct Announcement: Sendable, Equatable {
     var day: Day?
     /// The pupils whom an order takes out of its audiences before `day`. Only `one` and `published` read them.
     var absentees: Set<UUID> = []
+    /// The pupils whom an order brings into a trip's classes by `day`, each with that class. They are read with `absentees`.
+    var newcomers: [UUID: UUID] = [:]
 
     /// Who leads a trip or a parents' evening; the author of anything else.
     var leaderID: UUID { question?.ledBy ?? writtenBy }
@@ -53,7 +56,8 @@ extension Announcement: Record {
             confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) },
             kind: AnnouncementKind(rawValue: row["kind"]) ?? .plain,
             question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"],
-            day: row["day"], absentees: Set(row["absentees", as: [UUID].self]))
+            day: row["day"], absentees: Set(row["absentees", as: [UUID].self]),
+            newcomers: Dictionary(zip(row["newcomers", as: [UUID].self], row["newcomer_classes", as: [UUID].self])) { $1 })
     }
 }
 
@@ -62,11 +66,15 @@ extension Announcement {
         _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, withAbsentees: Bool = false, in tx: borrowing Transaction
     ) throws -> [Announcement] {
         let absentees: SQL = withAbsentees ? Invitation.absentees(on: "event.day") : "'{}'::uuid[]"
+        func newcomers(_ column: SQL) -> SQL {
+            withAbsentees ? "array(select \(column) from \(Invitation.newcomers(on: "event.day")) n order by person_id)" : "'{}'::uuid[]"
+        }
         return try tx.records(
             """
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
                 a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to, a.kind,
-                \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees
+                \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees,
+                \(newcomers("person_id")) as newcomers, \(newcomers("class_id")) as newcomer_classes
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
             where \(condition) order by a.published_at desc, a.id limit 200
@@ -74,8 +82,8 @@ extension Announcement {
     }
 
     /// The condition that an announcement is for one of these audiences, is not withdrawn, and was not written by the reader.
-    private static func isFor(_ audiences: Set<Audience>, _ reader: UUID) -> SQL {
-        "a.audiences && \(audiences.map(\.key)) and a.written_by <> \(reader) and a.withdrawn_at is null"
+    private static func isFor(_ audiences: Set<Audience>, _ reader: UUID, _ family: AskedFamily) -> SQL {
+        "\(family.isReached(through: audiences)) and a.written_by <> \(reader) and a.withdrawn_at is null"
     }
 
     /// One announcement, without a check that the reader may see it.
@@ -87,7 +95,7 @@ extension Announcement {
     static func all(
         for audiences: Set<Audience>, by reader: UUID, of family: AskedFamily = .nobody, in tx: borrowing Transaction
     ) throws -> [Announcement] {
-        try found(isFor(audiences, reader), by: reader, of: family, in: tx)
+        try found(isFor(audiences, reader, family), by: reader, of: family, in: tx)
     }
 
     /// The condition that a reader has yet to read or confirm a current announcement, or to answer a question.
@@ -97,7 +105,7 @@ extension Announcement {
         for audiences: Set<Audience>, _ reader: UUID, _ family: AskedFamily, on today: Day
     ) -> SQL {
         """
-        a.audiences && \(audiences.map(\.key)) and a.withdrawn_at is null and (a.written_by <> \(reader)
+        \(family.isReached(through: audiences)) and a.withdrawn_at is null and (a.written_by <> \(reader)
             and a.last_on >= \(today)
             and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end
             or cardinality(\(family.silent)) > 0)
@@ -190,13 +198,16 @@ extension Announcement {
         let isConfirmed: Bool
     }
 
-    /// Returns everybody in the announcement's audiences today, except its author.
+    /// Returns everybody in the announcement's audiences today and the guardians of its newcomers, except its author.
     ///
     /// - Parameter withAbsentees: whether the pupils who will be elsewhere on its day count, and their families.
     func people(on today: Day, withAbsentees: Bool = true, in tx: borrowing Transaction) throws -> [UUID] {
         let members = try AudienceMembers(of: audiences, on: today, in: tx)
         let concerned = audiences.flatMap(members.of).filter { withAbsentees || !absentees.contains($0.childID ?? $0.personID) }
-        return Set(concerned.map(\.personID)).subtracting([writtenBy]).sorted()
+        let coming: [UUID] = newcomers.keys.sorted()
+        let parents: [UUID] =
+            try coming.isEmpty ? [] : Directory.guardians(ofChildren: coming, topic: .messages, on: today, in: tx).map(\.guardianID)
+        return Set(concerned.map(\.personID) + parents).subtracting([writtenBy]).sorted()
     }
 
     /// Who has opened it.

@@ -131,17 +131,18 @@ extension Announcement {
     /// Whether it is addressed to this child's family today, and no order takes him away before its day.
     func asks(about child: ChildRecord) -> Bool { addresses(child) && !absentees.contains(child.id) }
 
-    /// Whether it is addressed to this child's family today.
+    /// Whether it is addressed to this child's family today, or he is among its newcomers.
     func addresses(_ child: ChildRecord) -> Bool {
-        !child.hasLeft && !audiences.isDisjoint(with: Audience.of(.guardians, child))
+        !child.hasLeft && (newcomers[child.id] != nil || !audiences.isDisjoint(with: Audience.of(.guardians, child)))
     }
 
     /// Returns the children whose families it asks today.
     func children(on today: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let families: Set<Audience> = audiences.filter { $0.people == .guardians }
         let members = try AudienceMembers(of: families, on: today, in: tx)
-        return families.sorted { $0.key < $1.key }.flatMap(members.pupils(of:))
-            .filter { !$0.hasLeft && !absentees.contains($0.id) }.withoutRepeats
+        let present: [ChildRecord] = families.sorted { $0.key < $1.key }.flatMap(members.pupils(of:))
+        let coming: [UUID] = Set(newcomers.keys).subtracting(present.map(\.id)).sorted()
+        return try (present + Directory.children(coming, in: tx)).filter { !$0.hasLeft && !absentees.contains($0.id) }.withoutRepeats
     }
 }
 
@@ -161,6 +162,18 @@ struct AskedFamily: Sendable {
     /// Of a reader who answers for nobody.
     static let nobody = AskedFamily(children: [], now: Date(timeIntervalSince1970: 0))
 
+    /// Returns the condition that `announcement a` is for one of the reader's audiences, or has one of the children among its newcomers.
+    func isReached(through audiences: Set<Audience>) -> SQL {
+        let keys: [String] = audiences.map(\.key)
+        guard !children.isEmpty else { return "a.audiences && \(keys)" }
+        let ids: [UUID] = children.map(\.id)
+        return """
+            a.audiences && (\(keys)::text[] || array(
+                select 'guardians ' || s.class_id from \(Directory.allStays) s where s.person_id = any(\(ids)) and s.is_coming))
+            and (a.audiences && \(keys) or exists \(Invitation.newcomers("any(\(ids))", on: "event.day")))
+            """
+    }
+
     /// The array of those children whose answer `announcement a`, joined with `question q`, still waits for.
     ///
     /// A trip or an evening on `event.day` waits only where the child's stay and the reader's rights last until then.
@@ -171,9 +184,9 @@ struct AskedFamily: Sendable {
         }
         return """
             case when q.closes_at > \(now) and not q.is_cancelled then array(
-                select own.child from unnest(\(pairs.map(\.child))::uuid[], \(pairs.map(\.key))::text[])
+                select distinct own.child from unnest(\(pairs.map(\.child))::uuid[], \(pairs.map(\.key))::text[])
                     as own (child, key)
-                where own.key = any(a.audiences) and not exists (
+                where (own.key = any(a.audiences) or exists \(Invitation.newcomers("own.child", on: "event.day"))) and not exists (
                     select from question_answered d where d.announcement_id = a.id and d.child_id = own.child)
                     and (event.day is null or \(Invitation.includes("own.child", on: "event.day"))
                         and \(Directory.giverHasRights("\(reader)::uuid", about: "own.child", on: "event.day"))))

@@ -110,6 +110,7 @@ import Testing
             #expect(page.contains("уже не будет учиться") && !page.contains("спишется") && !page.contains("/answer"))
             try await order([], school, version: 5)
             try await expect(!mother.browser.get(trip.address).body.contains("Ответа пока нет"))
+            try await expectEqual(trip.counts(), [1, 0, 2])
             try await expectEqual(owed(), Money(roubles: 450))
             try await expectEqual(trip.counts(), [1, 0, 2])
 
@@ -155,6 +156,55 @@ import Testing
             let page = try await teacher.get(address)
             #expect(page.status == .ok && !page.body.contains(school.pupil(0).name.listed))
             try await expectEqual(browsers.of(school.mother(0)).get(address).status, .notFound)
+        }
+    }
+
+    @Test("A pupil whom an order brings from another class of the school is asked at once") func orderedIn() async throws {
+        try await TalkingSchool(seed: 8507).story { browsers in
+            let school: TalkingSchool = browsers.school
+            let child: UUID = school.pupil(0).id
+            let teacher: Browser = try await browsers.of(school.people.filter { $0.name.given == "Классная" }[1])
+            let address: String = String(try await teacher.post("/notifier/trips", TripClass.form()).location.prefix { $0 != "?" })
+            let mother: Browser = try await browsers.of(school.mother(0))
+            try await expectEqual(mother.get(address).status, .notFound)
+            try await order(
+                [ComingMove(day: school.today + 9, schoolID: school.schools[0], classID: school.classes[1].id)], school, version: 2)
+            try await expect(mother.get("/notifier/home").body.contains(address))
+            let form: [(String, String)] = [("answer", "yes"), ("terms", "1"), ("phone", "+7 916 000-11-22")]
+            try await expectEqual(
+                mother.post("/notifier/children/\(child.text)/trips/\(address.suffix(36))/answer", form).status, .seeOther)
+            try await expectEqual(school.database.rows("select child_id from trip_place where goes", as: UUID.self), [child])
+            try await expect(teacher.get(address).body.contains(school.pupil(0).name.listed))
+            try await order([], school, version: 3)
+            try await expect(!teacher.get(address).body.contains(school.pupil(0).name.listed))
+            try await expect(mother.get(address).body.contains("Не участвует"))
+        }
+    }
+
+    @Test("A withdrawn pupil's family reads what became of its trip and its meeting") func withdrawn() async throws {
+        try await TalkingSchool(seed: 8508).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let booking: Booking = try await Booking(browsers)
+            let school: TalkingSchool = trip.school
+            let father: TripClass.Adult = try await trip.adult(of: school.pupil(0).id)
+            try await father.say(true)
+            func outings() async throws -> Int {
+                try await school.database.read { tx in
+                    let child: ChildRecord = try #require(try Directory.child(father.child, in: tx))
+                    return try LessonMaterial(of: [child], on: school.today + 8, in: tx).outings(of: child).count {
+                        $0.isOpen(to: father.id)
+                    }
+                }
+            }
+            try await expectEqual(outings(), 1)
+            try await rights(of: father.id, until: school.today + 9, school, version: 2)
+            try await expectEqual(outings(), 0)
+            let left: PupilChanged = PupilChanged(
+                personID: father.child, version: 2, schoolID: school.schools[0], classID: school.classes[0].id,
+                accountNumber: "4079000000", pupilCode: "I99", ended: true)
+            try await school.database.transaction { try Directory.apply([Told(left)], in: $0) }
+            try await expect(booking.mother.get(trip.address).body.contains("больше не учится в классе"))
+            try await expect(booking.mother.get(booking.page).body.contains("запись к учителям не действует"))
         }
     }
 

@@ -51,6 +51,16 @@ struct EveningMeeting: Sendable {
         try found("m.evening_id = \(evening.id) and m.held_until is null", in: tx)
     }
 
+    /// Whether a meeting about one of these children was booked at an evening, even if its slot has been released since.
+    static func wasBooked(at evening: Evening, about children: [UUID], in tx: borrowing Transaction) throws -> Bool {
+        guard !children.isEmpty else { return false }
+        return try tx.first(
+            """
+            select id from evening_meeting where evening_id = \(evening.id) and child_id = any(\(children)) and held_until is null
+            union all select id from evening_released_meeting where evening_id = \(evening.id) and child_id = any(\(children)) limit 1
+            """, as: UUID.self) != nil
+    }
+
     /// Returns the children whose meetings and places on waiting lists at an evening are all suspended.
     static func strandedChildren(at evening: Evening, in tx: borrowing Transaction) throws -> Set<UUID> {
         let meetings: [EveningMeeting] = try booked(at: evening, in: tx)

@@ -42,8 +42,10 @@ extension EveningPage {
         let reads: Bool = allowed[1].contains(where: evening.invites)
         let teaches: Bool = try evening.isTaught(by: viewer.personID, in: tx)
         let organises: Bool = try evening.isOrganised(by: viewer, in: tx)
+        let gone: [UUID] = allowed[0].filter { !evening.addresses($0) }.map(\.id)
+        let hasLostMeetings: Bool = try !books && EveningMeeting.wasBooked(at: evening, about: gone, in: tx)
         guard
-            try books || reads || teaches || organises
+            try books || reads || teaches || organises || hasLostMeetings
                 || !evening.audiences.isDisjoint(with: Audience.all(with: viewer, at: visit.now, in: tx))
         else { throw Problem.notFound }
         let outcome: MeetingInputs.Outcome? = visit.query(MeetingInputs.outcome)
@@ -63,6 +65,8 @@ extension EveningPage {
                 allowed[0].contains(where: evening.invites)
                 ? visit.tr("Your access to the child ends before that day, so you cannot answer.")
                 : visit.tr("By that day the child will have left the class that is invited.")
+        } else if hasLostMeetings {
+            obstacle = visit.tr("The child has left the class that is invited, so the meetings that you booked do not hold.")
         }
         self.init(
             title: evening.title, text: evening.text,

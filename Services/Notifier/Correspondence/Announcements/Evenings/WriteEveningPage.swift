@@ -34,9 +34,12 @@ extension WriteEveningPage {
         }
         let chosen: [UUID] = form.reader?[inputs.classes] ?? []
         let only: ClassRecord? = places.classes.count == 1 && places.schools.isEmpty ? places.classes.first : nil
-        // The first school day from Monday to Friday that is at least a week ahead.
+        // The first day from Monday to Friday that is at least a week ahead, and on which the pupils are at school.
+        let named: [ClassRecord] = places.classes.filter { $0.schoolID == places.classes.first?.schoolID }
         let coming: [Day] = (7...366).map { visit.today + $0 }
-        let day: Day = coming.first { $0.weekday <= 5 && days.isSchoolDay($0, for: only?.id) } ?? coming[0]
+        let day: Day =
+            coming.first { day in day.weekday <= 5 && named.allSatisfy { days.learningDay(day, of: $0.id).isExpectedAtSchool } }
+            ?? coming[0]
         let further: [Field] = [
             form.field(inputs.slotMinutes), form.field(inputs.walkMinutes), form.field(inputs.meetingsPerFamily),
             form.field(inputs.deadline), form.field(inputs.headline, visit.name(of: AnnouncementKind.evening)),

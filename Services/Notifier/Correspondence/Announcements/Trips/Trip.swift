@@ -119,6 +119,8 @@ struct Trip: Sendable {
 
     func mayCancel(at now: Date) -> Bool { !isCancelled && zone.day(of: now) <= plan.until + Self.daysToCancel }
 
+    func addresses(_ child: ChildRecord) -> Bool { child.schoolID == announcement.schoolID && announcement.addresses(child) }
+
     func asks(about child: ChildRecord) -> Bool {
         child.schoolID == announcement.schoolID && announcement.asks(about: child)
     }
@@ -152,6 +154,7 @@ struct TripStaff: Sendable {
     let leads: Bool
     /// The classes whose answers he keeps as their class teacher.
     let classes: Set<UUID>
+    private let newcomers: [UUID: UUID]
 
     /// Nil for whoever has no part in it.
     init?(_ viewer: Viewer, of trip: Trip, in tx: borrowing Transaction) throws {
@@ -159,10 +162,13 @@ struct TripStaff: Sendable {
         let places = try Directory.places(of: viewer, .writeAnnouncements, in: tx).filter {
             $0.schoolID == told.schoolID
         }
+        newcomers = told.newcomers
         leads = places.contains { $0.classID == nil || told.leaderID == viewer.personID }
         classes = Set(places.compactMap(\.classID).filter { told.audiences.contains(Audience(.classTeachers, $0)) })
         guard leads || !classes.isEmpty && !told.isWithdrawn else { return nil }
     }
 
-    func keeps(_ child: ChildRecord) -> Bool { leads || child.classID.map(classes.contains) ?? false }
+    func keeps(_ child: ChildRecord) -> Bool {
+        leads || [child.classID, newcomers[child.id]].contains { $0.map(classes.contains) ?? false }
+    }
 }

@@ -9,7 +9,7 @@ struct TripAnswer: Sendable, Equatable {
         case holds
         /// Its parent has lost the right to answer, or loses it before the trip.
         case lapsed
-        /// The pupil is in none of the trip's classes, today or on the trip's day.
+        /// The trip no longer asks about the pupil.
         case away
         /// A paper that was entered by mistake, or a lapsed answer after which the family has answered anew.
         case void
@@ -48,6 +48,7 @@ struct TripAnswer: Sendable, Equatable {
             select from \(Directory.pupilsOfRegisters) p left join \(Directory.pupilsInClasses) c using (person_id)
             where p.person_id = w.child_id and p.school_id = a.school_id
                 and a.audiences && array['guardians ' || p.person_id, 'guardians ' || c.class_id])
+            and not exists \(Invitation.newcomers("w.child_id", on: "t.from_on"))
             or not \(Invitation.includes("w.child_id", on: "t.from_on")) then 'away'
         when w.is_on_paper or exists (
             select from \(Directory.childrenOfGuardians) g
@@ -106,15 +107,15 @@ struct TripConsent: Sendable, Equatable {
     /// Returns by child what the answers come to; a child without answers is not there.
     ///
     /// - Parameter children: nil for all.
-    /// - Parameter now: for a page, which counts an answer that holds again before `FollowTrips` has stored that.
+    /// - Parameter now: for a page, which shows an order's effect before `FollowTrips` has stored it.
     static func all(
-        of trip: Trip, for children: [UUID]? = nil, restoredAt now: Date? = nil, in tx: borrowing Transaction
+        of trip: Trip, for children: [UUID]? = nil, shownAt now: Date? = nil, in tx: borrowing Transaction
     ) throws -> [UUID: TripConsent] {
         let isWanted: SQL = children.map { "w.child_id = any(\($0))" } ?? "true"
         var state: SQL = "w.state"
         if let now, !trip.hasBegun(at: now) {
             state = """
-                case when w.state in ('lapsed', 'away') then (
+                case when w.state <> 'void' then (
                     select \(TripAnswer.presentState(at: now)) from trip t join announcement a on a.id = t.announcement_id
                     where t.announcement_id = w.trip_id)
                 else w.state end

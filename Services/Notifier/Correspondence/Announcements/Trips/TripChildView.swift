@@ -21,11 +21,11 @@ struct TripFamily: Sendable {
 
     init(of viewer: Viewer, _ powers: Powers, on trip: Trip, at now: Date, in tx: borrowing Transaction) throws {
         let ids: [UUID] = viewer.isPupil ? [viewer.personID] : powers.children(for: .readMessages)
-        let own: [ChildRecord] = try Directory.children(ids, in: tx).filter {
-            $0.schoolID == trip.announcement.schoolID && trip.announcement.addresses($0)
-        }
-        guard !own.isEmpty, !trip.announcement.isWithdrawn else { return }
-        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: own.map(\.id), restoredAt: now, in: tx)
+        guard !ids.isEmpty, !trip.announcement.isWithdrawn else { return }
+        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, for: ids, shownAt: now, in: tx)
+        // A family that has answered still reads what became of the answer after the child has left the class.
+        let own: [ChildRecord] = try Directory.children(ids, in: tx).filter { trip.addresses($0) || consents[$0.id] != nil }
+        guard !own.isEmpty else { return }
         let answerable: [UUID] = powers.children(for: .answerQuestions)
         let paying: [UUID] = powers.children(for: .seeMoney)
         children = own.map {
@@ -76,6 +76,7 @@ extension TripChildView {
     init(_ child: TripFamily.Child, of family: TripFamily, on trip: Trip, _ form: FormRenderer) {
         let visit: Visit = form.visit
         let consent: TripConsent = child.consent
+        let went: Bool = trip.hasBegun(at: visit.now) && consent.standing == .agreed
         let standing: String =
             switch consent.standing {
             case .agreed: visit.tr("Consent is given")
@@ -84,7 +85,7 @@ extension TripChildView {
             }
         self.init(
             name: child.record.name?.given ?? "", accent: child.record.accent.rawValue,
-            standing: trip.isCancelled || !trip.asks(about: child.record) ? visit.tr("Does not take part") : standing,
+            standing: trip.isCancelled || !trip.asks(about: child.record) && !went ? visit.tr("Does not take part") : standing,
             voices: (child.mayAnswer ? consent.voices : []).map {
                 let signature: String = visit.signature(of: $0, on: trip, family.people)
                 return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
@@ -97,7 +98,9 @@ extension TripChildView {
     }
 
     private static func explanation(_ child: TripFamily.Child, _ trip: Trip, _ visit: Visit) -> String? {
-        guard !trip.isCancelled, !trip.hasBegun(at: visit.now) else { return nil }
+        guard !trip.isCancelled else { return nil }
+        guard trip.addresses(child.record) else { return visit.tr("The child has left the class that goes.") }
+        guard !trip.hasBegun(at: visit.now) else { return nil }
         let consent: TripConsent = child.consent
         guard trip.asks(about: child.record) else { return visit.tr("By that day the child will have left the class that goes.") }
         guard !trip.lostChildren.contains(child.record.id) else {

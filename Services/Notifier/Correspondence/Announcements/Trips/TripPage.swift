@@ -60,12 +60,13 @@ extension TripPage {
             }
             let told: Announcement = trip.announcement
             let staff: TripStaff? = try TripStaff(viewer, of: trip, in: tx)
+            let family: TripFamily = try TripFamily(of: viewer, powers, on: trip, at: visit.now, in: tx)
             isTold =
                 try !told.isWithdrawn
-                && !told.audiences.isDisjoint(with: Audience.all(with: viewer, at: visit.now, in: tx))
+                && (!family.children.isEmpty || !told.audiences.isDisjoint(with: Audience.all(with: viewer, at: visit.now, in: tx)))
             guard isTold || staff != nil else { throw Problem.notFound }
             self.trip = trip
-            family = try TripFamily(of: viewer, powers, on: trip, at: visit.now, in: tx)
+            self.family = family
             roll = try staff.map { try TripRoll(of: trip, for: $0, at: visit.now, in: tx) }
             author = try Directory.person(told.writtenBy, in: tx)?.name.full
             leader = try trip.question.ledBy.flatMap { try Directory.person($0, in: tx) }?.name.full

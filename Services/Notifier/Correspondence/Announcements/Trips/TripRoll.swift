@@ -21,7 +21,7 @@ struct TripRoll: Sendable {
     let people: [UUID: PersonRecord]
 
     init(of trip: Trip, for staff: TripStaff, at now: Date, in tx: borrowing Transaction) throws {
-        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, in: tx)
+        let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, shownAt: now, in: tx)
         let payments: [UUID: TripPayment] = try TripPayment.all(of: trip.id, in: tx)
         let contacts: [UUID: [String]] = try TripContact.all(of: trip, in: tx)
         let asked: [ChildRecord] = try trip.announcement.children(on: trip.zone.day(of: now), in: tx)
