@@ -48,7 +48,7 @@ struct NotifierRoutes {
             try await LetterPage(nextFor: $0, database, pages.catalogue)
         }
         book.page("/notifier/letters/{letter}", .chooseAlerts, about: .oneself) { try await LetterPage(sentTo: $0, database) }
-        book.kiosk("/notifier/kiosk") { try await KioskNewsPage(for: $0, $1, database) }
+        book.kiosk("/notifier/kiosk") { try await KioskNewsPage(for: $0, $1, database, pages.catalogue) }
         let again = WriteAgain(database: database)
         book.post("/notifier/letters/again", .chooseAlerts, about: .oneself) { try await again.own($0) }
         book.page("/notifier/fates", .managePeople, about: .anySchool, inputs: LetterFatesPage.query) {
@@ -65,7 +65,7 @@ struct NotifierRoutes {
         EveningRoutes(database: database, copies: copies).add(to: &book)
         NewsRoutes(database: database).add(to: &book)
         PollRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)
-        SchoolRoutes.add(to: &book, database)
+        SchoolRoutes.add(to: &book, database, pages.catalogue)
         HelpRoutes.add(to: &book)
         MessageRoutes(database: database, copies: copies).add(to: &book)
         AppealRoutes(database: database, copies: copies).add(to: &book)

@@ -23,9 +23,10 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] {
         let payers = TellPayer(
             pages: parts.pages, publicAddress: parts.publicAddress, sendsMail: MailSettings(parts.configuration) != nil)
-        return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone))
+        let homeDays: TellOfHomeDays = TellOfHomeDays(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
+        return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
-            + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing]
+            + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }
 
     static let republications: [Republication] = [

@@ -12,7 +12,7 @@ enum WhatIsKept {
     private static let tables: [KeptTable] = [
         KeptTable("notice", about: ["child_id"], shown: KeptRows.notices, .deleted),
         // Written for the staff: in no file of the family.
-        KeptTable("staff_notice", about: ["child_id"], isForGuardians: true, owner: "child_id", .deleted),
+        KeptTable("staff_notice", about: ["child_id", "parent_id"], isForGuardians: true, owner: "child_id", .deleted),
         KeptTable("staff_errand", about: ["child_id", "person_id"], isForGuardians: true, owner: "person_id", .deleted),
         KeptTable("announcement", about: [], merely: ["written_by"], .kept("What a school has announced is the school's.")),
         KeptTable("question", about: [], merely: ["led_by"], .kept("Who leads a school's trip or evening is the school's record.")),
@@ -64,6 +64,7 @@ enum WhatIsKept {
             "letter", about: ["person_id"], hides: ["body_text", "body_html", "unsubscribe_token", "return_token", "claimed_by", "refusals", "refused_in"],
             owner: "person_id", .deleted),
         // Copies of what the family's notices say.
+        KeptTable("home_days_told", about: ["child_id"], owner: "child_id", .deleted),
         KeptTable("new_year_fact", about: ["child_id"], hides: ["news"], owner: "child_id", .deleted),
         KeptTable("new_year_letter", about: ["person_id", "child_id"], hides: ["news"], owner: "person_id", .deleted),
         KeptTable("mailed", about: ["person_id"], owner: "person_id", .deleted),

@@ -7,13 +7,19 @@ import Postgres
 
 /// What Notifier listens to: everything that happens to a child, and who is who.
 enum NotifierHearings {
-    static func all(_ access: AccessLetters) -> [Hearing] {
-        [directory, feed, letters(access)]
+    static func all(_ access: AccessLetters, _ homeDays: TellOfHomeDays) -> [Hearing] {
+        [directory(homeDays), feed, letters(access)]
     }
 
-    private static let directory = DirectoryParts.hearing(
-        queue: "notifier.directory", groups: true, placed: { placed, tx, _ in try DueLetters.lookAgain(atGuardiansOf: placed.pupils, in: tx) },
-        rightsChanged: { people, tx in try DueLetters.lookAgain(at: people, in: tx) })
+    private static func directory(_ homeDays: TellOfHomeDays) -> Hearing {
+        DirectoryParts.hearing(
+            queue: "notifier.directory", groups: true,
+            placed: { placed, tx, _ in
+                try DueLetters.lookAgain(atGuardiansOf: placed.pupils, in: tx)
+                try homeDays.placesChanged(of: placed.pupils, now: Date(), in: tx)
+            }, daysChanged: { schools, tx, _ in try homeDays.calendarsChanged(at: schools, now: Date(), in: tx) },
+            rightsChanged: { people, tx in try DueLetters.lookAgain(at: people, in: tx) })
+    }
 
     /// Copies compete: a letter is one by its identifier, whoever takes the command.
     private static func letters(_ access: AccessLetters) -> Hearing {

@@ -3,15 +3,34 @@ import Events
 import Foundation
 import Kernel
 
-/// The holidays and changed bells of one class, from what Journal has published of its school.
+/// The holidays, days at home and changed bells of one pupil in one class, from what Journal has published of its school.
 struct ClassCalendar: Sendable {
     /// How far a school day is looked for, in days: longer than a summer.
     private static let farthest = 125
 
     let classID: UUID
+    let pupilID: UUID
     let schoolDays: SchoolDays
     let holidays: [SchoolHolidays]
     let changedBells: [ChangedBells]
+
+    func learningDay(_ day: Day) -> LearningDay { schoolDays.learningDay(day, of: classID, pupil: pupilID) }
+
+    /// Returns the periods other than holidays that hold on a day or within `WhatComes.reach` after it.
+    ///
+    /// - Parameter isHis: whether the pupil is in this class on a day.
+    func homeDays(from today: Day, isHis: (Day) -> Bool) -> [HomeDays] {
+        periods.filter { $0.kind != .holidays && $0.last >= today && $0.first <= today + WhatComes.reach }.compactMap { period in
+            let days: [Day] = period.days.filter { isHis($0) && learningDay($0).homePeriod?.id == period.id }
+            return schoolDays.homeDays(period, on: days, in: classID)
+        }.filter { home in
+            // Months of teaching at home are told only at their ends.
+            let isRoutine: Bool = home.kind == .taughtAtHome && home.first < today && home.last > today + WhatComes.reach
+            return home.last >= today && home.first <= today + WhatComes.reach && !isRoutine
+        }
+    }
+
+    private var periods: [HomePeriod] { schoolDays.homePeriods.filter { $0.names(pupilID, in: classID) } }
 
     /// What is unusual from a day on and within `WhatComes.reach`, the nearest first.
     ///
@@ -19,19 +38,22 @@ struct ClassCalendar: Sendable {
     func unusualDays(from today: Day, hours: (Day) -> (begins: TimeOfDay, ends: TimeOfDay)?) -> [UnusualDay] {
         let last: Day = today + WhatComes.reach
         var found: [UnusualDay] = changedBells.compactMap { bells -> UnusualDay? in
-            guard today <= bells.day, bells.day <= last, bells.classIDs.contains(classID), let own = hours(bells.day)
+            guard today <= bells.day, bells.day <= last, bells.classIDs.contains(classID), let own = hours(bells.day),
+                learningDay(bells.day).homePeriod == nil
             else { return nil }
             return .bells(day: bells.day, name: bells.name, begins: own.begins, ends: own.ends)
         }
         // Free days with no school day between them are one break: a day off that joins the holidays is not told apart.
-        let near: [SchoolHolidays] = holidays.filter { today - 7 <= $0.last && $0.first <= last + 7 }
+        let own: [SchoolHolidays] = periods.filter { $0.kind == .holidays }.map { SchoolHolidays(first: $0.first, last: $0.last) }
+        let near: [SchoolHolidays] = (holidays + own).filter { today - 7 <= $0.last && $0.first <= last + 7 }
             .flatMap { stretches(of: $0) }
         for (eve, parts) in Dictionary(grouping: near, by: { schoolDay(from: $0.first, step: -1) }) {
             guard let first = parts.map(\.first).min(), let end = parts.map(\.last).max() else { continue }
-            let back: Day? = schoolDay(from: end, step: 1)
+            let resumed: Day? = schoolDay(from: end, step: 1)
+            let back: Day? = (1...Self.farthest).lazy.map { end + $0 }.first { isTaught($0) && learningDay($0).homePeriod == nil }
             let areHolidays: Bool = parts.contains { $0.name == nil }
             if areHolidays, eve.map({ $0 < today }) ?? true, first <= today {
-                if let back, today < back, back <= today + 2 * WhatComes.reach {
+                if let back, back == resumed, today < back, back <= today + 2 * WhatComes.reach {
                     found.append(.firstDayBack(day: back, begins: hours(back)?.begins))
                 }
             } else if let eve, today < end || today < first, first <= last || eve <= today {
@@ -47,11 +69,13 @@ struct ClassCalendar: Sendable {
     private func stretches(of free: SchoolHolidays) -> [SchoolHolidays] {
         guard free.first <= free.last else { return [] }
         let days: [Day] = Array(free.first...min(free.last, free.first + 366))
-        return days.split { schoolDays.byCalendar($0, for: classID) == true }.compactMap { stretch in
+        return days.split(whereSeparator: isTaught).compactMap { stretch in
             guard let first = stretch.first, let last = stretch.last, stretch.contains(where: isUsuallyTaught) else { return nil }
             return SchoolHolidays(first: first, last: last, name: free.name)
         }
     }
+
+    private func isTaught(_ day: Day) -> Bool { schoolDays.byCalendar(day, for: classID) == true && learningDay(day).isSchoolDay }
 
     private func isUsuallyTaught(_ day: Day) -> Bool {
         day.weekday <= 5 || [day - 7, day + 7].contains { schoolDays.byCalendar($0, for: classID) == true }
@@ -59,6 +83,6 @@ struct ClassCalendar: Sendable {
 
     /// The nearest day before or after one on which the calendar has lessons for the class.
     private func schoolDay(from day: Day, step: Int) -> Day? {
-        (1...Self.farthest).lazy.map { day + $0 * step }.first { schoolDays.byCalendar($0, for: classID) == true }
+        (1...Self.farthest).lazy.map { day + $0 * step }.first(where: isTaught)
     }
 }

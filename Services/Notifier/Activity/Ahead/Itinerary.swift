@@ -28,6 +28,9 @@ struct Itinerary: Sendable {
         static let json: SQL =
             "jsonb_build_object('kind', kind, 'schoolID', school_id, 'classID', class_id, 'from', from_on, 'until', until_on)"
 
+        /// The class and his groups in it.
+        var classAndGroups: [UUID] { [classID] + (groups ?? [:]).keys.sorted() }
+
         func includes(_ day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
     }
 

@@ -137,11 +137,11 @@ struct LessonMaterial: Sendable {
         let itinerary: Itinerary = itinerary(of: child)
         guard !itinerary.isAtHome(on: day) else { return [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys }
         guard let other = itinerary.other(on: day), Self.isNear(other, self.day) else { return [] }
-        return [other.classID] + (other.groups ?? [:]).keys
+        return other.classAndGroups
     }
 
     /// Whether a child comes to a class soon enough for its present homework to be his. After a summer it has other pupils.
-    private static func isNear(_ place: Itinerary.Place, _ day: Day) -> Bool { (place.from ?? day) <= day + WhatComes.reach }
+    static func isNear(_ place: Itinerary.Place, _ day: Day) -> Bool { (place.from ?? day) <= day + WhatComes.reach }
 
     /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
     func learns(_ child: UUID, _ subject: String, in group: UUID?, on day: Day) -> Bool {
@@ -153,9 +153,16 @@ struct LessonMaterial: Sendable {
         lessons.filter { learns(child, $0.subject, in: $0.groupID, on: day) }
     }
 
+    /// What a day is for a child; nil if he has no class then.
+    func learningDay(_ day: Day, of child: ChildRecord) -> LearningDay? { published.learningDay(day, of: child, in: homes[child.id]) }
+
+    /// The periods at home other than holidays, from the day itself on.
+    func homeDays(of child: ChildRecord) -> [HomeDays] { published.homeDays(of: child, in: homes[child.id], from: day) }
+
     /// A child's lessons that are held on a day, in the order in which they begin.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day).filter { !$0.isCancelled }
+        guard learningDay(day, of: child)?.isWithoutClassLessons != true else { return [] }
+        return own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day).filter { !$0.isCancelled }
             .sorted { $0.startsAt < $1.startsAt }
     }
 

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -15,6 +16,8 @@ struct Outing: Sendable, Codable, Equatable {
     let destination: String?
     /// What waits for money on the account; only for readers who see that.
     private let unpaidKopecks: Int64?
+    /// The adults whose rights to the child end before its day.
+    private let closedTo: [UUID]
     /// In seconds since 1970.
     private let since: TimeInterval
     private let until: TimeInterval
@@ -35,20 +38,26 @@ struct Outing: Sendable, Codable, Equatable {
 
     func hasBegun(at now: Date) -> Bool { begins - Self.gathering <= now }
 
+    func isOpen(to reader: UUID?) -> Bool { !closedTo.contains { $0 == reader } }
+
+    private static func adults(of child: SQL, leavingBefore day: SQL) -> SQL {
+        "array(select g.guardian_id from \(Directory.childrenOfGuardians) g where g.child_id = \(child) and g.until_on < \(day))"
+    }
+
     /// The rows of `PublishedDays` that tell the outings of these children on some days.
     static func rows(of children: [UUID], on days: ClosedRange<Day>) -> SQL {
         """
         select 'outing', p.child_id, t.from_on, jsonb_build_object(
             'kind', 'trip', 'id', a.id, 'title', a.title, 'destination', t.destination,
             'unpaidKopecks', (select unpaid_kopecks from trip_payment where place_id = p.id),
-            'since', extract(epoch from t.begins_at),
+            'closedTo', \(adults(of: "p.child_id", leavingBefore: "t.from_on")), 'since', extract(epoch from t.begins_at),
             'until', extract(epoch from t.begins_at + ((t.until_on + t.returns_at) - (t.from_on + t.leaves_at))))
         from trip_place p join trip t on t.announcement_id = p.trip_id join announcement a on a.id = p.trip_id
         where p.child_id = any(\(children)) and p.goes and a.withdrawn_at is null
             and t.until_on >= \(days.lowerBound) and t.from_on <= \(days.upperBound)
         union all
         select 'outing', m.child_id, e.day, jsonb_build_object(
-            'kind', 'meetings', 'id', a.id, 'title', a.title,
+            'kind', 'meetings', 'id', a.id, 'title', a.title, 'closedTo', \(adults(of: "m.child_id", leavingBefore: "e.day")),
             'since', extract(epoch from min(m.starts_at)), 'until', extract(epoch from max(m.ends_at)))
         from evening_meeting m join evening e on e.id = m.evening_id join announcement a on a.id = e.id
         where m.child_id = any(\(children)) and m.held_until is null and a.withdrawn_at is null
@@ -60,8 +69,10 @@ struct Outing: Sendable, Codable, Equatable {
 
 extension [Outing] {
     /// Those that a reader is told of: trips with the diary, meetings as a legal guardian, and none that is over.
-    func told(to sharing: Sharing, isRepresentative: Bool, at now: Date) -> [Outing] {
-        filter { $0.ends > now && ($0.kind == .trip ? sharing.diary : isRepresentative) }.sorted {
+    ///
+    /// - Parameter reader: the adult who reads, to whom nothing after his last day of rights is told.
+    func told(to sharing: Sharing, reader: UUID?, isRepresentative: Bool, at now: Date) -> [Outing] {
+        filter { $0.ends > now && $0.isOpen(to: reader) && ($0.kind == .trip ? sharing.diary : isRepresentative) }.sorted {
             $0.begins < $1.begins
         }
     }

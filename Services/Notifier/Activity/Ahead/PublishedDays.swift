@@ -52,7 +52,7 @@ struct PublishedDays: Sendable {
     private(set) var notes: [UUID: [AbsenceNote]] = [:]
     /// By child; a child who stays where he is has none.
     private var itineraries: [UUID: Itinerary] = [:]
-    /// By child; `told(to:isRepresentative:at:)` says who may know of them.
+    /// By child; `told(to:reader:isRepresentative:at:)` says who may know of them.
     private(set) var outings: [UUID: [Outing]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
@@ -175,18 +175,37 @@ struct PublishedDays: Sendable {
         let itinerary: Itinerary = itinerary(of: child.id)
         var all: [UnusualDay] = []
         if let home {
-            all = calendar(of: home, at: child.schoolID).unusualDays(from: day, hours: hours).filter { itinerary.isAtHome(on: $0.day) }
+            all = calendar(of: child, in: home, at: child.schoolID).unusualDays(from: day, hours: hours)
+                .filter { itinerary.isAtHome(on: $0.day) }
         }
         for place in itinerary.others {
-            all += calendar(of: place.classID, at: place.schoolID).unusualDays(from: day, hours: hours)
+            all += calendar(of: child, in: place.classID, at: place.schoolID).unusualDays(from: day, hours: hours)
                 .filter { itinerary.other(on: $0.day) == place }
         }
         return all.sorted { $0.day < $1.day }
     }
 
-    private func calendar(of schoolClass: UUID, at school: UUID) -> ClassCalendar {
+    /// Returns what a day is for a child, by the class that he has on it; nil if he has none.
+    func learningDay(_ day: Day, of child: ChildRecord, in home: UUID?) -> LearningDay? {
+        let itinerary: Itinerary = itinerary(of: child.id)
+        if let place = itinerary.other(on: day) { return calendar(of: child, in: place.classID, at: place.schoolID).learningDay(day) }
+        return itinerary.isAtHome(on: day) ? home.map { calendar(of: child, in: $0, at: child.schoolID).learningDay(day) } : nil
+    }
+
+    /// Returns a child's days at home other than holidays, each by the class that he has on it, the nearest first.
+    func homeDays(of child: ChildRecord, in home: UUID?, from day: Day) -> [HomeDays] {
+        let itinerary: Itinerary = itinerary(of: child.id)
+        var all: [HomeDays] =
+            home.map { calendar(of: child, in: $0, at: child.schoolID).homeDays(from: day, isHis: itinerary.isAtHome) } ?? []
+        for place in itinerary.others {
+            all += calendar(of: child, in: place.classID, at: place.schoolID).homeDays(from: day) { itinerary.other(on: $0) == place }
+        }
+        return all.sorted { $0.first < $1.first }
+    }
+
+    private func calendar(of child: ChildRecord, in schoolClass: UUID, at school: UUID) -> ClassCalendar {
         ClassCalendar(
-            classID: schoolClass, schoolDays: calendars[school] ?? SchoolDays(), holidays: hours[school]?.holidays ?? [],
-            changedBells: hours[school]?.changedBells ?? [])
+            classID: schoolClass, pupilID: child.id, schoolDays: calendars[school] ?? SchoolDays(),
+            holidays: hours[school]?.holidays ?? [], changedBells: hours[school]?.changedBells ?? [])
     }
 }

@@ -22,6 +22,8 @@ struct WhatComes: Sendable {
         var menu: [MenuMeal] = []
         /// Whether the parents' notes cover all its lessons.
         var isExcused = false
+        /// Set where the child is not expected at school: the lessons are remote, or he may stay at home.
+        var homeKind: HomePeriodKind?
     }
 
     /// A lesson that is not as in the timetable.
@@ -53,8 +55,10 @@ struct WhatComes: Sendable {
     let changes: [Change]
     /// Changed bells and holidays within ``reach``, and the end of holidays that have begun; the nearest first.
     let unusual: [UnusualDay]
+    /// The periods at home other than holidays, from today on and within ``reach``.
+    var homeDays: [HomeDays] = []
 
-    var isEmpty: Bool { nextDay == nil && changes.isEmpty && unusual.isEmpty }
+    var isEmpty: Bool { nextDay == nil && changes.isEmpty && unusual.isEmpty && homeDays.isEmpty }
 
     /// Those of ``unusual`` whose eve is today.
     var imminent: [UnusualDay] { unusual.filter { $0.eve == today } }
@@ -64,15 +68,17 @@ extension WhatComes {
     init(_ child: ChildRecord, for sharing: Sharing, _ modules: ConnectedModules, from material: LessonMaterial) {
         let today: Day = material.day
         var next: SchoolDay? = material.nextSchoolDay(of: child).flatMap { Self.schoolDay($0, of: child, sharing, material) }
-        if let day = next, sharing.meals, modules.has(.canteen), !day.isExcused {
+        if let day = next, sharing.meals, modules.has(.canteen), !day.isExcused, day.homeKind == nil {
             next?.menu = material.menu(for: child, on: day.day)
         }
         let last: Day = next?.day ?? today + Self.reach
-        let changed: [LessonMaterial.ClassDay] = material.days(of: child).filter { today < $0.day && $0.day <= last }
+        let changed: [LessonMaterial.ClassDay] = material.days(of: child).filter {
+            today < $0.day && $0.day <= last && material.learningDay($0.day, of: child)?.isWithoutClassLessons != true
+        }
         self.init(
             today: today, nextDay: next,
             changes: sharing.diary ? changed.flatMap { Self.changes(on: $0, of: child, material) } : [],
-            unusual: material.unusualDays(of: child).filter { $0.bellsDay != today })
+            unusual: material.unusualDays(of: child).filter { $0.bellsDay != today }, homeDays: material.homeDays(of: child))
     }
 
     private static func schoolDay(
@@ -84,6 +90,7 @@ extension WhatComes {
         var next = SchoolDay(
             day: day, begins: hours.begins, ends: hours.ends,
             timetable: (lessons + clubs).sorted { $0.startsAt < $1.startsAt })
+        next.homeKind = material.learningDay(day, of: child)?.homeKind
         next.isExcused = sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
         guard sharing.diary else { return next }
         next.works = lessons.filter { $0.work != nil }

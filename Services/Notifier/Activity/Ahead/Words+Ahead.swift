@@ -13,7 +13,14 @@ extension Words {
     /// «уроки с 8:30 до 13:20», with the clubs that follow or precede them.
     func hours(of next: WhatComes.SchoolDay) -> String {
         let clubs: [String] = next.timetable.filter(\.isClub).map { "\($0.subject) \($0.startsAt.text)–\($0.endsAt.text)" }
-        return ([tr("lessons from %@ to %@", next.begins.text, next.ends.text)] + clubs).joined(separator: "; ")
+        let span: String = "\(next.begins.text)–\(next.ends.text)"
+        let lessons: String =
+            switch next.homeKind {
+            case .remote?: tr("remote lessons, %@", span)
+            case .mayStayHome?: tr("staying at home is allowed; for those who come, lessons are at %@", span)
+            default: tr("lessons from %@ to %@", next.begins.text, next.ends.text)
+            }
+        return ([lessons] + clubs).joined(separator: "; ")
     }
 
     /// A line for each changed lesson; one of another day than the next school day begins with its date.

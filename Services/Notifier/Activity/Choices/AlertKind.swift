@@ -6,7 +6,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     case passages, absences, marks, remarks, meals, money, books
     /// What organisations of supplementary education do with the child's certificate (BY-20).
     case contracts
-    /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays and the first day back.
+    /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays, the first day back and days at home.
     /// A period at risk is among them, because it is read with the diary and cannot wait as a mark can.
     case lessons
     /// These concern the reader himself and no child of his.

@@ -19,6 +19,8 @@ extension Notice {
         case termRisk(TermRisk)
         /// It makes an alert and a letter go out on the eve. Pages and letters tell the day itself from `WhatComes`.
         case unusualDay(UnusualDay)
+        /// A period at home is entered, prolonged, ended early or withdrawn.
+        case homeDays(HomeDaysNews)
 
         case purchase(Bill, kind: PurchaseKind, meal: String?)
         /// A sale was refused. The oldest notices have no kind; `bannedGoods` lists names as the reader sees them.
@@ -75,7 +77,7 @@ extension Notice {
             case .comment: .comment
             case .lesson: .lesson
             case .termRisk: .termRisk
-            case .unusualDay: .unusualDay
+            case .unusualDay, .homeDays: .unusualDay
             case .purchase: .purchase
             case .refusal: .refusal
             case .complaintAnswer: .answer

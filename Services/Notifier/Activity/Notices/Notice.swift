@@ -21,7 +21,7 @@ struct Notice: Sendable, Equatable {
         case lesson
         /// A period is heading for «2» or «н/а».
         case termRisk
-        /// Changed bells, holidays or the first day back, told on their eve.
+        /// Changed bells, holidays or the first day back, told on their eve; days at home, told at once.
         case unusualDay
     }
 

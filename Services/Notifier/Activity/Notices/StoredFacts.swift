@@ -64,6 +64,7 @@ struct StoredFacts: Codable, Sendable {
     private var isWanted: Bool?
     private var newYear: NewYearNews?
     private var parentRights: ParentRightsNews?
+    private var homeDays: HomeDaysNews?
 
     // MARK: - Writing
 
@@ -87,6 +88,7 @@ struct StoredFacts: Codable, Sendable {
             (subject, work, until) = (risk.subject, risk.period, risk.lastDay)
             (value, figure) = (risk.cause.rawValue, risk.figure)
         case .unusualDay(let unusual): store(unusual)
+        case .homeDays(let news): homeDays = news
         case .purchase(let bill, let kind, let meal):
             (place, items, amount) = (bill.tillName, bill.items, bill.amount)
             (purchaseKind, self.meal, budget) = (kind, meal, bill.fromBudget)
@@ -195,6 +197,7 @@ struct StoredFacts: Codable, Sendable {
                 TermRisk(
                     subject: required(subject), period: required(work), lastDay: required(until), cause: state(),
                     figure: required(figure)))
+        case .unusualDay where homeDays != nil: try .homeDays(required(homeDays))
         case .unusualDay: try .unusualDay(unusualDay())
         case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
         case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)

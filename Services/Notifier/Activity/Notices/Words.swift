@@ -47,6 +47,7 @@ struct Words: Sendable {
         case .lesson(let lesson): return changed(lesson)
         case .termRisk(let risk): return "\(headline(risk)) (\(detail(risk)))"
         case .unusualDay(let unusual): return line(unusual)
+        case .homeDays(let news): return line(news)
         case .purchase(let bill, let kind, _):
             let what = kind == .collective ? joined(goods(bill), tr("by the class's request")) : joined(tr("Buffet"), goods(bill))
             guard let paid = bill.fromBudget, showsMoney else { return what }
@@ -188,9 +189,14 @@ struct Words: Sendable {
             sum > .zero
             ? tr("Meals cancelled, %@ will not be charged (%@)", format.money(sum), list(saved))
             : tr("Meals cancelled (%@)", list(saved))
+        let paid: [CancelledMeal] = late.filter { $0.price > .zero }
+        // Nothing is said of paying for these: they are free, or a subsidy pays an unknown part.
+        let others: [CancelledMeal] = late.filter { $0.price <= .zero }
+        let cooked: String = paid.isEmpty ? tr("The kitchen cooked already (%@)", list(others)) : tr("Also cooked already (%@)", list(others))
         return [
             saved.isEmpty ? nil : inTime,
-            late.isEmpty ? nil : tr("The kitchen cooked already (%@), but you pay only for what the child eats", list(late)),
+            paid.isEmpty ? nil : tr("The kitchen cooked already (%@), but you pay only for what the child eats", list(paid)),
+            others.isEmpty ? nil : cooked,
         ].compactMap(\.self).joined(separator: ". ")
     }
 

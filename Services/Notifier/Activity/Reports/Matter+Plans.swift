@@ -11,6 +11,11 @@ extension Matter {
     }
 
     /// - Parameter leads: whether it is near enough for a subject.
+    static func calendar(_ home: HomeDays, leads: Bool, _ words: Words) -> Matter {
+        Matter(weight: .calendar, headline: leads ? words.headline(home) : nil, line: words.line(home))
+    }
+
+    /// - Parameter leads: whether it is near enough for a subject.
     static func outing(_ outing: Outing, leads: Bool, _ words: Words) -> Matter {
         let day: String = words.format.date(words.zone.day(of: outing.begins))
         let headline: String =
@@ -23,7 +28,10 @@ extension Matter {
     ///
     /// - Parameter notices: a change of which one of them tells is not told again.
     static func plans(_ comes: WhatComes, beside notices: [Notice], _ words: Words) -> [Matter] {
-        var plans: [Matter] = comes.unusual.map { calendar($0, leads: $0.isNear(comes.today), words) }
+        var plans: [Matter] = comes.homeDays.filter { $0.last > comes.today }.map {
+            calendar($0, leads: comes.today < $0.first && $0.first <= comes.today + 3, words)
+        }
+        plans += comes.unusual.map { calendar($0, leads: $0.isNear(comes.today), words) }
         let told = Set(notices.filter { !$0.isEnded }.compactMap(\.lesson?.id))
         let untold = WhatComes(
             today: comes.today, nextDay: comes.nextDay, changes: comes.changes.filter { !told.contains($0.lessonID) },
@@ -88,8 +96,9 @@ extension Words {
 }
 
 extension Notice {
-    /// Whether it says what a letter reads from the calendar. Bells that were called off are in no calendar.
+    /// Whether it says what a letter reads from the calendar. Bells and days at home that were called off are in no calendar.
     var repeatsCalendar: Bool {
+        if let news = homeDaysNews { return isEnded || news.isCorrection == false && news.days.first <= day + WhatComes.reach }
         guard case .unusualDay(let unusual) = facts else { return false }
         if case .bells(_, nil, _, _) = unusual { return isEnded }
         return true

@@ -89,7 +89,7 @@ struct MatterSorter {
         case .lesson: return .changedLesson
         case .termRisk: return .failingTerm
         case .parentRights: return .place
-        case .unusualDay: return .calendar
+        case .unusualDay, .homeDays: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
         case .studyCertificateReady: return .answer
@@ -121,6 +121,7 @@ struct MatterSorter {
                 ? words.tr("the term may end with a «2»") : words.tr("the term may be left ungraded")
             return danger + words.inBrackets(risk.subject)
         case .unusualDay(let unusual): return words.headline(unusual)
+        case .homeDays(let news): return words.headline(news)
         case .complaintAnswer: return words.tr("the canteen has answered")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .studyCertificateReady: return words.tr("the certificate of study is ready")

@@ -136,7 +136,7 @@ struct DueAlerts: Sendable {
 
     enum Fate: Sendable, Equatable {
         case later(Date)
-        /// The notices to send now, oldest first, and the IDs of those to drop.
+        /// The notices to send now, oldest first, and the IDs of those to drop. Any others go on waiting.
         case now([Notice], dropped: [UUID])
     }
 
@@ -145,14 +145,16 @@ struct DueAlerts: Sendable {
         let told = all.compactMap { alert in notices[alert.notice].flatMap { isWanted($0, alert.kind, by: person, at: now) ? $0 : nil } }
             .map { Sharing(guardianWith: grants[person]?[$0.childID] ?? []).told($0) }
             .compactMap { $0.replacing(mark: earlierMarks[person]?[$0.id]) }
-        // Who needs none of it is not waited for.
-        if !told.isEmpty {
-            let awake = (hours[person] ?? .usual).next(after: now, in: zone(of: person))
-            let apart = lastTold[person].map { $0.addingTimeInterval(SendAlerts.apart) } ?? now
-            if max(awake, apart) > now { return .later(max(awake, apart)) }
-        }
+            .sorted { ($0.at, $0.id) < ($1.at, $1.id) }
         let ids = Set(told.map(\.id))
-        return .now(told.sorted { ($0.at, $0.id) < ($1.at, $1.id) }, dropped: all.map(\.notice).filter { !ids.contains($0) })
+        let dropped: [UUID] = all.map(\.notice).filter { !ids.contains($0) }
+        let awake = (hours[person] ?? .usual).next(after: now, in: zone(of: person))
+        let apart = lastTold[person].map { $0.addingTimeInterval(SendAlerts.apart) } ?? now
+        // Who needs none of it is not waited for.
+        guard !told.isEmpty, max(awake, apart) > now else { return .now(told, dropped: dropped) }
+        // HM-5: days at home wait for no other letter, and for the end of quiet hours only if the next school morning stays as it was.
+        let pressing: [Notice] = told.filter { notice in notice.homeDaysNews.map { $0.isPressing || awake <= now } ?? false }
+        return pressing.isEmpty ? .later(max(awake, apart)) : .now(pressing, dropped: dropped)
     }
 
     /// Whether the notice is still valid and recent, and the person may and can still be told of it.

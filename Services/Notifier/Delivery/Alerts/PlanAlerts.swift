@@ -19,8 +19,8 @@ enum PlanAlerts {
         let person: UUID
         let channel: AlertChannel
 
-        /// Whether the alert skips the gathering delay, as a phone alert of a child's entry or exit does.
-        var isAtOnce: Bool { channel != .email && kind.isImmediate }
+        /// Whether the alert skips the gathering delay, as a phone alert of a child's entry or exit does, and news of days at home.
+        var isAtOnce: Bool { channel != .email && kind.isImmediate || notice.homeDaysNews != nil }
 
         var isHeld: Bool { kind == .marks || notice.kind == .termRisk }
 

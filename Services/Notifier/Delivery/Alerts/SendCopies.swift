@@ -28,6 +28,8 @@ struct SendCopies: Sendable {
         var heading: (@Sendable (Words, _ title: String) -> String)?
         /// The deadline, if the recipient is asked for an answer; no copy is sent after it.
         var answerBy: Date?
+        /// Whether it goes out in quiet hours too.
+        var isPressing: Bool = false
 
         fileprivate func subject(_ words: Words) -> String { heading?(words, title) ?? title }
         fileprivate var alert: AlertKind { kind == .announcement ? .announcements : .messages }
@@ -73,7 +75,7 @@ struct SendCopies: Sendable {
                     id: .v7(at: now), personID: person, channel: channel, deviceID: place, kind: said.alert, about: said.id,
                     title: text.title, text: text.text, path: said.path,
                     expiresAt: min(now.addingTimeInterval(said.alert.lifetime), said.answerBy ?? .distantFuture),
-                    notBefore: (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
+                    notBefore: said.isPressing ? now : (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
             }
         }
         try PingQueue.add(pings, at: now, in: tx)
@@ -97,7 +99,7 @@ struct SendCopies: Sendable {
                 html: pages.render(sheet, template: "alert/said", language: reader.language) ?? "",
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,
                 expiresAt: min(now.addingTimeInterval(7 * 86_400), said.answerBy ?? .distantFuture),
-                notBefore: (hours[person] ?? .usual).next(after: now, in: zone))
+                notBefore: said.isPressing ? now : (hours[person] ?? .usual).next(after: now, in: zone))
         }
         func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
             let language: Language = readers[letter.personID]?.language ?? .russian

@@ -253,7 +253,7 @@ extension Visit {
         switch kind {
         case .passages: tr("Came and left")
         case .absences: tr("Missed lessons and lateness")
-        case .lessons: tr("Changed lessons, bells and holidays, a term at risk")
+        case .lessons: tr("Changed lessons, bells and holidays, days at home, a term at risk")
         case .marks: tr("Marks")
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")

@@ -59,6 +59,8 @@ struct ChildWeek: Sendable {
     let cancelled: [(day: Day, lesson: LessonSlot)]
     /// Changed bells, holidays and the first day back.
     let unusual: [UnusualDay]
+    /// The periods at home of the days ahead, other than holidays.
+    let homeDays: [HomeDays]
     let outings: [Outing]
     let notes: [AbsenceNote]
     let account: ChildDay.Account?
@@ -105,9 +107,10 @@ struct ChildWeek: Sendable {
         coming = sharing.diary ? Self.coming(of: record, records, own.tasks, material) : []
         cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
         unusual = material.unusualDays(of: record)
+        homeDays = material.homeDays(of: record)
         account = sharing.money && modules.has(.wallet) ? own.account : nil
         isRepresentative = own.representatives.contains(reader)
-        outings = material.outings(of: record).told(to: sharing, isRepresentative: isRepresentative, at: now)
+        outings = material.outings(of: record).told(to: sharing, reader: reader, isRepresentative: isRepresentative, at: now)
     }
 
     /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.
@@ -177,11 +180,13 @@ struct ChildWeek: Sendable {
         let works = planned.compactMap { lesson in
             lesson.work.map { Coming(day: lesson.day, subject: lesson.subject, text: $0, isWork: true) }
         }
-        let extra = tasks.filter { itinerary.isAtHome(on: $0.due) }.map { task in
+        let extra = tasks.filter { material.isSet($0, to: child) }.map { task in
             Coming(day: task.due, subject: task.subject, text: task.text, files: task.files.map { (task.id, $0) })
         }
         // The sort is stable: a day begins with its control works.
-        return (works + homework + extra).filter { material.ahead.contains($0.day) }.sorted { $0.day < $1.day }
+        return (works + homework + material.homeworkOfComingClasses(for: child) + extra).filter { material.ahead.contains($0.day) }.sorted {
+            $0.day < $1.day
+        }
     }
 
     /// Money for fewer school days than these will not last the next week.
@@ -193,7 +198,8 @@ struct ChildWeek: Sendable {
             isRepresentative: isRepresentative, notes: notes,
             funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
             taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) })
-        var plans: [Matter] = unusual.map { Matter.calendar($0, leads: true, words) }
+        var plans: [Matter] = homeDays.map { Matter.calendar($0, leads: true, words) }
+        plans += unusual.map { Matter.calendar($0, leads: true, words) }
         plans += outings.map { Matter.outing($0, leads: true, words) }
         plans += cancelled.map(\.day).withoutRepeats.compactMap { day in
             Matter.cancellation(of: cancelled.filter { $0.day == day }.map(\.lesson), on: day, beside: notices, words)

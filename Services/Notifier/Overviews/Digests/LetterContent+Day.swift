@@ -15,7 +15,7 @@ extension LetterContent.Kid {
     ///   - changed: what changed since the last letter.
     ///   - since: up to when that letter told.
     init?(
-        _ story: ChildDay, _ changed: [Notice], since: Date, isRepresentative: Bool, isAlone: Bool, _ words: Words
+        _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, isAlone: Bool, _ words: Words
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
@@ -29,7 +29,7 @@ extension LetterContent.Kid {
         let works: [Matter] = story.works.map { day, lesson in
             Matter.work(lesson.work ?? "", in: lesson.subject, on: day, leads: day == story.nextSchoolDay, words)
         }
-        let outings: [Matter] = story.outings(isRepresentative: isRepresentative).map { outing in
+        let outings: [Matter] = story.outings(reader: reader, isRepresentative: isRepresentative).map { outing in
             let isNear: Bool = story.zone.day(of: outing.begins) <= story.nextSchoolDay ?? today + 1
             return Matter.outing(outing, leads: isNear && outing.begins > story.now, words)
         }
@@ -74,7 +74,7 @@ extension LetterContent.Kid {
 
     /// What leads when nothing but routine has happened: the hours at school, or else what was paid.
     private static func routine(of story: ChildDay, _ report: ChildReport, _ words: Words) -> [String] {
-        if story.presence != .unknown || story.isExcused { return [status(of: story, words)] }
+        if story.presence != .unknown || story.isExcused || story.homeKind != nil { return [status(of: story, words)] }
         return report.headlines.isEmpty ? [words.tr("an ordinary day")] : Array(report.headlines.prefix(2))
     }
 
@@ -85,7 +85,7 @@ extension LetterContent.Kid {
         case .out(let left):
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
-        case .unknown where lessons > 0 && !story.isExcused && story.trip == nil:
+        case .unknown where lessons > 0 && !story.isExcused && story.trip == nil && story.homeKind == nil:
             return words.trn(lessons, "%d lesson", "%d lessons")
         default: break
         }

@@ -128,7 +128,8 @@ struct LetterContent: Sendable, Codable {
                 let story = ChildDay(child.record, for: child.sharing, at: now, from: days)
                 let isLegal = days.representatives(of: child.record.id).contains(guardian.personID)
                 let kid = Kid(
-                    story, changed, since: guardian.since, isRepresentative: isLegal, isAlone: children.count == 1, own)
+                    story, changed, since: guardian.since, reader: guardian.personID, isRepresentative: isLegal,
+                    isAlone: children.count == 1, own)
                 guard let kid else { continue }
                 kids.append(kid)
             case .week(let days):

@@ -25,6 +25,9 @@ struct WeekMaterial: Sendable {
         let text: String
         let due: Day
         let files: [HomeworkFile]
+        /// The class or group to which it is set.
+        let place: UUID
+        let isForAll: Bool
     }
 
     /// The stored data of one child.
@@ -67,15 +70,19 @@ struct WeekMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
         // The week before too: its homework may be for a lesson that is still to come.
-        published = try PublishedDays(
+        let published: PublishedDays = try PublishedDays(
             of: children, classes: classes, groups: groupIDs, from: day, earliest: first - 7, in: tx)
+        self.published = published
+        let coming: [UUID: [Itinerary.Place]] = Dictionary(children.map { ($0.id, Self.comingPlaces(of: $0, published, day)) }) { $1 }
         let lessons: [UUID: [Day: [LessonSlot]]] = published.days.mapValues { days in
             Dictionary(days.map { ($0.day, $0.lessons) }) { $1 }
         }
         self.lessons = lessons
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
-        let isTheirs: SQL = "(class_id = any(\(classes)) and group_id is null or group_id = any(\(groupIDs)))"
+        let allClasses: [UUID] = classes + coming.values.joined().map(\.classID)
+        let allGroups: [UUID] = groupIDs + coming.values.joined().flatMap { ($0.groups ?? [:]).keys }
+        let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
         let carried: SQL = "person_id, day, number, subject, topic, homework, due_on"
@@ -95,33 +102,44 @@ struct WeekMaterial: Sendable {
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
-        own = try Self.own(of: children, groups, ahead: from...until, sentOn: day, readers: readers, in: tx)
+        own = try Self.own(of: children, groups, coming, ahead: from...until, sentOn: day, readers: readers, in: tx)
+    }
+
+    /// Returns the classes to which a child comes soon enough for their present homework to be his.
+    private static func comingPlaces(of child: ChildRecord, _ published: PublishedDays, _ day: Day) -> [Itinerary.Place] {
+        published.itinerary(of: child.id).others.filter { $0.kind == .coming && LessonMaterial.isNear($0, day) }
     }
 
     private static func own(
-        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], ahead: ClosedRange<Day>,
+        of children: [ChildRecord], _ groups: [UUID: [UUID: String]], _ coming: [UUID: [Itinerary.Place]], ahead: ClosedRange<Day>,
         sentOn day: Day, readers: [UUID], in tx: borrowing Transaction
     ) throws -> [UUID: Own] {
-        let places = children.flatMap { child in (groups[child.id] ?? [:]).keys.map { (child: child.id, group: $0) } }
+        let places: [(child: UUID, group: UUID)] = children.flatMap { child -> [(child: UUID, group: UUID)] in
+            let later: [UUID] = (coming[child.id] ?? []).flatMap(\.classAndGroups)
+            return ([child.classID].compactMap(\.self) + (groups[child.id] ?? [:]).keys + later).map { (child: child.id, group: $0) }
+        }
+        let isHis: SQL = """
+            any(array(select place from unnest(\(places.map(\.child)), \(places.map(\.group))) as g (child, place) where child = c.id))
+            """
         let rows = try tx.records(
             """
             with legal as materialized (select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
             select c.id, a.balance_kopecks, a.held_kopecks, (select averages from child_average where child_id = c.id) as averages,
                 (select jsonb_agg(
-                    jsonb_build_object('id', t.id, 'subject', t.subject, 'text', t.body, 'due', t.due_on, 'files', t.files)
+                    jsonb_build_object('id', t.id, 'subject', t.subject, 'text', t.body, 'due', t.due_on, 'files', t.files,
+                        'place', coalesce(t.group_id, t.class_id), 'isForAll', t.is_for_all)
                     order by t.id)
                 from (
-                    select h.* from homework_task h where h.class_id = c.class_id and h.group_id is null and h.is_for_all
+                    select h.* from homework_task h where h.class_id = \(isHis) and h.group_id is null and h.is_for_all
                     union all
-                    select h.* from homework_task h where h.is_for_all and h.group_id = any(array(
-                        select place from unnest(\(places.map(\.child)), \(places.map(\.group))) as g (child, place) where child = c.id))
+                    select h.* from homework_task h where h.is_for_all and h.group_id = \(isHis)
                     union all
                     select h.* from homework_task h
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
                 \(StoredFacts.recentPurchases(of: "c.id", upTo: day)) as purchases,
                 array(select guardian_id from legal where child_id = c.id) as representatives
-            from unnest(\(children.map(\.id)), \(children.map(\.classID))) as c (id, class_id)
+            from unnest(\(children.map(\.id))) as c (id)
             left join lateral (select * from child_account where child_id = c.id offset 0) a on true
             """
         ) { row -> (UUID, Own) in
@@ -158,6 +176,32 @@ struct WeekMaterial: Sendable {
         }.filter { $0.bellsDay.map(ahead.contains) ?? true }
     }
 
+    func homeDays(of child: ChildRecord) -> [HomeDays] {
+        published.homeDays(of: child, in: child.classID, from: day).filter { $0.last >= ahead.lowerBound }
+    }
+
+    /// Returns whether a task is set in the class or a group that the child has on the day for which it is.
+    func isSet(_ task: Task, to child: ChildRecord) -> Bool {
+        let itinerary: Itinerary = itinerary(of: child)
+        guard itinerary.isAtHome(on: task.due) else { return itinerary.other(on: task.due)?.classAndGroups.contains(task.place) == true }
+        return !task.isForAll || task.place == child.classID || groups[child.id]?[task.place] != nil
+    }
+
+    /// Returns the homework that a child's coming classes have for the days that he will spend in them.
+    func homeworkOfComingClasses(for child: ChildRecord) -> [ChildWeek.Coming] {
+        Self.comingPlaces(of: child, published, day).flatMap { place -> [ChildWeek.Coming] in
+            let held: [(day: Day, lesson: LessonSlot)] = (published.days[place.classID] ?? []).flatMap { one in
+                one.lessons.filter { !$0.isCancelled && ($0.groupID.map(place.classAndGroups.contains) ?? true) }.map { (one.day, $0) }
+            }
+            return place.classAndGroups.flatMap { records[$0] ?? [] }.compactMap { record -> ChildWeek.Coming? in
+                let later = held.filter { $0.lesson.subject == record.subject && ($0.day, $0.lesson.number) > (record.day, record.number) }
+                guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due)
+                else { return nil }
+                return ChildWeek.Coming(day: due, subject: record.subject, text: text)
+            }
+        }.sorted { ($0.subject, $0.text) < ($1.subject, $1.text) }
+    }
+
     /// Returns whether the child had joined the present class by a day.
     func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }
 
@@ -172,7 +216,8 @@ struct WeekMaterial: Sendable {
     private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
         let others: [UUID: String]? = itinerary(of: child).groups(on: day)
         let own: [UUID: String] = others ?? groups[child.id] ?? [:]
-        let held: [LessonSlot] = published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
+        let isAway: Bool = published.learningDay(day, of: child, in: child.classID)?.isWithoutClassLessons == true
+        let held: [LessonSlot] = isAway ? [] : published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
         let ofClass = held.filter { lesson in
             lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }

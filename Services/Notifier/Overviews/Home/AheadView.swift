@@ -1,9 +1,10 @@
+import Directory
 import Events
 import Foundation
 import Kernel
 import Web
 
-/// «Впереди» on the home page: unusual days, trips and booked meetings, then the control
+/// «Впереди» on the home page: days at home, unusual days, changes of class, trips and booked meetings, then the control
 /// works that follow the next school day.
 struct AheadView: Encodable, Sendable {
     struct Line: Encodable, Sendable {
@@ -22,7 +23,7 @@ struct AheadView: Encodable, Sendable {
     let leads: Bool
 
     /// Nil when nothing lies ahead.
-    init?(_ days: [ChildDay], _ words: Words) {
+    init?(_ days: [ChildDay], places: [ComingPlace], _ words: Words) {
         let present: [ChildDay] = days.filter(\.isToday)
         // Brothers and sisters share their holidays.
         func lines(_ told: (ChildDay) -> [(day: Day, text: String)]) -> [Line] {
@@ -34,7 +35,13 @@ struct AheadView: Encodable, Sendable {
                 return Line(names: names.count == present.count ? nil : names.joined(separator: ", "), text: text)
             }
         }
-        let unusual: [Line] = lines { child in child.unusualDays.map { (day: $0.day, text: words.line($0)) } }
+        let unusual: [Line] = lines { child in
+            let isEvening: Bool = child.zone.timeOfDay(of: child.now) >= WhatComes.evening
+            let atHome: [HomeDays] = child.comes.homeDays.filter { $0.last > child.day || !isEvening }
+            var all: [(day: Day, text: String)] = atHome.map { (day: $0.first, text: words.line($0)) }
+            all += child.unusualDays.map { (day: $0.day, text: words.line($0)) }
+            return all + places.filter { $0.childID == child.child.id }.map { (day: $0.day, text: words.line($0)) }
+        }
         let works: [Line] = lines { child in
             child.works.filter { $0.day != child.nextSchoolDay }.map { day, lesson in
                 let work: String = words.tr("class test: %@", words.subjectInSentence(lesson.subject))
@@ -66,7 +73,7 @@ struct AheadView: Encodable, Sendable {
 extension ChildDay {
     private var isRepresentative: Bool { sharing.tellsAbsence == true }
 
-    var outingsAtHome: [Outing] { outings(isRepresentative: isRepresentative) }
+    var outingsAtHome: [Outing] { outings(reader: sharing.parentID, isRepresentative: isRepresentative) }
 
     /// Nil for a reader to whom its page may be closed.
     func address(of outing: Outing) -> String? { isRepresentative ? outing.address : nil }

@@ -31,6 +31,8 @@ struct ChildDay: Sendable {
     let modules: ConnectedModules
     /// Where he is on the days that he does not spend in his present class.
     let itinerary: Itinerary
+    /// The kind of the period that keeps him at home on this day, or lets him stay there.
+    let homeKind: HomePeriodKind?
     let notices: [Notice]
     /// Remarks of the days before, and lessons missed then without a reason or a note; newest first.
     let earlier: [Notice]
@@ -89,7 +91,9 @@ struct ChildDay: Sendable {
         let modules = material.modules(of: child.schoolID)
         self.modules = modules
         itinerary = material.lessons.itinerary(of: child)
-        notices = material.notices(of: child.id).filter { sharing.shows($0) && material.tells($0, of: child) && $0.kind != .unusualDay }
+        homeKind = material.lessons.learningDay(day, of: child)?.homeKind
+        notices = material.notices(of: child.id)
+            .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)
         earlier = material.earlier(of: child.id).filter(sharing.shows).map(sharing.told)
         absences = sharing.attendance && !sharing.isPupil ? material.absences(of: child.id) : []
@@ -133,6 +137,9 @@ struct ChildDay: Sendable {
             : nil
     }
 
+    /// Returns the kind of the period at home in which a coming lesson lies.
+    func homeKind(of coming: Coming) -> HomePeriodKind? { coming.day == day ? homeKind : comes.nextDay?.homeKind }
+
     // MARK: - Where the child is
 
     enum Presence: Equatable { case inside(Date), out(Date), unknown }
@@ -145,6 +152,9 @@ struct ChildDay: Sendable {
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
     }
 
+    /// Whether a gate or a till has seen the child on this day.
+    var wasSeenAtSchool: Bool { notices.contains { [.entered, .left, .purchase].contains($0.kind) } }
+
     /// Whether the reader is told of something that the child did at school on this day.
     var wasAtSchool: Bool {
         let kinds: Set<Notice.Kind> = [.entered, .left, .mark, .late, .remark, .comment, .purchase, .refusal]
@@ -152,8 +162,8 @@ struct ChildDay: Sendable {
     }
 
     /// The trips and booked meetings of this day and the next seven that the reader is told of, the nearest first.
-    func outings(isRepresentative: Bool) -> [Outing] {
-        allOutings.told(to: sharing, isRepresentative: isRepresentative, at: now)
+    func outings(reader: UUID?, isRepresentative: Bool) -> [Outing] {
+        allOutings.told(to: sharing, reader: reader, isRepresentative: isRepresentative, at: now)
     }
 
     /// The day's trip, where it explains that the gate does not have him inside: while it lasts, and after it if the

@@ -15,6 +15,7 @@ struct AccountWords: Sendable {
 extension Words {
     /// Returns a short phrase on where the child is, to be shown beside the child's name.
     func status(of day: ChildDay) -> String {
+        if let kind = day.homeKind, day.presence == .unknown, day.trip == nil { return status(atHome: kind) }
         // Who is not told of passages is not told that there was none.
         if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
         if let trip = day.trip { return whereabouts(on: trip, day) }
@@ -29,6 +30,7 @@ extension Words {
     /// Where the child is, in a sentence; the pupil himself is spoken to.
     func sentence(of day: ChildDay) -> String {
         if let trip = day.trip { return "\(day.name): \(whereabouts(on: trip, day))." }
+        if let kind = day.homeKind, day.presence == .unknown { return "\(day.name): \(status(atHome: kind))." }
         return day.sharing.isPupil ? sentenceToPupil(day) : sentenceToFamily(day)
     }
 

@@ -85,7 +85,7 @@ extension KidBrief {
         nextLesson = (isEmpty ? day.next : nil).map { next in
             words.tr(
                 "The next lesson is %@ at %@: %@", words.when(next.day, seenFrom: today), next.lesson.startsAt.text,
-                words.subjectInSentence(next.lesson.subject))
+                words.subjectInSentence(next.lesson.subject)) + words.inBrackets(day.homeKind(of: next).map(words.status(atHome:)))
         }
         marks = day.notices.reversed().compactMap(\.mark).map { mark in
             // The result of a period must not pass for a lesson's mark.
@@ -100,7 +100,8 @@ extension KidBrief {
                 address: Routes.address("/ledger/children/{child}/statement", id))
         }
         showsGlance = !marks.isEmpty || purse != nil
-        flags = [Self.remark(day, words), Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
+        flags =
+            [Self.homeDays(day, words), Self.remark(day, words), Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
         comingNote = (day.isToday ? day.comingAbsence : nil).map { first in
             KidView.Note(
                 path: Routes.address("/journal/children/{child}/absence", id, fragment: "notes"),
@@ -122,6 +123,11 @@ extension KidBrief {
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }
         return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil
+    }
+
+    /// Returns the flag for days at home that were taken back on the day; those that hold stand in `AheadView`.
+    private static func homeDays(_ day: ChildDay, _ words: Words) -> Flag? {
+        day.notices.compactMap(\.homeDaysNews).first.flatMap { $0.isCorrection ? Flag(title: nil, text: words.line($0), more: nil) : nil }
     }
 
     /// The newest remark of the last days.

@@ -108,14 +108,16 @@ struct KidView: Encodable, Sendable {
             let works = day.works.filter { $0.day == next.day }.map(\.lesson.subject)
             nextNote = [
                 works.isEmpty ? nil : words.tr("class test: %@", works.joined(separator: ", ")),
-                next.lesson.room.map(words.room), next.homework.map { words.tr("homework: %@", $0) },
+                day.homeKind(of: next).map(words.status(atHome:)) ?? next.lesson.room.map(words.room),
+                next.homework.map { words.tr("homework: %@", $0) },
                 club.map { words.tr("then %@ until %@", $0.subject, $0.endsAt.text) },
             ].compactMap { $0 }.joined(separator: "; ")
         } else {
             (nextTitle, nextWord, nextNote) = (nil, "", "")
         }
 
-        mealsPath = day.isToday && day.sharing.meals && !day.isExcused && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
+        let isAway: Bool = day.isExcused || day.homeKind != nil && !day.wasSeenAtSchool
+        mealsPath = day.isToday && day.sharing.meals && !isAway && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         // Of equal weight, the newest stands first.
         func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
         log = ChildReport(day.notices, day.background, words).matters.reversed()
@@ -123,7 +125,7 @@ struct KidView: Encodable, Sendable {
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
-            : day.sharing.attendance && !day.isExcused && !day.lessons.isEmpty
+            : day.sharing.attendance && !isAway && !day.lessons.isEmpty
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
@@ -224,6 +226,7 @@ extension HomePage {
         var waiting: [Notice] = []
         var work: [WaitsForReader] = []
         var leavers: [LeaverView] = []
+        var places: [ComingPlace] = []
     }
 
     /// Returns the children who learn somewhere, and those who began today at school before an order withdrew them.
@@ -258,15 +261,17 @@ extension HomePage {
                 return ChildDay(child, for: sharing, at: visit.now, from: material)
             }
             let (reader, news) = (visit.viewer, try HomeNews.all(for: visit, catalogue, in: tx))
+            let places: [ComingPlace] = try ComingPlace.all(of: days, in: tx)
             guard !reader.isPupil else {
-                return Read(days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx))
+                return Read(
+                    days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx), places: places)
             }
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             return Read(
                 days: shown, news: news, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
                 waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
-                leavers: try LeaverView.all(of: family, for: visit, in: tx))
+                leavers: try LeaverView.all(of: family, for: visit, in: tx), places: places)
         }
         let days = read.days
         let kids = days.map { KidView($0, visit.words(catalogue, zone: $0.zone)) }
@@ -295,7 +300,7 @@ extension HomePage {
             awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
-            showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, words),
+            showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),
             nextDayTitle: NextDayView.heading(of: zip(days, kids), words),
             drawnAt: Int(visit.now.timeIntervalSince1970))
         if menu.contains("my-children") { section = "my-children" }

@@ -52,10 +52,11 @@ struct NextDayView: Encodable, Sendable {
             AheadView.Line(names: nil, text: words.lineOfDay($0), address: day.address(of: $0))
         }
         works = next.works.map { words.tr("class test: %@", words.subjectInSentence($0.subject)) }.withoutRepeats
+        let isRemote: Bool = next.homeKind == .remote
         timetable = (day.sharing.isPupil ? next.timetable : []).map {
-            Lesson(time: "\($0.startsAt.text)–\($0.endsAt.text)", subject: $0.subject, room: $0.room.map(words.room))
+            Lesson(time: "\($0.startsAt.text)–\($0.endsAt.text)", subject: $0.subject, room: isRemote ? nil : $0.room.map(words.room))
         }
-        let eats: Bool = day.sharing.meals && day.modules.has(.canteen) && !next.isExcused
+        let eats: Bool = day.sharing.meals && day.modules.has(.canteen) && !next.isExcused && next.homeKind == nil
         mealsPath =
             eats ? Routes.address("/canteen/children/{child}/meals-in-short", day.child.id, query: ["day": next.day]) : nil
     }

@@ -38,7 +38,20 @@ enum WaitsAtWork {
         guard !roles.isEmpty else { return [] }
         return try ErrandLine.all(for: visit, catalogue, in: tx) + notes(visit, in: tx) + transfers(visit, catalogue, in: tx)
             + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx) + comingClasses(visit, roles, in: tx)
-            + leaders(visit, roles, in: tx)
+            + leaders(visit, roles, in: tx) + parents(visit, roles, catalogue, in: tx)
+    }
+
+    /// Returns a line for each parent in a class teacher's classes whose rights were ended or given back within the last week.
+    private static func parents(
+        _ visit: Visit, _ roles: [RoleHeld], _ catalogue: Catalogue, in tx: borrowing Transaction
+    ) throws -> [WaitsForReader] {
+        let notices: [StaffNotice] = try StaffNotice.aboutParents(
+            in: roles.filter { $0.role == .classTeacher }, since: visit.now - 7 * 86_400, in: tx)
+        guard !notices.isEmpty else { return [] }
+        let names: StaffNames = try StaffNames(for: notices, withParents: true, in: tx)
+        return notices.map {
+            WaitsForReader(text: visit.words(catalogue).line($0, names), action: visit.tr("Read it"), address: "/notifier/arrivals")
+        }
     }
 
     /// Returns a line for each coming trip and parents' evening of a head's schools whose leader has left.

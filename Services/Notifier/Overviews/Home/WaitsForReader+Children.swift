@@ -184,13 +184,15 @@ extension ChildDay {
     /// The next day with class meals: this day while it has lessons ahead and no paid meal, else the next school day.
     fileprivate var nextDayOfMeals: Day? {
         let hasEaten = notices.contains { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
-        return next?.day == day && !hasEaten && !isExcused ? day : nextSchoolDay
+        if next?.day == day, !hasEaten, !isExcused, homeKind == nil { return day }
+        return comes.nextDay?.homeKind == nil ? nextSchoolDay : nil
     }
 
     /// Whether the latest lesson with an entry in the register was missed without a reason or note, and the child is not in the building.
     fileprivate var isMissed: Bool {
         guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
         if case .inside = presence { return false }
+        if let homeKind, homeKind != .remote { return false }
         if let trip, now < trip.ends { return false }
         return last.state == .absent && !absences.contains { $0.contains(last.lessonNumber) }
     }

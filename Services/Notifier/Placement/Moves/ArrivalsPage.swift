@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Who comes to one's class or school by a transfer, and who leaves it.
+/// Who comes to one's class or school by a transfer, who leaves it, and whose parent's rights have ended.
 struct ArrivalsPage: Page {
     static let template = "arrivals/index"
 
@@ -32,7 +32,7 @@ extension ArrivalsPage {
         let (notices, names) = try await database.read { tx -> ([StaffNotice], StaffNames) in
             let roles = try Directory.places(of: viewer, .seeArrivals, in: tx)
             let notices = try StaffNotice.of(roles, since: since, in: tx)
-            return (notices, try StaffNames(for: notices, in: tx))
+            return (notices, try StaffNames(for: notices, withParents: true, in: tx))
         }
         let words = visit.words(catalogue)
         self.init(

@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// A pupil comes or goes, told to the staff concerned (SC-01, SC-02).
+/// A pupil comes or goes, or his parent's rights end, told to the staff concerned (SC-01, SC-02).
 ///
 /// It is addressed to roles: who holds one when it is read, reads it; who has given it up does not.
 struct StaffNotice: Sendable, Equatable {
@@ -11,6 +11,8 @@ struct StaffNotice: Sendable, Equatable {
         case asked, comes, leaves, refused, withdrawn, arrived
         /// A transfer whose first day was told is called off.
         case stays
+        /// The office has ended a parent's rights, or has cancelled that entry.
+        case rightsEnded, rightsRestored
     }
 
     let id: UUID
@@ -19,13 +21,16 @@ struct StaffNotice: Sendable, Equatable {
     let classID: UUID?
     let roles: [Role]
     let childID: UUID
+    /// For a notice about a parent, the notice's own identifier.
     let transferID: UUID
     let kind: Kind
     /// The class he comes to, or leaves.
     let aboutClassID: UUID?
-    /// The first day in the new place.
+    /// The first day in the new place, or without a parent's rights.
     let movedOn: Day?
     let at: Date
+    /// The parent whose rights it is about.
+    var parentID: UUID?
 
     /// Whether somebody who holds this role reads it.
     func isFor(_ held: RoleHeld) -> Bool {
@@ -83,10 +88,11 @@ struct StaffNotice: Sendable, Equatable {
             try transaction.execute(
                 """
                 insert into staff_notice
-                    (id, school_id, class_id, roles, child_id, transfer_id, kind, about_class_id, moved_on, happened_at, changed_at)
+                    (id, school_id, class_id, roles, child_id, transfer_id, kind, about_class_id, moved_on, happened_at, changed_at,
+                    parent_id)
                 values (\(told.id), \(told.schoolID), \(told.classID), \(told.roles.map(\.rawValue)), \(told.childID), \(told.transferID),
                     \(told.kind.rawValue), \(told.aboutClassID), \(told.movedOn), \(told.at),
-                    case when \(isOld) then \(told.at) else clock_timestamp() end)
+                    case when \(isOld) then \(told.at) else clock_timestamp() end, \(told.parentID))
                 on conflict (id) do update set class_id = excluded.class_id, about_class_id = excluded.about_class_id,
                     moved_on = excluded.moved_on, happened_at = excluded.happened_at, changed_at = excluded.changed_at
                 where \(isCorrection)
@@ -96,7 +102,7 @@ struct StaffNotice: Sendable, Equatable {
     }
 
     private static let columns: SQL = """
-        select id, school_id, class_id, roles, child_id, transfer_id, kind, about_class_id, moved_on, happened_at, changed_at
+        select id, school_id, class_id, roles, child_id, transfer_id, kind, about_class_id, moved_on, happened_at, changed_at, parent_id
         from staff_notice
         """
 
@@ -106,7 +112,8 @@ struct StaffNotice: Sendable, Equatable {
             let notice = try StaffNotice(
                 id: row["id"], schoolID: row["school_id"], classID: row["class_id"],
                 roles: row["roles", as: [String].self].compactMap(Role.init), childID: row["child_id"], transferID: row["transfer_id"],
-                kind: kind, aboutClassID: row["about_class_id"], movedOn: row["moved_on"], at: row["happened_at"])
+                kind: kind, aboutClassID: row["about_class_id"], movedOn: row["moved_on"], at: row["happened_at"],
+                parentID: row["parent_id"])
             return (notice, try row["changed_at"])
         }.compactMap(\.self)
     }
@@ -129,6 +136,19 @@ struct StaffNotice: Sendable, Equatable {
             order by happened_at, id limit 1000
             """, in: transaction
         ).map(\.notice)
+    }
+
+    /// Returns the latest notice about each parent of these classes' pupils since a moment, the newest first.
+    static func aboutParents(in classes: [RoleHeld], since: Date, in transaction: borrowing Transaction) throws -> [StaffNotice] {
+        guard !classes.isEmpty else { return [] }
+        let all: [StaffNotice] = try found(
+            """
+            \(columns) where school_id = any(\(classes.map(\.schoolID))) and happened_at > \(since) and parent_id is not null
+            order by happened_at desc, kind desc
+            """, in: transaction
+        ).map(\.notice)
+        var told: Set<[UUID?]> = []
+        return all.filter { told.insert([$0.childID, $0.parentID]).inserted && classes.contains(where: $0.isFor) }
     }
 
     /// What was heard after one moment and up to another, for whomever; oldest first.

@@ -11,6 +11,8 @@ struct PublicSchool: Sendable {
     let page: SchoolPage
     let bells: [BellTime]
     let holidays: [SchoolHolidays]
+    /// The periods of classes, with their own holidays if the page shows holidays.
+    let atHome: [ClassesAtHome]
     let meals: [MenuMeal]
     let news: [NewsStory]
     let day: Day
@@ -37,6 +39,7 @@ struct PublicSchool: Sendable {
         self.day = day
         bells = page.shows.contains(.bells) ? hours?.bells ?? [] : []
         holidays = page.shows.contains(.holidays) ? (hours?.holidays ?? []).filter { $0.last >= day } : []
+        atHome = try ClassesAtHome.all(at: id, from: day, in: tx).filter { $0.days.kind != .holidays || page.shows.contains(.holidays) }
         meals = menus.flatMap(\.value)
         news = try NewsStory.open(of: id, limit: Self.maximumNews, in: tx)
     }

@@ -43,6 +43,8 @@ struct PublicSchoolPage: Page {
     let title: String
     let section = "schools"
     let address: String
+    /// The sentences about classes that stay at home.
+    let atHome: [String]
     let about: String?
     let contacts: [Contact]
     let hasContacts: Bool
@@ -58,7 +60,7 @@ struct PublicSchoolPage: Page {
 }
 
 extension PublicSchoolPage {
-    init(for visit: Visit, _ database: Database) async throws {
+    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
         guard let told = try await RecentSchools.shared.school(try visit.uuid("school"), at: visit.now, database) else {
             throw Problem.notFound
         }
@@ -81,7 +83,14 @@ extension PublicSchoolPage {
                 bells: bells.map { Line(name: visit.tr("Lesson %@", $0.number), time: "\($0.startsAt.text)–\($0.endsAt.text)") })
         }
         hasBells = !shifts.isEmpty
-        holidays = told.holidays.map { one in
+        let words: Words = visit.words(catalogue, zone: told.school.zone)
+        atHome = told.atHome.filter { $0.days.kind != .holidays }.map { $0.line(words) }
+        let own: [SchoolHolidays] = told.atHome.filter { $0.days.kind == .holidays }.compactMap { one in
+            guard !told.holidays.contains(where: { $0.first <= one.days.first && one.days.last <= $0.last }) else { return nil }
+            let name: String? = one.classes.isEmpty ? nil : "\(visit.tr("Holidays")): \(one.who(words))"
+            return SchoolHolidays(first: one.days.first, last: one.days.last, name: name)
+        }
+        holidays = (told.holidays + own).sorted { $0.first < $1.first }.map { one in
             Line(
                 name: one.name ?? visit.tr("Holidays"),
                 time: one.first == one.last ? format.date(one.first) : format.days(one.first, one.last))

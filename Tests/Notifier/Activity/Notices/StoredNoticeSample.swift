@@ -156,6 +156,10 @@ struct StoredNoticeSample: Sendable {
         Self(
             "unusualDay", #"{"value": "firstDayBack", "lessonDay": "2026-12-26"}"#,
             .unusualDay(.firstDayBack(day: day, begins: nil))),
+        Self(
+            "unusualDay",
+            #"{"homeDays": {"change": "entered", "isPressing": true, "days": {"kind": "remote", "first": "2026-12-26", "last": "2026-12-28"}}}"#,
+            .homeDays(HomeDaysNews(change: .entered, days: HomeDays(kind: .remote, first: day, last: day + 2), isPressing: true))),
         Self("enrolment", #"{"certificate": "activated"}"#, .certificate(.activated)),
         Self("enrolment", #"{"text": "Нет", "certificate": "requestDeclined"}"#, .certificate(.requestDeclined(reason: "Нет"))),
         Self(

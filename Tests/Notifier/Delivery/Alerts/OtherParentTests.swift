@@ -64,6 +64,27 @@ import Testing
         try await expectEqual(letters().count, 2)
     }
 
+    @Test("The class teacher reads it once, and then that it is cancelled") func teacher() async throws {
+        try await open()
+        let teacher: UUID = .v7()
+        let role: RoleHeld = RoleHeld(schoolID: school.school, role: .classTeacher, classID: school.schoolClass)
+        let name: PersonChanged = PersonChanged(
+            personID: father, version: 1, name: PersonName(surname: "Ким", given: "Олег"), gender: .male, accent: .sea, isPupil: false)
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(RightsChanged(personID: teacher, version: 1, roles: [role], children: []))], in: tx)
+            try Directory.apply([Told(name)], in: tx)
+        }
+        for isCancelled in [false, false, true] {
+            let ended: ParentRightsEnded = ParentRightsEnded(
+                guardianID: father, childID: school.masha, schoolID: school.school, from: school.day + 3, isCancelled: isCancelled,
+                at: school.at(isCancelled ? 12 : 11))
+            try await school.database.transaction { try WhenParentRightsEnd.tell(Received(ended), in: $0) }
+            let page: String = try await school.withClient { [school] in try await school.get($0, "/notifier/waiting", teacher).1 }
+            #expect(page.ranges(of: "Ким Маша: права родителя (Ким Олег) прекращены с 23").count == (isCancelled ? 0 : 1))
+            #expect(page.contains("прекращение прав родителя (Ким Олег) отменено") == isCancelled)
+        }
+    }
+
     @Test("Where the child's consent has lapsed, the letter comes without the child's name") func unnamed() async throws {
         try await open()
         let lapsed: ConsentChanged = ConsentChanged(

@@ -73,6 +73,38 @@ import Testing
         try await expectEqual(subjects(), ["Алгебра", "География"])
     }
 
+    @Test("Home announces a move or a leaving, and the weekly letter has the new class's homework") func announced() async throws {
+        try await open()
+        func home() async throws -> String {
+            try await school.withClient { [school] in try await school.get($0, "/notifier/home", school.mother).1 }.replacing(
+                "\u{A0}", with: " ")
+        }
+        for (place, subject) in [(school.schoolClass, "География"), (otherClass, "Химия")] {
+            try await school.database.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+                values (\(UUID.v7()), \(place), \(school.day), 5, \(subject), '§ 7', 1)
+                """)
+            try await school.database.execute(
+                """
+                insert into homework_task (id, class_id, subject, body, due_on, is_for_all, ended, version)
+                values (\(UUID.v7()), \(place), \(subject), 'Доклад', \(monday), true, false, 1)
+                """)
+        }
+        try await order([ComingMove(day: monday, schoolID: other, classID: otherClass)], version: 2)
+        try await expect(home().contains("С 23 ноября учится в другом классе: 7 «А», Гимназия"))
+        let homework: [String] = try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            let days: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            let read: LetterMaterial.Child = LetterMaterial.Child(record: child, sharing: Sharing(guardianWith: [.diary]))
+            let week: ChildWeek = ChildWeek(read, [], for: school.mother, ConnectedModules([]), at: school.at(19), in: .moscow, from: days)
+            return week.coming.map { "\($0.subject): \($0.text)" }
+        }
+        #expect(homework == ["Химия: § 7", "Химия: Доклад"])
+        try await order([ComingMove(day: monday, schoolID: school.school)], version: 3)
+        try await expect(home().contains("С 23 ноября больше не учится в этой школе"))
+    }
+
     @Test("A cancelled lesson is not told to a pupil who will have left by then") func cancelledLesson() async throws {
         try await open()
         try await order([ComingMove(day: monday, schoolID: school.school)], version: 2)

@@ -21,24 +21,30 @@ struct KioskNewsPage: Page {
     static let template = "kiosk/news"
     let title: String
     let section = "kiosk-news"
+    /// The sentences about classes that stay at home within the next week.
+    let atHome: [String]
     let news: [Row]
     let noNews: StateBlock?
     let contacts: [Contact]
     let hasContacts: Bool
 
-    init(for visit: Visit, _ guest: KioskGuest, _ database: Database) async throws {
+    init(for visit: Visit, _ guest: KioskGuest, _ database: Database, _ catalogue: Catalogue) async throws {
         let today = visit.today
-        let (announced, school) = try await database.read { tx -> ([Announcement], SchoolRecord?) in
+        let (announced, school, periods) = try await database.read { tx -> ([Announcement], SchoolRecord?, [ClassesAtHome]) in
             guard let child = try Directory.child(guest.pupil, in: tx) else { throw Problem.notFound }
             // The pupil may be the one who stands before it: what is for parents, they read in the cabinet.
             let audiences = Set(Audience.of(.pupils, child))
-            return (try Announcement.all(for: audiences, by: guest.pupil, in: tx), try Directory.school(child.schoolID, in: tx))
+            return try (
+                Announcement.all(for: audiences, by: guest.pupil, in: tx), Directory.school(child.schoolID, in: tx),
+                ClassesAtHome.all(at: child.schoolID, from: today, in: tx)
+            )
         }
         title = visit.tr("Announcements")
+        atHome = periods.filter { $0.days.first <= today + WhatComes.reach }.map { $0.line(visit.words(catalogue)) }
         news = announced.filter { $0.lastDay >= today }.prefix(10).map {
             Row(title: $0.title, time: visit.posted($0.publishedAt), text: $0.text)
         }
-        noNews = news.isEmpty ? .empty(visit.tr("Nothing is announced now"), visit.tr("Have a good day.")) : nil
+        noNews = news.isEmpty && atHome.isEmpty ? .empty(visit.tr("Nothing is announced now"), visit.tr("Have a good day.")) : nil
         contacts = (school?.contacts ?? []).filter { !$0.phone.isEmpty }.map { Contact(question: $0.question, phone: $0.phone) }
         hasContacts = !contacts.isEmpty
     }

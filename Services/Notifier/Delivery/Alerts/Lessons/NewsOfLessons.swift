@@ -36,7 +36,7 @@ struct NewsOfLessons {
     static func tell(_ days: [ChangesOfDay], at now: Date, in tx: borrowing Transaction) throws {
         for changes in days where changes.isNews || !changes.removed.isEmpty {
             // Two copies may have the two days of one move.
-            try tx.execute("select pg_advisory_xact_lock(hashtext('lesson_news'), hashtext(\(changes.event.classID.text)))")
+            try lock(changes.event.classID, in: tx)
             let zone: SchoolZone = try Directory.zone(of: changes.event.schoolID, in: tx)
             let next: Day? = try tx.first(
                 """
@@ -49,12 +49,36 @@ struct NewsOfLessons {
         }
     }
 
+    /// Ends the notices of single lessons on days that a period at home has just taken whole, so that a family gets one alert.
+    ///
+    /// The lessons and the calendar come through different queues, in either order.
+    static func takeBack(coveredBy news: [Notice], _ school: HomeDaysOfSchool, in tx: borrowing Transaction) throws {
+        let pupils: [UUID] = news.filter { $0.homeDaysNews?.isCorrection == false }.map(\.childID).withoutRepeats
+        guard !pupils.isEmpty else { return }
+        let classes: [UUID] = pupils.flatMap { pupil in
+            (0...WhatComes.reach).compactMap { school.classID(of: pupil, on: school.today + $0) }
+        }
+        for id in Set(classes).sorted() { try lock(id, in: tx) }
+        let covered: [Notice] = try Notice.of(pupils, kind: .lesson, since: school.today - memory, in: tx).filter { notice in
+            guard !notice.isEnded, let lesson = notice.lesson, lesson.state == .cancelled, lesson.day >= school.today,
+                let home = school.classID(of: notice.childID, on: lesson.day)
+            else { return false }
+            return school.calendar.learningDay(lesson.day, of: home, pupil: notice.childID).isWithoutClassLessons
+        }
+        try Notice.tell(covered.map { $0.ended(isOld: true) }, in: tx)
+    }
+
+    private static func lock(_ schoolClass: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("select pg_advisory_xact_lock(hashtext('lesson_news'), hashtext(\(schoolClass.text)))")
+    }
+
     private func tell(in tx: borrowing Transaction) throws {
         let pupils: [UUID] = try Itinerary.pupils(in: changes.event.classID, on: max(changes.event.day, today), in: tx)
         let earlier = try Notice.of(pupils, kind: .lesson, since: today - Self.memory, in: tx)
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored
         let groups = try fresh.allSatisfy { $0.groupID == nil } ? [:] : Directory.groups(beside: pupils, on: changes.event.day, in: tx)
+        let calendar: SchoolDays = try Directory.schoolDays(of: changes.event.schoolID, in: tx)
         var notices: [Notice] = []
         for child in pupils {
             for change in changes.removed where !fresh.contains(where: { $0.lessonID == change.lessonID }) {
@@ -68,6 +92,9 @@ struct NewsOfLessons {
                     notices.append(last.ended(isOld: !changes.isNews))
                 }
                 guard changes.isNews, change.groupID.map({ groups[child]?[$0] != nil }) ?? true else { continue }
+                // A period at home has its own alert.
+                let days: [LearningDay] = change.hours.map { calendar.learningDay($0.day, of: changes.event.classID, pupil: child) }
+                guard !days.allSatisfy(\.isWithoutClassLessons) else { continue }
                 if let told = notice(of: change, for: child, after: last) { notices.append(told) }
             }
         }

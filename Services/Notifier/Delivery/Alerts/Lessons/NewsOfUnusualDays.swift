@@ -5,6 +5,9 @@ import Kernel
 
 /// What one child's family has yet to hear of unusual days at a moment.
 struct NewsOfUnusualDays {
+    /// For how long after the alert of a class's own holidays no other alert tells of them.
+    private static let echo: TimeInterval = 12 * 3600
+
     let child: ChildRecord
     let material: LessonMaterial
     /// The school's time of `now`.
@@ -31,11 +34,14 @@ struct NewsOfUnusualDays {
                 if let correction, !news.contains(correction), !isOver(correction) { news.append(correction) }
             }
         }
+        let announced: [HomeDays] = earlier.filter { $0.at > now - Self.echo }.compactMap(\.homeDaysNews?.days).filter {
+            $0.kind == .holidays
+        }
         return ended
             + news.map { unusual in
                 Notice(
                     id: .v7(at: now), childID: child.id, schoolID: child.schoolID, day: today, at: now, audience: .family,
-                    topic: .diary, facts: .unusualDay(unusual), version: 1)
+                    topic: .diary, facts: .unusualDay(unusual), version: 1, isOld: announced.contains(where: unusual.repeats))
             }
     }
 
@@ -56,6 +62,7 @@ struct NewsOfUnusualDays {
     /// What holds instead of something that was told: lessons as usual, or another first day.
     private func correction(of told: UnusualDay, among standing: [UnusualDay]) -> UnusualDay? {
         if told.isFirstDayBack { return standing.first(where: \.isFirstDayBack) }
+        guard material.learningDay(told.day, of: child)?.homePeriod == nil else { return nil }
         return material.hours(of: child, on: told.day).map { .bells(day: told.day, name: nil, begins: $0.begins, ends: $0.ends) }
     }
 }
@@ -65,6 +72,13 @@ extension UnusualDay {
     var isCalledOff: Bool { if case .bells(_, nil, _, _) = self { true } else { false } }
 
     fileprivate var isFirstDayBack: Bool { if case .firstDayBack = self { true } else { false } }
+
+    /// Whether it says no more than the news of these holidays.
+    fileprivate func repeats(_ holidays: HomeDays) -> Bool {
+        guard bellsDay == nil || isCalledOff else { return false }
+        // The free days around holidays are told together with them.
+        return holidays.first - WhatComes.reach <= day && day <= holidays.last + 3
+    }
 
     /// Whether the one replaces the other; a first day back may have changed bells beside it.
     fileprivate func isAbout(_ other: UnusualDay) -> Bool { day == other.day && isFirstDayBack == other.isFirstDayBack }

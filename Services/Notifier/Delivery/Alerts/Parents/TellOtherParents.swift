@@ -26,10 +26,17 @@ struct TellOtherParents: Sendable {
     }
 
     /// The event has a queue of its own, because a copy of the previous release would skip it in the feed's.
-    var hearing: Hearing {
+    ///
+    /// - Parameter also: what else is done with the event, in the same transaction.
+    func hearing(also: @escaping @Sendable (Received<ParentRightsEnded>, borrowing Transaction) throws -> Void) -> Hearing {
         Hearing(
             queue: "notifier.parents", afterBatch: { _ in UrgentLetters.asked.fire() },
-            [.each(ParentRightsEnded.self) { heard, tx, _ in try tell(heard.event, at: Date(), in: tx) }])
+            [
+                .each(ParentRightsEnded.self) { heard, tx, _ in
+                    try tell(heard.event, at: Date(), in: tx)
+                    try also(heard, tx)
+                }
+            ])
     }
 
     func tell(_ ended: ParentRightsEnded, at now: Date, in tx: borrowing Transaction) throws {

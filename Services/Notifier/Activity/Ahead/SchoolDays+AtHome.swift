@@ -1,0 +1,36 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+
+extension HomePeriod {
+    /// The most days of one period that are looked at.
+    private static let longest: Int = 400
+
+    /// Its days, oldest first.
+    var days: [Day] { first <= last ? Array(first...min(last, first + Self.longest)) : [] }
+
+    /// Whether it names a pupil or his class, on whichever days.
+    func names(_ pupil: UUID, in schoolClass: UUID) -> Bool { pupilID.map { $0 == pupil } ?? classIDs.contains(schoolClass) }
+}
+
+extension LearningDay {
+    /// The kind of the period that keeps the pupil at home, or lets him stay there; nil on a day that is free anyway.
+    var homeKind: HomePeriodKind? { homePeriod.flatMap { isSchoolDay || $0.kind == .holidays ? $0.kind : nil } }
+
+    /// Whether a period leaves the pupil none of his class's lessons, whatever the published timetable still says.
+    var isWithoutClassLessons: Bool { homePeriod != nil && lessons != .atSchool && lessons != .remote }
+}
+
+extension SchoolDays {
+    /// Describes some days of a period for a pupil of a class; nil without days.
+    ///
+    /// - Parameter days: the days on which the period concerns him, oldest first.
+    func homeDays(_ period: HomePeriod, on days: [Day], in schoolClass: UUID) -> HomeDays? {
+        guard let first = days.first, let last = days.last else { return nil }
+        let isPartial: Bool =
+            period.shift != nil
+            && (first...last).contains { isSchoolDay($0, for: schoolClass) && shift(of: schoolClass, on: $0) != period.shift }
+        return HomeDays(kind: period.kind, first: first, last: last, reason: period.reason, shift: isPartial ? period.shift : nil)
+    }
+}

@@ -1,0 +1,205 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Notifier
+
+/// It is Friday, 20 November 2026. Маша and Егор are in 7 «Б», which has a lesson on each weekday.
+@Suite("Days at home", .database(NotifierService.migrations)) struct HomeDayTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private let periodID: UUID = .v7()
+    private var monday: Day { school.day + 3 }
+
+    private func at(_ day: Day, _ hour: Int) -> Date { SchoolZone.moscow.date(day, TimeOfDay.midnight.adding(minutes: hour * 60)) }
+
+    private func open() async throws {
+        try await school.open()
+        for day in [monday, monday + 1, monday + 2] { try await publish(day) }
+    }
+
+    private func publish(_ day: Day, version: Int64 = 1, isCancelled: Bool = false) async throws {
+        let lesson: LessonSlot = LessonSlot(
+            lessonID: .derived(from: school.schoolClass, day.iso), number: 1, startsAt: TimeOfDay.midnight.adding(minutes: 510),
+            endsAt: TimeOfDay.midnight.adding(minutes: 555), subject: "Алгебра", room: "12", isCancelled: isCancelled, isClub: false)
+        let event: ClassDayChanged = ClassDayChanged(
+            classDayID: .v7(), classID: school.schoolClass, schoolID: school.school, day: day, version: version, lessons: [lesson])
+        try await school.database.transaction { [school] in
+            try NotifierHearings.remember(days: [Received(event)], at: school.at(14), in: $0)
+        }
+    }
+
+    private func period(
+        _ kind: HomePeriodKind, _ days: ClosedRange<Day>, pupil: UUID? = nil, changedAt: Date?
+    ) -> HomePeriod {
+        HomePeriod(
+            id: pupil ?? periodID, kind: kind, first: days.lowerBound, last: days.upperBound,
+            classIDs: pupil == nil ? [school.schoolClass] : [], pupilID: pupil, reason: pupil == nil ? "карантин" : nil,
+            changedAt: changedAt)
+    }
+
+    private func teller() async throws -> TellOfHomeDays {
+        TellOfHomeDays(copies: SendCopies(pages: try await school.parts.pages, publicAddress: "https://school.test"))
+    }
+
+    /// Hears a calendar twice, and returns what is newly told of Маша.
+    @discardableResult
+    private func hear(_ periods: [HomePeriod], at now: Date) async throws -> [String] {
+        let event: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: school.school, version: Int64(now.timeIntervalSince1970), terms: [TermDays(first: monday - 40, last: monday + 40)],
+            homePeriods: periods, at: now)
+        let teller: TellOfHomeDays = try await teller()
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(event)], in: tx)
+            for _ in 1...2 { try teller.calendarsChanged(at: [event.schoolID], now: now, in: tx) }
+        }
+        return try await told(at: now)
+    }
+
+    private func told(at now: Date) async throws -> [String] {
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let all: [Notice] = try await school.database.read { [school] in
+            try Notice.of([school.masha], kind: .unusualDay, since: school.day, in: $0)
+        }
+        return all.filter { $0.at == now }.compactMap(\.homeDaysNews).map { words.line($0).replacing("\u{A0}", with: " ") }
+    }
+
+    private func send(at now: Date) async throws -> Int {
+        let parts: Parts = try await school.parts
+        return try await SendAlerts(context: JobContext(parts), pages: parts.pages, publicAddress: parts.publicAddress).send(at: now)
+            .letters
+    }
+
+    private func page(_ path: String = "/notifier/home", at now: Date) async throws -> String {
+        try await school.withClient(at: now) { [school] in try await school.get($0, path, school.mother).1 }.replacing("\u{A0}", with: " ")
+    }
+
+    @Test("HM-5: each change is told once and at once, and through quiet hours only for the next school morning")
+    func changes() async throws {
+        try await open()
+        let contact: ContactChanged = ContactChanged(
+            personID: school.masha, version: 1, email: "masha@example.org", emailConfirmed: true, phone: nil, language: "ru", ended: false)
+        try await school.database.transaction { try NotifierHearings.remember(contacts: [Received(contact)], in: $0) }
+        var now: Date = at(monday - 1, 23)
+        try await expectEqual(
+            hear([period(.remote, monday...(monday + 2), changedAt: now)], at: now),
+            ["23–25 ноября уроки пройдут дистанционно, приходить не нужно. Причина: карантин"])
+        try await expectEqual(send(at: now), 1)
+        try await expectEqual(
+            school.database.rows("select subject from letter where person_id = \(school.masha)", as: String.self).count, 1)
+        now = at(monday, 23)
+        try await expectEqual(
+            hear([period(.remote, monday...(monday + 4), changedAt: now)], at: now),
+            ["Дистанционные уроки продлены по 27 ноября. Причина: карантин"])
+        try await expectEqual(send(at: now), 0)
+        try await expectEqual(send(at: at(monday + 1, 7)), 1)
+        now = at(monday + 1, 23)
+        try await expectEqual(
+            hear([period(.remote, monday...(monday + 1), changedAt: now)], at: now),
+            ["Дистанционные уроки заканчиваются раньше: последний день — 24 ноября"])
+        try await expectEqual(send(at: now), 1)
+        try await expectEqual(hear([], at: at(monday + 2, 9)), [], "only past days change")
+    }
+
+    @Test("HM-5: old, past and derived periods are no news, but the withdrawal of an old one is") func silence() async throws {
+        try await open()
+        try await expectEqual(hear([period(.holidays, monday...monday, changedAt: nil)], at: school.at(9)), [])
+        try await expectEqual(hear([period(.remote, (monday - 6)...(monday - 5), changedAt: school.at(10))], at: school.at(10)), [])
+        try await expectEqual(hear([period(.suspended, monday...monday, changedAt: at(monday - 9, 9))], at: school.at(11)), [])
+        try await expectEqual(hear([], at: school.at(12)), ["Уроки 23 ноября всё-таки состоятся: их отмена снята"])
+        try await expect(page(at: school.at(13)).contains("всё-таки состоятся"))
+    }
+
+    @Test("HM-5: a suspension raises one alert, whether its cancelled lessons come before or after it") func lessons() async throws {
+        try await open()
+        try await publish(monday, version: 2, isCancelled: true)
+        try await hear([period(.suspended, monday...(monday + 1), changedAt: school.at(14))], at: school.at(14))
+        try await publish(monday + 1, version: 2, isCancelled: true)
+        let live: [String] = try await school.database.rows(
+            "select n.kind from alert a join notice n on n.id = a.notice_id where a.child_id = \(school.masha) and not n.ended",
+            as: String.self)
+        #expect(live == ["unusualDay"])
+    }
+
+    @Test("HM-5: a pupil who is ordered into the class hears of his days there") func newcomer() async throws {
+        try await open()
+        let other: UUID = .v7()
+        let teller: TellOfHomeDays = try await teller()
+        func order(_ moves: [ComingMove], version: Int64, at now: Date) async throws -> [String] {
+            let pupil: PupilChanged = PupilChanged(
+                personID: school.masha, version: version, schoolID: school.school, classID: other, accountNumber: "0000000000",
+                pupilCode: "I0", pastClasses: [], comingMoves: moves)
+            try await school.database.transaction { tx in
+                try Directory.apply(
+                    [Told(ClassChanged(classID: other, schoolID: pupil.schoolID, version: 1, grade: 7, letter: "А"))], in: tx)
+                try Directory.apply([Told(pupil)], in: tx)
+                try teller.placesChanged(of: [pupil.personID], now: now, in: tx)
+            }
+            return try await told(at: now)
+        }
+        try await expectEqual(order([], version: 2, at: school.at(9)), [])
+        try await expectEqual(hear([period(.holidays, monday...(monday + 4), changedAt: at(monday - 9, 9))], at: school.at(10)), [])
+        let move: ComingMove = ComingMove(day: monday + 2, schoolID: school.school, classID: school.schoolClass)
+        try await expectEqual(order([move], version: 3, at: school.at(11)), ["Каникулы 25–27 ноября. Причина: карантин"])
+        try await expectEqual(
+            order([], version: 4, at: school.at(12)), ["После смены класса это больше не касается ребёнка: каникулы 25–27 ноября"])
+    }
+
+    @Test(
+        "HM-5: home and both letters tell the days, and expect nobody at school or at lunch",
+        arguments: [
+            (HomePeriodKind.holidays, "Каникулы 21–29 ноября, в школу 30 ноября", "каникулы"),
+            (.suspended, "21–29 ноября уроки отменены", "уроки отменены"),
+            (.remote, "21–29 ноября уроки пройдут дистанционно", "уроки дистанционно"),
+            (.mayStayHome, "21–29 ноября можно остаться дома", "можно остаться дома"),
+            (.taughtAtHome, "Обучение на дому: 21–29 ноября", "учится на дому"),
+        ])
+    func pages(kind: HomePeriodKind, line: String, status: String) async throws {
+        try await open()
+        try await hear([period(kind, (monday - 2)...(monday + 6), changedAt: school.at(14))], at: school.at(14))
+        let eve: String = try await page(at: school.at(19))
+        #expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
+        for rhythm in ["daily", "weekly"] {
+            try await school.database.execute("update notice set changed_at = \(school.at(14))")
+            let letter: String = try await page("/notifier/letters/next?rhythm=\(rhythm)", at: school.at(19))
+            #expect(letter.contains(line) && !letter.contains("роки с 8:30"), "\(rhythm)")
+        }
+        let morning: String = try await page(at: at(monday, 9))
+        #expect(morning.contains("Маша: </span>\(status)</p>") && !morning.contains("/today\""))
+    }
+
+    @Test("HM-5: one pupil's period reaches only his family, and the public page names only classes") func privacy() async throws {
+        try await open()
+        let periods: [HomePeriod] = [
+            period(.taughtAtHome, monday...(monday + 1), pupil: school.egor, changedAt: school.at(14)),
+            period(.suspended, (monday + 2)...(monday + 3), changedAt: at(monday - 9, 9)),
+        ]
+        try await hear(periods, at: school.at(14))
+        try await expectEqual(school.database.rows("select child_id from notice", as: UUID.self), [school.egor])
+        let all: [ClassesAtHome] = try await school.database.read { [school] in
+            try ClassesAtHome.all(at: school.school, from: school.day, in: $0)
+        }
+        #expect(all.map(\.days.kind) == [.suspended])
+    }
+
+    @Test("A late note says nothing of paying for a free meal") func freeMeal() async throws {
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .english, zone: .moscow)
+        func line(_ prices: [Int64]) -> String {
+            let late: [CancelledMeal] = zip(["breakfast", "lunch"], prices).map {
+                CancelledMeal(day: monday, meal: $0, price: Money(roubles: $1))
+            }
+            let notice: Notice = Notice(
+                id: .v7(), childID: school.masha, schoolID: nil, day: monday, at: school.at(9), audience: .guardians, topic: .meals,
+                facts: .mealsCancelled(inTime: [], tooLate: late), version: 1)
+            return words.line(notice, isWoman: true, showsMoney: true).replacing("\u{A0}", with: " ")
+        }
+        #expect(line([0]) == "The kitchen cooked already (23 November: breakfast)")
+        #expect(line([0, 90]).hasPrefix("The kitchen cooked already (23 November: lunch), but you pay only"))
+    }
+}
