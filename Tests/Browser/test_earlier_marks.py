@@ -9,7 +9,7 @@ from playwright.sync_api import expect
 
 
 def test_a_file_of_marks_is_previewed_with_what_is_left_out(visitor: Any, demo: Any, tmp_path: Path) -> None:
-    """The page is found from «Четверти». It asks for the subject; a stranger and a day to come add nothing."""
+    """The page is found from «Периоды». It asks for the subject; a stranger and a day to come add nothing."""
     day = datetime.date.today() + datetime.timedelta(days=3)
     pupil = demo.ask(
         "select surname || ' ' || given_name || ' (' || roster_number || ')' from journal.directory_person"

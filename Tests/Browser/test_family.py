@@ -18,7 +18,7 @@ def test_home_shows_all_children_side_by_side(visitor, family):
         expect(card.locator("figure svg").first).to_be_visible()
         expect(card.locator("figure svg").first).to_have_attribute("role", "img")
     # JR-19: how the term goes is folded below.
-    page.get_by_text("Как идёт четверть").click()
+    page.get_by_text("Как идёт учёба").click()
     for title in ("Рейтинг в школе", "Рейтинг в крае", "Качество знаний", "Пропущенные уроки"):
         expect(page.get_by_role("term").filter(has_text=title)).to_have_count(len(family))
 

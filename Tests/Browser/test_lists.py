@@ -110,7 +110,7 @@ def test_the_deputy_head_loads_bells_as_a_list(visitor, tmp_path):
     file = tmp_path / "Звонки.csv"
     file.write_text("Урок;Время\n1;8:30 – 9:15\n2;9:00 – 9:45\n", encoding="cp1251")
     page = visitor("deputyHead", size=PHONE).go("/journal/timetable")
-    page.get_by_role("link", name="Четверти и звонки").first.click()
+    page.get_by_role("link", name="Периоды и звонки").first.click()
     page.locator("#bells summary").click()
     page.locator("#bells").get_by_role("link", name="Загрузить списком").click()
     page.get_by_label("Список звонков").set_input_files(file)

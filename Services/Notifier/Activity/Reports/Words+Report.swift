@@ -45,7 +45,7 @@ extension Words {
 
     /// Whether a result's title names a quarter or the like, and not the year or an exam.
     func isPartOfYear(_ title: String?) -> Bool {
-        ["четверть", "полугодие", "триместр", "модуль"].contains { title?.lowercased().contains($0) == true }
+        ["четверть", "полугодие", "триместр", "модуль", "семестр"].contains { title?.lowercased().contains($0) == true }
     }
 
     /// «за 2-ю четверть», «за год»; a title that cannot be declined stands in brackets.

@@ -26,7 +26,7 @@ struct MarkPreviewPage: Page {
         address = Routes.address("/journal/schools/{school}/mark-lists/{list}", school, upload.id)
         let links = ImportedListPage.Links(
             section: section,
-            back: (visit.tr("Quarters"), Routes.address("/journal/periods", query: ["school": school])),
+            back: (visit.tr("Grading periods"), Routes.address("/journal/periods", query: ["school": school])),
             another: Routes.address("/journal/schools/{school}/mark-lists", school), action: address)
         list = ImportedListPage(visit, upload, outcome, links: links)
         title = list.title
