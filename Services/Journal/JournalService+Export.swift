@@ -14,6 +14,7 @@ extension JournalService {
             "lessons.csv": "lesson",
             "homework.csv": "homework_task homework_task_pupil",
             "timetable.csv": "timetable_line class_shift",
+            "class-hours.csv": "shift_change class_hours",
             "club-hours.csv": "club_hours",
             "bells.csv": "bell special_bell",
             "calendar.csv": "term unusual_day",

@@ -77,7 +77,7 @@ PAGES = {
         "/canteen/schools/{school}/today", "/ledger/schools/{school}/today", "/notifier/decisions", "/canteen/categories",
         "/journal/timetable", "/journal/substitutions", "/journal/schools/{school}/substitutions?class={class}",
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",
-        "/journal/schools/{school}/mark-lists",
+        "/journal/schools/{school}/mark-lists", "/journal/schools/{school}/school-year/class-hours",
         "/journal/schools/{school}/placement", "/journal/schools/{school}/reports/view?kind=control-works",
         "/journal/schools/{school}/timetable-lines?class={class}", "/journal/course-offers", "/journal/schools/{school}/course-offers",
         "/journal/schools/{school}/programmes", "/journal/schools/{school}/organisation", "/journal/schools/{school}/new-programme"],

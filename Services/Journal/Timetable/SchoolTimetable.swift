@@ -52,6 +52,8 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// The numbers of the lessons for which a bell rings in any shift, sorted; when, ``bell(_:of:on:)`` says.
     let numbers: [Int]
     let ringing: SchoolBells
+    /// The grade of each class, by its ID.
+    let grades: [UUID: Int]
     /// Everybody whom its lines and changes name; `TeacherNames` reads their names.
     let teacherIDs: [UUID]
     /// By class, in the order of the week; what several classes have together stands at each of them.
@@ -68,6 +70,8 @@ package struct SchoolTimetable: Sendable, Equatable {
             let schoolClass: UUID
             /// The places of the lines that hold, among those of the class.
             let lines: [Int]
+            /// Other bells may put the same lines in another order.
+            let bells: SchoolBells.Source
         }
 
         let slots: Mutex<[Key: [Slot]]> = Mutex([:])
@@ -84,7 +88,7 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// - Parameter parts: at least the groups of the lines and changes that are not a whole class.
     init(
         school: UUID, _ calendar: SchoolCalendar, _ ringing: SchoolBells, lines: [TimetableLine], changes: [LessonChange],
-        parts: [UUID: Part], schoolDays: SchoolDays = SchoolDays()
+        parts: [UUID: Part], schoolDays: SchoolDays = SchoolDays(), grades: [UUID: Int] = [:]
     ) {
         var byClass: [UUID: [TimetableLine]] = [:]
         for line in lines {
@@ -99,7 +103,8 @@ package struct SchoolTimetable: Sendable, Equatable {
         self.calendar = calendar
         self.schoolDays = schoolDays
         self.ringing = ringing
-        numbers = Set(ringing.plans.values.flatMap(\.keys)).sorted()
+        self.grades = grades
+        numbers = Set(ringing.plans.values.flatMap(\.keys) + ringing.classHours.flatMap(\.bells.keys)).sorted()
         teacherIDs = Set(lines.flatMap(\.teachers) + changes.flatMap(\.now.teachers)).sorted()
         self.lines = byClass
         self.parts = parts.filter { groups.contains($0.key) }
@@ -162,14 +167,16 @@ package struct SchoolTimetable: Sendable, Equatable {
     func alikeDays(of schoolClass: UUID, within days: ClosedRange<Day>) -> [AlikeDays] {
         let own: [TimetableLine] = lines[schoolClass] ?? []
         var found: [AlikeDays] = []
-        // The places in `found`, by the lines that hold.
-        var places: [[Int]: Int] = [:]
+        // The places in `found`, by the lines and the bells that hold.
+        var places: [UsualDays.Key: Int] = [:]
         for day in days where calendar.notBeforeHorizon(day) == day {
             let isChanged: Bool = changes[day]?.contains { classes(of: $0.group).contains(schoolClass) } ?? false
             if isChanged || ringing.variant(on: day) != nil {
                 found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
             } else if let weekday = calendar.weekday(followedOn: day) {
-                let holding: [Int] = holding(among: own, on: day, following: weekday)
+                let holding: UsualDays.Key = UsualDays.Key(
+                    schoolClass: schoolClass, lines: holding(among: own, on: day, following: weekday),
+                    bells: ringing.source(of: schoolClass, on: day, following: weekday))
                 if let place = places[holding] {
                     found[place].days.append(day)
                 } else {
@@ -197,7 +204,8 @@ package struct SchoolTimetable: Sendable, Equatable {
         guard !holding.isEmpty else { return [] }
         // The bells of a short day may order the lessons otherwise.
         let key: UsualDays.Key? =
-            ringing.variant(on: day) == nil ? .init(schoolClass: schoolClass, lines: holding) : nil
+            ringing.variant(on: day) == nil
+            ? .init(schoolClass: schoolClass, lines: holding, bells: ringing.source(of: schoolClass, on: day, following: weekday)) : nil
         if let key, let known = usualDays.slots.withLock({ $0[key] }) { return known }
         let unsorted: [Slot] = holding.map { own[$0] }.map {
             Slot(number: $0.number, subject: $0.subject, rooms: $0.rooms, teachers: $0.teachers, part: parts[$0.group])
@@ -210,7 +218,7 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// In the order in which they begin (LS-11); by their numbers where a bell is missing.
     func sorted(_ slots: [Slot], of schoolClass: UUID, on day: Day) -> [Slot] {
         guard slots.count > 1 else { return slots }
-        let bells = ringing.bells(of: schoolClass, on: calendar.weekday(followedOn: day) ?? day.weekday, day)
+        let bells = ringing.bells(of: schoolClass, on: day, following: calendar.weekday(followedOn: day) ?? day.weekday)
         let begins = slots.indices.compactMap { bells[slots[$0].number]?.starts.minutes }
         let isTimed = begins.count == slots.count
         func order(_ index: Int) -> (Int, Int, String, Int) {
@@ -222,21 +230,7 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// When a lesson of a class begins and ends.
     package func bell(_ number: Int, of schoolClass: UUID, on day: Day) -> Bell? {
-        ringing.bell(number, of: schoolClass, on: calendar.weekday(followedOn: day) ?? day.weekday, day)
-    }
-
-    /// The same on a weekday that nothing makes unlike others.
-    package func bell(_ number: Int, of schoolClass: UUID, onEvery weekday: Int) -> Bell? { ringing.bell(number, of: schoolClass, on: weekday) }
-
-    /// Whether two lessons of a weekday overlap by their bells: in two shifts the same number is not the same time.
-    func overlap(
-        _ one: (number: Int, classes: [UUID]), _ other: (number: Int, classes: [UUID]), onEvery weekday: Int
-    ) -> Bool {
-        let bells: [Bell] = [one, other].compactMap { lesson in
-            lesson.classes.first.flatMap { bell(lesson.number, of: $0, onEvery: weekday) }
-        }
-        guard bells.count == 2 else { return one.number == other.number }
-        return bells[0].starts < bells[1].ends && bells[1].starts < bells[0].ends
+        ringing.bells(of: schoolClass, on: day, following: calendar.weekday(followedOn: day) ?? day.weekday)[number]
     }
 
     /// What the school calls the bells that ring on this day alone.

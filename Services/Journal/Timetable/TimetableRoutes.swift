@@ -63,8 +63,18 @@ package enum TimetableRoutes {
         book.form(year + "/bells", .manageTimetable, about: school, inputs: SchoolYearForms.bell, again: again) {
             try await forms.bells($0)
         }
-        book.form(year + "/shifts", .manageTimetable, about: school, inputs: SchoolYearForms.late, again: again) {
+        book.form(year + "/shifts", .manageTimetable, about: school, inputs: SchoolYearForms.shift, again: again) {
             try await forms.shifts($0)
+        }
+        book.post(year + "/shifts/{day}/end", .manageTimetable, about: school) { try await forms.endShiftChange($0) }
+        let hours: String = year + "/class-hours"
+        let hoursAgain = { @Sendable (visit: Visit, errors: FieldErrors) in try await ClassHoursPage(for: visit, database, errors: errors) }
+        book.page(hours, .manageTimetable, about: school, inputs: Input.saved) { try await ClassHoursPage(for: $0, database) }
+        book.form(hours, .manageTimetable, about: school, inputs: SchoolYearForms.classHours, again: hoursAgain) {
+            try await forms.addClassHours($0)
+        }
+        book.form(hours + "/end", .manageTimetable, about: school, inputs: SchoolYearForms.endedHours, again: hoursAgain) {
+            try await forms.endClassHours($0)
         }
     }
 

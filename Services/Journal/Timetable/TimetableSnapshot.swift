@@ -49,7 +49,8 @@ final class TimetableSnapshot: Sendable {
         let days: SchoolDaysDraft = try SchoolDaysDraft(bare, lines: lines, in: transaction)
         let schoolDays: SchoolDays = days.schoolDays
         func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
-            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts, schoolDays: schoolDays)
+            SchoolTimetable(
+                school: school, calendar, bells, lines: lines, changes: changes, parts: parts, schoolDays: schoolDays, grades: days.grades)
         }
         func concerned(by group: UUID) -> Set<UUID> { Set([group] + (parts[group]?.classIDs ?? [])) }
         var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]

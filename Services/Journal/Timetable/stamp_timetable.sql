@@ -1,4 +1,4 @@
--- revision 4
+-- revision 5
 -- Gives a school's timetable a new stamp whenever a table that `TimetableSnapshot` reads changes, in the transaction of the change.
 --
 -- A stamp is random, so neither a rollback nor a restore brings an old one back with other data. Writers never wait for each other here:
@@ -32,6 +32,8 @@ create or replace trigger stamps_timetable after insert or update or delete on b
 create or replace trigger stamps_timetable after insert or update or delete on variant_bell for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on short_day for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on class_shift for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on shift_change for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on class_hours for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on term for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on unusual_day for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on week_count for each row execute function stamp_timetable();

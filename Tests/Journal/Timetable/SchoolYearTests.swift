@@ -45,8 +45,9 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         let bells = SchoolBells(
             plans: [.init(): [1: try bell(8)], .init(shift: 1, weekday: 1): [1: try bell(9)], .init(shift: 2): [1: try bell(14)]],
             shifts: [late: 2])
-        #expect([1, 2].map { bells.bell(1, of: early, on: $0)?.starts.hour } == [9, 8])
-        #expect([1, 2].map { bells.bell($0, of: late, on: 1)?.starts.hour } == [14, nil])
+        let monday = try day("2026-11-16")
+        #expect([1, 2].map { bells.bells(of: early, on: monday, following: $0)[1]?.starts.hour } == [9, 8])
+        #expect([1, 2].map { bells.bells(of: late, on: monday, following: 1)[$0]?.starts.hour } == [14, nil])
     }
 
     @Test("Lessons of a short day keep their breaks, and the second shift its distance from the first") func short() throws {

@@ -41,8 +41,8 @@ import Testing
                 SchoolZone.moscow.timeOfDay(of: time.of(3, of: $0, on: friday - 7)).text
             }
             #expect(ends == ["16:15", "11:15"] && timetable.numbers == [1, 2, 3, 4])
-            #expect(!timetable.overlap((3, [early]), (3, [school.schoolClass]), onEvery: 5))
-            #expect(timetable.overlap((4, [early]), (1, [school.schoolClass]), onEvery: 5))
+            #expect(!timetable.overlap((3, [early]), (3, [school.schoolClass]), onEvery: 5, from: friday))
+            #expect(timetable.overlap((4, [early]), (1, [school.schoolClass]), onEvery: 5, from: friday))
         }
     }
 

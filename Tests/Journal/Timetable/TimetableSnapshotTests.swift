@@ -69,6 +69,8 @@ import Testing
             "update bell set ends_at = '10:05' where school_id = \(id) and number = 2",
             "insert into special_bell values (\(id), 2, 0, 2, '14:00', '14:45')",
             "insert into class_shift values (\(schoolClass), \(id), 2)",
+            "insert into shift_change values (\(id), \(schoolClass), '2026-11-16', 1)",
+            "insert into class_hours values (\(variant), \(id), 1, \([schoolClass]), '{5}', '2026-11-16', null, 2, '[]')",
             "insert into bell_variant values (\(variant), \(id), 'Короткие')",
             "insert into variant_bell values (\(variant), 1, 2, '9:00', '9:30')",
             "insert into short_day values (\(id), '2026-11-25', \(variant))",

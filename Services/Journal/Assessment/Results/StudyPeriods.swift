@@ -107,7 +107,8 @@ extension StudyPeriods {
     /// The title of a period as it stands after «за»: `2-ю четверть`, `1-е полугодие`. Any other title stays as it is.
     package static func accusative(_ title: String) -> String {
         var words = title.split(separator: " ").map(String.init)
-        guard words.count > 1, let ending = ["четверть": "-ю", "полугодие": "-е", "триместр": "-й"][words[1]] else { return title }
+        let endings: [String: String] = ["четверть": "-ю", "полугодие": "-е", "триместр": "-й", "модуль": "-й", "семестр": "-й"]
+        guard words.count > 1, let ending = endings[words[1]] else { return title }
         let ordinal = words[0]
         if Int(ordinal) != nil {
             words[0] = ordinal + ending

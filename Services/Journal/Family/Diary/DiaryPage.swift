@@ -105,6 +105,7 @@ package struct DiaryPage: Page {
     let absence: String?
     /// How he stands this term.
     let statistics: String?
+    let statisticsTitle: String
     /// What he does after lessons, if anything.
     let clubs: String?
     /// Where the lessons are taken into one's own calendar.
@@ -184,6 +185,8 @@ extension DiaryPage {
         let isParent = read.siblings.contains { $0.id == child }
         absence = read.powers.may(.sendAbsenceNotes, child) ? Routes.address("/journal/children/{child}/absence", child) : nil
         statistics = read.child.classID == nil ? nil : Routes.address("/journal/children/{child}/statistics", child)
+        let ownCalendar: SchoolCalendar? = (read.child.classID.flatMap { read.timetables[$0] } ?? read.timetables.values.first)?.calendar
+        statisticsTitle = (ownCalendar?.periodWord(on: today, grade: read.child.className?.grade) ?? .period).progressTitle(visit)
         self.clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = read.next.map { day, tasks in

@@ -33,6 +33,7 @@ struct StatisticsPage: Page {
 extension StatisticsPage {
     private struct Reading {
         let child: ChildRecord
+        let word: PeriodWord
         let weeks: StandingWeeks
         let region: RegionStanding?
         let readiness: ExamReadiness?
@@ -57,14 +58,15 @@ extension StatisticsPage {
             let year = calendar.firstDay(ofYearBegunBy: today)
             let missed = try MissedTopics.lessons(of: child, from: from, to: today, in: tx)
             return Reading(
-                child: record, weeks: weeks, region: try RegionStanding.of(child, in: tx),
+                child: record, word: calendar.periodWord(on: today, grade: grade), weeks: weeks,
+                region: try RegionStanding.of(child, in: tx),
                 readiness: ExamReadiness(try WorkMark.of([record], from: year, to: today, in: tx)),
                 // The page counts lessons and no whole days, so it needs no timetable.
                 missed: AbsenceCount(missed.map(\.entry)) { _, _ in [] },
                 seesLessons: powers.may(.seeAttendance, child),
                 updated: try tx.first("select max(given_at) from mark where person_id = \(child)", as: Date?.self) ?? nil)
         }
-        title = visit.tr("How the term is going")
+        title = read.word.progressTitle(visit)
         name = read.child.name?.given ?? read.child.pupilCode
         accent = read.child.accent.rawValue
         updated =
@@ -82,7 +84,8 @@ extension StatisticsPage {
             Figure(
                 title: visit.tr("Rank in the school"), value: own.map { visit.tr("%@ of %@", $0.place, among) } ?? nothing,
                 change: own.flatMap { own in own.earlierPlace.flatMap { change($0 - own.place) } },
-                formula: visit.tr("By the average of all marks of this term with their weights, among the pupils of the same year."),
+                formula: visit.tr(
+                    "By the average of all marks %@ with their weights, among the pupils of the same year.", read.word.genitive(visit)),
                 reckoning: own?.all.hundredths.map { visit.tr("The average now: %@.", Average.text(hundredths: $0, visit.language)) },
                 address: nil),
             Figure(
@@ -92,7 +95,7 @@ extension StatisticsPage {
                 reckoning: read.region.map { visit.tr("Counted: %@.", visit.format.moment($0.countedAt, now: visit.now)) }, address: nil),
             Figure(
                 title: visit.tr("Subjects with a 4 or 5"), value: own?.quality.map { "\($0)\u{a0}%" } ?? nothing, change: nil,
-                formula: visit.tr("The share of subjects in which this term's average rounds to a 4 or a 5."),
+                formula: visit.tr("The share of subjects in which the average %@ rounds to a 4 or a 5.", read.word.genitive(visit)),
                 reckoning: own.map { visit.tr("Now: %@ of %@.", $0.good, $0.subjects) }, address: nil),
         ]
     }
@@ -118,7 +121,8 @@ extension StatisticsPage {
         return [
             Figure(
                 title: visit.tr("Missed lessons"), value: "\(missed.lessons)", change: nil,
-                formula: visit.tr("All lessons of this term at which the child was absent."), reckoning: nil, address: address),
+                formula: visit.tr("All lessons %@ at which the child was absent.", read.word.genitive(visit)), reckoning: nil,
+                address: address),
             Figure(
                 title: visit.tr("Of them without a valid reason"), value: "\(missed.withoutReason)", change: nil,
                 formula: visit.tr("Those that the class teacher has marked «н/п»."), reckoning: nil, address: nil),

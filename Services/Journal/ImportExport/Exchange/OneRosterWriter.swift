@@ -251,7 +251,9 @@ struct OneRosterWriter {
                 let day = try row["day", as: Day.self]
                 let title = try row["work", as: String?.self] ?? WorkKind.answer.title
                 let category = WorkKind(of: title)?.title ?? "Другая работа"
-                let term = year.calendar.term(on: day, grade: grade).flatMap { year.terms.contains($0) ? id(of: $0) : nil }
+                let term = year.calendar.term(on: day, grade: grade).flatMap { term in
+                    year.terms.contains { $0.starts == term.starts && $0.grades == term.grades } ? id(of: term) : nil
+                }
                 let own = UUID.derived(from: lesson, "work \(place)").text
                 last = (lesson, place, own)
                 categories.insert(category)

@@ -23,7 +23,7 @@ struct OwnTables {
     /// Writes the tables and a README into the ZIP, calling `progress` with the completed fraction, up to 1.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
         let archived = withMarks ? YearTable.allCases : [.absences]
-        let own = [lessons, homework, timetable, clubHours, bells, calendar]
+        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar]
         for (done, table) in archived.enumerated() {
             try YearTables.write(year: year.year, of: year.school.id, to: zip, tables: [table], only: year.ownPupils, in: tx)
             progress(Double(done + 1) / Double(archived.count + 1))
@@ -93,6 +93,23 @@ struct OwnTables {
                 """)
     }
 
+    /// The shift of line `t` of group `g` today, or on the day of the line and the year that is nearest to today.
+    private var shift: SQL {
+        let latest: Day = min(year.today, year.schoolDays.upperBound)
+        let day: SQL = "greatest(t.from_on, \(year.schoolDays.lowerBound)::date, least(t.until_on, \(latest)::date))"
+        return """
+            coalesce(
+                (select h.shift from class_hours h
+                    where h.school_id = \(school) and g.class_ids[1] = any(h.class_ids)
+                        and (h.weekdays = '{}' or t.weekday = any(h.weekdays))
+                        and h.from_on <= \(day) and (h.until_on is null or h.until_on >= \(day))
+                    order by h.position desc, h.id desc limit 1),
+                (select c.shift from shift_change c
+                    where c.school_id = \(school) and c.class_id = g.class_ids[1] and c.from_on <= \(day) order by c.from_on desc limit 1),
+                (select shift from class_shift where class_id = g.class_ids[1]), 1)
+            """
+    }
+
     private var timetable: OwnTable {
         OwnTable(
             name: "timetable.csv", about: "расписание без замен. «Недели»: 1 — каждую неделю, 10 — первую из двух, 01 — вторую.",
@@ -100,7 +117,7 @@ struct OwnTables {
             rows: """
                 select array[
                     \(Self.classes), \(Self.group), t.weekday::text, t.number::text, t.subject, \(Self.names("t.teacher_ids")),
-                    array_to_string(t.rooms, ', '), t.weeks, coalesce((select shift from class_shift where class_id = g.class_ids[1]), 1)::text,
+                    array_to_string(t.rooms, ', '), t.weeks, \(shift)::text,
                     \(Self.text("t.from_on")), \(Self.text("t.until_on"))]
                 from timetable_line t join study_group g on g.id = t.group_id
                 where t.school_id = \(school) and (t.from_on is null or t.from_on <= \(year.schoolDays.upperBound))
@@ -134,6 +151,29 @@ struct OwnTables {
                     select 1 as shift, 0 as weekday, number, starts_at, ends_at from bell where school_id = \(school)
                     union all select shift, weekday, number, starts_at, ends_at from special_bell where school_id = \(school)
                 ) as bells order by shift, weekday, number
+                """)
+    }
+
+    private var classHours: OwnTable {
+        OwnTable(
+            name: "class-hours.csv", about: "переходы классов в другую смену и их особые смены и звонки; нижняя строка важнее верхней.",
+            columns: ["Класс", "Действует с", "По", "Дни недели", "Смена", "Свои звонки"],
+            rows: """
+                select array[
+                    \(Self.classes), \(Self.text("g.from_on")), \(Self.text("g.until_on")), array_to_string(g.weekdays, ', '),
+                    g.shift::text,
+                    coalesce((
+                        select string_agg(concat(ring ->> 'number', '. ', ring ->> 'startsAt', '–', ring ->> 'endsAt'), ', ' order by place)
+                        from jsonb_array_elements(g.bells) with ordinality as rings (ring, place)), '')]
+                from (
+                    select 0 as position, array[class_id] as class_ids, from_on, null::date as until_on, '{}'::integer[] as weekdays, shift,
+                        '[]'::jsonb as bells
+                    from shift_change where school_id = \(school)
+                    union all
+                    select position, class_ids, from_on, until_on, weekdays, shift, bells from class_hours where school_id = \(school)
+                ) as g
+                where g.from_on <= \(year.days.upperBound) and (g.until_on is null or g.until_on >= \(year.days.lowerBound))
+                order by g.position, g.from_on, 1
                 """)
     }
 

@@ -40,7 +40,7 @@ extension ListDoor {
 
     /// What an empty cell means in the columns that may have one.
     private static let emptyCells: [(column: String, meaning: Sentence)] = [
-        ("grades", Sentence("A term that names no grades is for all that have none of their own.")),
+        ("grades", Sentence("A term that names no grades is for all that have none of their own at that time.")),
         ("shift", Sentence("Bells that name no shift are the first shift's.")),
         ("weekday", Sentence("Bells that name no day of the week are for every day that has none of its own.")),
     ]
@@ -57,10 +57,12 @@ extension ListDoor {
             let school = context.school
             let today = try Directory.zone(of: school, in: tx).day(of: context.now)
             let before = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
             let report = try run(NamedRows(table), before.calendar.firstDay(ofYearWith: today), school, tx)
             let after = (calendar: try SchoolCalendar.of(school: school, in: tx), bells: try SchoolBells.of(school: school, in: tx))
             let isWhole = report.bad.isEmpty
             if isWhole, !context.isPreview { try AnnounceClassDays(school: school).run(at: context.now, in: tx, outbox: outbox) }
+            let changes: [Sentence] = isWhole ? try TermChanges(since: timetable, today: today, in: tx).sentences : []
             context.done.add(table.rows.count)
             var account: CellAccount = report.account
             for (column, meaning) in emptyCells where kind.column(column) != nil {
@@ -70,7 +72,7 @@ extension ListDoor {
                 [.init("rows understood", report.taken)], isNews: isWhole && before != after,
                 bad: report.bad.map { .init(line: $0.line, why: $0.why) },
                 remarks: isWhole
-                    ? before == after ? [Sentence("All of this is so already.")] : []
+                    ? before == after ? [Sentence("All of this is so already.")] : changes
                     : [Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")],
                 account: account)
         }

@@ -41,11 +41,11 @@ extension MissedPage {
 
         static let input = Input.choice("span", of: allCases)
 
-        var title: String {
+        func title(_ word: PeriodWord, _ visit: Visit) -> String {
             switch self {
-            case .month: "This month"
-            case .term: "This term"
-            case .year: "The school year"
+            case .month: visit.tr("This month")
+            case .term: word.title(visit)
+            case .year: visit.tr("The school year")
             }
         }
     }
@@ -55,7 +55,7 @@ extension MissedPage {
         let today = visit.today
         let span = visit.query(Span.input) ?? .term
         let viewer = visit.viewer
-        let (record, roll, pupils, missed, from, mayReason, sight) = try await database.read { tx in
+        let (record, roll, pupils, missed, from, mayReason, sight, word) = try await database.read { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
             let begin: Day =
@@ -74,7 +74,7 @@ extension MissedPage {
             return (
                 record, roll, pupils, missed, from,
                 try Directory.decide(viewer, .giveReasons, about: .schoolClass(schoolClass), on: today, in: tx) == .allowed,
-                try ClassSight(of: visit, at: schoolClass, in: tx)
+                try ClassSight(of: visit, at: schoolClass, in: tx), timetable.calendar.periodWord(on: today, grade: record.name.grade)
             )
         }
         func address(_ span: Span) -> String {
@@ -86,7 +86,7 @@ extension MissedPage {
         links = .ofClass(schoolClass, current: "missed", sight: sight, visit)
         spans = LinkRow(
             visit.tr("Since when"),
-            Span.allCases.map { .init(visit.tr($0.title), address($0), isCurrent: $0 == span) })
+            Span.allCases.map { .init($0.title(word, visit), address($0), isCurrent: $0 == span) })
         func row(_ name: String, _ missed: AbsenceCount, _ reason: String?) -> Row {
             func words(_ count: Int) -> String { count == 0 ? "" : "\(count)" }
             return Row(

@@ -50,7 +50,7 @@ struct NewYearGaps: Sendable {
         let full = FullWeek(after: ending, before: day, snapshot)
         withShortWeek = weeks.count { !full.isReached(by: $0.value, of: $0.key) }
         isAnyTaught = !weeks.isEmpty
-        clashes = PlannedWeek(entered: lines, timetable, classes: timetable.classes(of:)).clashes.count
+        clashes = PlannedWeek(entered: lines, timetable, from: first, classes: timetable.classes(of:)).clashes.count
         let divided: [UUID: [TimetableLine]] = weeks.mapValues {
             $0.filter { timetable.part($0.group)?.isWhole == false }
         }

@@ -45,10 +45,13 @@ struct PlannedWeek {
     private var times: [Time]
     /// The lines that use each teacher or room, by weekday.
     private var users: [[Set<Int>]] = []
+    private let timetable: SchoolTimetable
 
+    /// - Parameter first: the first day of the new year, whose shifts and bells count.
     init(
-        entered: [TimetableLine], kept: [TimetableLine] = [], _ timetable: SchoolTimetable, classes: (UUID) -> [UUID]
+        entered: [TimetableLine], kept: [TimetableLine] = [], _ timetable: SchoolTimetable, from first: Day, classes: (UUID) -> [UUID]
     ) {
+        self.timetable = timetable
         let lines: [TimetableLine] = entered + kept
         let homes: [[UUID]] = lines.map { classes($0.group) }
         var numbers: [String: Int] = [:]
@@ -60,7 +63,9 @@ struct PlannedWeek {
             }
         }
         times = zip(lines, homes).map { line, homes in
-            let bell = homes.first.flatMap { timetable.bell(line.number, of: $0, onEvery: line.weekday) }
+            let bell = homes.first.flatMap {
+                timetable.bell(line.number, of: $0, onEvery: line.weekday, from: max(first, line.from ?? first))
+            }
             return Time(
                 hour: Hour(weekday: line.weekday, number: line.number),
                 minutes: bell.map { $0.starts.minutes..<max($0.starts.minutes, $0.ends.minutes) })
@@ -103,11 +108,11 @@ struct PlannedWeek {
         return found
     }
 
-    /// As in the editor, one subject in one room is one lesson. Kept lessons without a room meet only by chance.
+    /// Lessons sit together as in the editor. Kept lessons of one subject without a room meet only by chance.
     private func sitTogether(_ one: Int, _ other: Int) -> Bool {
-        guard lines[one].rooms == lines[other].rooms, lines[one].subject == lines[other].subject else { return false }
+        guard timetable.sitTogether(lines[one].content, of: homes[one], lines[other].content, of: homes[other]) else { return false }
         guard max(one, other) >= enteredCount else { return true }
-        return !lines[one].rooms.isEmpty
+        return (!lines[one].rooms.isEmpty || timetable.mayCombine(homes[one], homes[other]))
             && (lines[one].weekday, lines[one].number) == (lines[other].weekday, lines[other].number)
     }
 
@@ -197,6 +202,6 @@ extension NewYearProposal {
                     weeks: line.weeks, from: firstDay)
             }
         }
-        return PlannedWeek(entered: lines, kept: kept, timetable) { groups[$0]?.classIDs ?? [$0] }
+        return PlannedWeek(entered: lines, kept: kept, timetable, from: firstDay) { groups[$0]?.classIDs ?? [$0] }
     }
 }

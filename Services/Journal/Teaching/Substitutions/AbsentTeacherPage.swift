@@ -138,7 +138,7 @@ extension AbsentTeacherPage {
         func choice(_ decision: Decision, _ title: String) -> Field.Choice {
             .init(decision.text, title, isChosen: decision.text == chosen)
         }
-        let own = Set(meeting.lessons.map(\.key.lessonID))
+        let own: Set<UUID> = day.lessons(heldWith: meeting)
         let together = usual.teachers
         let subject = usual.subject
         let twins = day.twins(of: meeting).filter { !$0.slot.teachers.contains(where: day.absent.contains) }

@@ -66,7 +66,7 @@ struct SubstitutionForms {
             var changes: [LessonChange] = []
             var fields: [UUID: String] = [:]
             for day in days {
-                var taken: [UUID: [SchoolDay.Hour]] = [:]
+                var taken: [UUID: [SchoolTimetable.Meeting]] = [:]
                 for meeting in day.lessons(of: absence.person) {
                     let field = Self.decisions.decision.row(meeting.id.text)
                     // What stayed as the page showed it is not saved: somebody else may have decided meanwhile.
@@ -74,17 +74,20 @@ struct SubstitutionForms {
                         decision != reader[Self.decisions.was.row(meeting.id.text)]
                     else { continue }
                     if case .teacher(let teacher) = decision {
-                        let own = Set(meeting.lessons.map(\.key.lessonID))
+                        let own: Set<UUID> = day.lessons(heldWith: meeting)
+                        let chosen: [SchoolTimetable.Meeting] = taken[teacher, default: []].filter {
+                            !own.contains($0.lessons[0].key.lessonID)
+                        }
                         if !planner.mayTeach(teacher) {
                             errors[field] = visit.tr("Choose a teacher of the school.")
                         } else if day.absent.contains(teacher) {
                             errors[field] = visit.tr("%@ does not come either", planner.name(teacher))
                         } else if let other = day.busy(teacher, at: meeting.hour, except: own) {
                             errors[field] = planner.words(.teacher(teacher, other), visit)
-                        } else if taken[teacher, default: []].contains(where: { day.overlap($0, meeting.hour) }) {
+                        } else if chosen.contains(where: { day.overlap($0.hour, meeting.hour) }) {
                             errors[field] = visit.tr("%@ has been chosen for this hour already.", planner.name(teacher))
                         } else {
-                            taken[teacher, default: []].append(meeting.hour)
+                            taken[teacher, default: []].append(meeting)
                         }
                     }
                     let decided = day.withJoinedGroups(Self.changes(decision, meeting, day, without: absence.person))

@@ -32,12 +32,14 @@ struct SubstitutionHours: Sendable, Equatable {
 
     /// One lesson that is given to substitutes.
     struct Lesson: Sendable, Equatable {
-        let change: LessonChange
-        /// The classes or groups that have it together.
-        let groups: [UUID]
+        /// The change for each class or group that has it; never empty. Those of a класс-комплект differ in their subjects.
+        let changes: [LessonChange]
         let absent: [UUID]
         let substitutes: [UUID]
         let isHeld: Bool
+
+        var change: LessonChange { changes[0] }
+        var groups: [UUID] { changes.map(\.group) }
     }
 
     /// The substituted lessons, in the order of the changes.
@@ -71,37 +73,43 @@ struct SubstitutionHours: Sendable, Equatable {
     init(_ changes: [LessonChange], in timetable: SchoolTimetable? = nil, hasHappened: (LessonChange) -> Bool) {
         struct Hour: Hashable {
             let place: LessonChange.Place
-            let bell: SchoolTimetable.Bell?
             let teachers: [UUID]
             let rooms: [String]
             let was: [UUID]
             let group: UUID?
         }
-        var places: [Hour: Int] = [:]
+        var places: [Hour: [(index: Int, bell: SchoolTimetable.Bell?)]] = [:]
         var shared: [[LessonChange]] = []
         for change in changes {
-            // One teacher had both classes: that is one lesson.
+            // One teacher had both classes: that is one lesson, even if the bells of one class end it earlier.
             let home = change.home ?? change.held
+            let bell: SchoolTimetable.Bell? = timetable?.bell(at: home, of: change.group)
+            let hasTeacher: Bool = change.was?.teachers.isEmpty == false || !change.now.teachers.isEmpty
             let hour = Hour(
-                place: home, bell: timetable?.bell(at: home, of: change.group), teachers: change.now.teachers,
-                rooms: change.was?.rooms ?? [],
-                was: change.was?.teachers ?? [], group: change.was?.teachers.isEmpty == false ? nil : change.group)
-            if let place = places[hour] {
-                shared[place].append(change)
+                place: home, teachers: change.now.teachers, rooms: (change.was ?? change.now).rooms, was: change.was?.teachers ?? [],
+                group: hasTeacher ? nil : change.group)
+            if let place = places[hour]?.first(where: { known in bell.flatMap { known.bell?.overlaps($0) } ?? (known.bell == bell) }) {
+                shared[place.index].append(change)
             } else {
-                places[hour] = shared.count
+                places[hour, default: []].append((shared.count, bell))
                 shared.append([change])
             }
         }
-        for same in shared { count(same[0], of: same.map(\.group), isFact: same.contains(where: hasHappened)) }
+        for same in shared {
+            // A lesson of which one class's part is cancelled has been held for the other.
+            let held: [LessonChange] = same.filter { !$0.isCancelled }
+            let counted: [LessonChange] = held.isEmpty ? same : held
+            count(counted, isFact: counted.contains(where: hasHappened))
+        }
     }
 
-    private mutating func count(_ change: LessonChange, of groups: [UUID], isFact: Bool) {
+    private mutating func count(_ changes: [LessonChange], isFact: Bool) {
+        let change: LessonChange = changes[0]
         let usual: [UUID] = change.was?.teachers ?? []
         let others: [UUID] = change.isCancelled ? [] : change.now.teachers.filter { !usual.contains($0) }
         let absent: [UUID] = usual.filter { change.isCancelled || !change.now.teachers.contains($0) }
         if !others.isEmpty {
-            lessons.append(Lesson(change: change, groups: groups, absent: absent, substitutes: others, isHeld: isFact))
+            lessons.append(Lesson(changes: changes, absent: absent, substitutes: others, isHeld: isFact))
         }
         let hours: WritableKeyPath<Given, Int> =
             !isFact ? \.assigned : change.joined == nil ? \.substituted : \.together

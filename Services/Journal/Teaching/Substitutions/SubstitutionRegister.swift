@@ -67,9 +67,10 @@ struct SubstitutionRegister {
 
     private func row(_ lesson: SubstitutionHours.Lesson) -> TableRow {
         let change: LessonChange = lesson.change
-        let replaced: String? = change.was.flatMap { $0.subject == change.now.subject ? nil : $0.subject }
-        let subject: String =
-            replaced.map { visit.tr("%@ instead of «%@»", change.now.subject, $0) } ?? change.now.subject
+        let subject: String = lesson.changes.map { one -> String in
+            let replaced: String? = one.was.flatMap { $0.subject == one.now.subject ? nil : $0.subject }
+            return replaced.map { visit.tr("%@ instead of «%@»", one.now.subject, $0) } ?? one.now.subject
+        }.withoutRepeats.joined(separator: ", ")
         let together: String = change.joined == nil ? "" : " (\(visit.tr("groups together")))"
         let state: String =
             change.held.day < visit.today ? visit.tr("not recorded in the gradebook") : visit.tr("assigned")

@@ -80,6 +80,23 @@ struct SchoolDay: Sendable {
         return first.starts < second.ends && second.starts < first.ends
     }
 
+    /// Returns the lessons of other classes that the timetable gives to the same teachers in the same room at that time.
+    ///
+    /// These are the lessons of a класс-комплект, which one substitute can hold as well.
+    func companions(of meeting: SchoolTimetable.Meeting) -> [SchoolTimetable.Meeting] {
+        let usual: LessonChange.Content = meeting.slot.change?.was ?? meeting.content
+        return meetings.filter { other in
+            let its: LessonChange.Content = other.slot.change?.was ?? other.content
+            return its.rooms == usual.rooms && its.teachers.contains(where: usual.teachers.contains)
+                && !other.classes.contains(where: meeting.classes.contains) && overlap(other.hour, meeting.hour)
+        }
+    }
+
+    /// Returns the IDs of a lesson and of its companions, none of which keeps a substitute from holding it.
+    func lessons(heldWith meeting: SchoolTimetable.Meeting) -> Set<UUID> {
+        Set(([meeting] + companions(of: meeting)).flatMap(\.lessons).map(\.key.lessonID))
+    }
+
     /// Returns the lesson that a teacher holds at the time of `hour`; nil when he is free.
     func busy(_ teacher: UUID, at hour: Hour, except own: Set<UUID> = []) -> SchoolTimetable.Meeting? {
         held(at: hour, except: own).first { $0.slot.teachers.contains(teacher) }
@@ -95,9 +112,12 @@ struct SchoolDay: Sendable {
     ///
     /// - Parameter own: the IDs of the lesson itself, and of those with which it is held together.
     func clashes(of proposal: Proposal, except own: Set<UUID>) -> [Clash] {
-        held(at: Hour(number: proposal.number, classes: proposal.classes), except: own).flatMap { other -> [Clash] in
-            // One teacher, one subject, one room: they sit together.
-            let isTogether = other.slot.subject == proposal.content.subject && other.slot.rooms == proposal.content.rooms
+        let beside: Set<UUID> = Set(
+            meetings.filter { $0.lessons.contains { own.contains($0.key.lessonID) } }.flatMap(companions).map(\.id))
+        return held(at: Hour(number: proposal.number, classes: proposal.classes), except: own).flatMap { other -> [Clash] in
+            let isTogether =
+                beside.contains(other.id) && other.slot.rooms == proposal.content.rooms
+                || timetable.sitTogether(proposal.content, of: proposal.classes, other.content, of: other.classes)
             let teachers = isTogether ? [] : proposal.content.teachers.filter(other.slot.teachers.contains)
             let rooms = isTogether ? [] : proposal.content.rooms.filter(other.slot.rooms.contains)
             return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (meet(proposal, other) ? [.pupils(other)] : [])

@@ -84,7 +84,7 @@ extension FilePage {
         }
         hasLeft = !left.isEmpty
         let words = LineWords(planner, matched, visit)
-        clashes = words.clashes(matched.newLines)
+        clashes = words.clashes(matched.newLines, from: from)
         hasClashes = !clashes.isEmpty
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in

@@ -62,7 +62,9 @@ struct LineWords {
     }
 
     /// Teachers who would be in two places at once, and rooms that two classes would need (LS-12).
-    func clashes(_ newLines: [ReplaceLines.NewLine]) -> [String] {
+    ///
+    /// - Parameter first: the day from which the lines are to hold.
+    func clashes(_ newLines: [ReplaceLines.NewLine], from first: Day) -> [String] {
         var found: [String] = []
         let sorted: [ReplaceLines.NewLine] = newLines.sorted { $0.number < $1.number }
         for (weekday, all) in Dictionary(grouping: sorted, by: \.weekday).sorted(by: { $0.key < $1.key }) {
@@ -70,9 +72,12 @@ struct LineWords {
                 for other in all.dropFirst(index + 1) where one.weeks.meets(other.weeks) {
                     let teachers: [UUID] = one.teachers.filter(other.teachers.contains)
                     let rooms: [String] = one.rooms.filter(other.rooms.contains)
-                    guard !teachers.isEmpty || !rooms.isEmpty, one.subject != other.subject || one.rooms != other.rooms,
+                    guard !teachers.isEmpty || !rooms.isEmpty,
+                        !planner.timetable.sitTogether(
+                            .init(subject: one.subject, teachers: one.teachers, rooms: one.rooms), of: classes(of: one.group),
+                            .init(subject: other.subject, teachers: other.teachers, rooms: other.rooms), of: classes(of: other.group)),
                         planner.timetable.overlap(
-                            (one.number, classes(of: one.group)), (other.number, classes(of: other.group)), onEvery: weekday)
+                            (one.number, classes(of: one.group)), (other.number, classes(of: other.group)), onEvery: weekday, from: first)
                     else { continue }
                     let busy: [String] = teachers.map(planner.name) + rooms
                     for what in busy {

@@ -92,7 +92,7 @@ struct TimetableImporter: Importer {
     /// - Throws: ``FileTimetable/Refused``, or `UploadRefused` with the cause for a file without a lesson.
     private func parse(_ content: Data, _ name: String, _ visit: Visit) async throws -> FileTimetable {
         let school = try visit.uuid("school")
-        let bells = try await database.read { try Self.bells(of: school, in: $0) }
+        let bells = try await database.read { try Self.bells(of: school, from: visit.today, in: $0) }
         let columns = try await columnNames(visit).callsColumns(of: LessonList.kind)
         let timetable = try await FileTimetable.read(content, name: name, columns: columns, bells: bells)
         guard !timetable.lessons.isEmpty else {
@@ -101,13 +101,19 @@ struct TimetableImporter: Importer {
         return timetable
     }
 
+    /// Finds a lesson's number by the bells that its class has today, or else by those that it is going to have.
+    ///
     /// A class that the school does not know yet has the usual bells.
-    private static func bells(of school: UUID, in transaction: borrowing Transaction) throws -> FoundLesson.Bells {
+    private static func bells(of school: UUID, from today: Day, in transaction: borrowing Transaction) throws -> FoundLesson.Bells {
         let bells = try SchoolBells.of(school: school, in: transaction)
         let classes = Dictionary(try Directory.classes(ofSchool: school, in: transaction).map { ($0.name, $0.id) }) { $1 }
         return { name, weekday, starts in
-            let own = ClassName(name).flatMap { classes[$0] }.map { bells.bells(of: $0, on: weekday, nil) }
-            return (own ?? bells.usual).first { $0.value.starts == starts }?.key
+            let own: [[Int: SchoolBells.Bell]]? = ClassName(name).flatMap { classes[$0] }.map { id in
+                ([today] + bells.daysOfChange(for: [id]).filter { today < $0 }).map {
+                    bells.ordinaryBells(of: id, on: $0, following: weekday)
+                }
+            }
+            return (own ?? [bells.usual]).lazy.compactMap { $0.filter { $0.value.starts == starts }.keys.min() }.first
         }
     }
 

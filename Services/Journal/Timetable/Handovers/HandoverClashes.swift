@@ -13,9 +13,11 @@ struct HandoverClashes {
         let number: Int?
         let bell: SchoolTimetable.Bell?
 
-        func clashes(with other: Hour) -> Bool {
+        func clashes(with other: Hour, in timetable: SchoolTimetable) -> Bool {
             // One subject in one room, or one group: they sit together.
             if group == other.group || subject == other.subject && rooms == other.rooms { return false }
+            let isCombined: Bool = timetable.mayCombine(timetable.classes(of: group), timetable.classes(of: other.group))
+            if isCombined, rooms == other.rooms, number != nil, other.number != nil { return false }
             guard let bell, let second = other.bell else { return number != nil && number == other.number }
             return bell.starts < second.ends && second.starts < bell.ends
         }
@@ -65,7 +67,7 @@ struct HandoverClashes {
                 lessons(of: handover.successor, in: ownGroups, on: day)
                 + meetings(of: handover.successor, plan.school.appointments, clubs, on: day)
             for hour in handed {
-                for other in own where hour.clashes(with: other) {
+                for other in own where hour.clashes(with: other, in: timetable) {
                     let time: String = hour.bell?.starts.text ?? visit.tr("lesson %@", hour.number ?? 0)
                     guard known.insert("\(day.weekday) \(time) \(hour.group) \(other.group)").inserted else { continue }
                     found.append(

@@ -12,7 +12,7 @@ struct FreeHours: Encodable, Sendable, Equatable {
 extension LineClashes {
     /// The hours of a weekday at which a class has bells.
     func hours(of schoolClass: UUID, on weekday: Int) -> [Int] {
-        timetable.numbers.filter { $0 > 0 && timetable.bell($0, of: schoolClass, onEvery: weekday) != nil }
+        timetable.numbers.filter { $0 > 0 && timetable.bell($0, of: schoolClass, onEvery: weekday, from: first) != nil }
     }
 
     /// Returns the other hours of a weekday to which a line could move without a clash.

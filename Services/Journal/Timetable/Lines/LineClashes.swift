@@ -14,6 +14,8 @@ package struct LineClashes: Sendable {
     }
 
     let timetable: SchoolTimetable
+    /// The first day that is checked.
+    let first: Day
     private let lines: [TimetableLine]
     /// The pupils of each subgroup, by group ID.
     private let members: [UUID: Set<UUID>]
@@ -21,6 +23,7 @@ package struct LineClashes: Sendable {
     /// - Parameter day: the first day to check; lines that ended before it are ignored.
     package init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
+        first = day
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
         let learners = try transaction.records(
             """
@@ -41,7 +44,8 @@ package struct LineClashes: Sendable {
         lines.filter { other in
             other.id != line.id && other.id != old && other.weekday == line.weekday && other.meets(line)
                 && timetable.overlap(
-                    (line.number, classes), (other.number, timetable.classes(of: other.group)), onEvery: line.weekday)
+                    (line.number, classes), (other.number, timetable.classes(of: other.group)), onEvery: line.weekday,
+                    from: max(first, line.from ?? first, other.from ?? first), until: [line.until, other.until].compactMap(\.self).min())
         }
     }
 
@@ -53,8 +57,7 @@ package struct LineClashes: Sendable {
     package func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
         let classes = part?.classIDs ?? [line.group]
         return held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
-            // One teacher, one subject, one room: they sit together.
-            let isTogether = other.subject == line.subject && other.rooms == line.rooms
+            let isTogether = timetable.sitTogether(line.content, of: classes, other.content, of: timetable.classes(of: other.group))
             let teachers = isTogether ? [] : line.teachers.filter(other.teachers.contains)
             let rooms = isTogether ? [] : line.rooms.filter(other.rooms.contains)
             let isBoth = meet(part, classes, timetable.part(other.group), timetable.classes(of: other.group))

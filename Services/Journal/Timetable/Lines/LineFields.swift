@@ -50,7 +50,7 @@ struct LineFields {
         let weeks = usualWeeks + (usualWeeks.contains { $0.0 == cycle } ? [] : [(cycle, cycle.text)])
         let weekdays = Set(1...6).union([weekday]).sorted().map { ($0, visit.format.weekday(number: $0)) }
         let hours = numbers.map { number -> (Int, String) in
-            let bell = classes.first.flatMap { planner.timetable.bell(number, of: $0, onEvery: weekday) }
+            let bell = classes.first.flatMap { planner.timetable.bell(number, of: $0, onEvery: weekday, from: first) }
             return (number, "\(number)" + (bell.map { ". \($0.starts.text)–\($0.ends.text)" } ?? ""))
         }
         let teacherChoices = present + nobody + others.filter { $0.0 != teachers }

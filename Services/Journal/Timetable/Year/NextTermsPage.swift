@@ -18,13 +18,18 @@ struct NextTermsPage: Page {
     let proposal: String?
     let terms: [SchoolYearPage.Line]
     let wrongTerms: String?
+    /// Whether the form replaces stored terms, and so asks for a preview.
+    let hasTerms: Bool
+    let preview: TermChanges.Preview?
     let holidays: PublicHolidays.Offer?
 }
 
 extension NextTermsPage {
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, preview: TermChanges.Preview? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: errors)
+        let form =
+            preview == nil
+            ? try await FormRenderer(for: visit, errors: errors) : FormRenderer(for: visit, typed: try await visit.formReader().form)
         let calendar = try await database.read { try SchoolCalendar.of(school: school, in: $0) }
         let coming = ComingYear(today: visit.today)
         let stored = coming.terms(in: calendar)
@@ -40,6 +45,8 @@ extension NextTermsPage {
             SchoolYearPage.line($0, shown.indices.contains($0) ? shown[$0] : nil, form)
         }
         wrongTerms = errors?["terms"]
+        hasTerms = !stored.isEmpty
+        self.preview = preview
         holidays = PublicHolidays(within: shown, calendar, today: visit.today).offer(form)
     }
 }

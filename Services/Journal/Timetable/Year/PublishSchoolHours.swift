@@ -49,7 +49,7 @@ package struct PublishSchoolHours {
         let changed: [ChangedBells] = days.compactMap { day in
             let weekday: Int = calendar.weekday(followedOn: day) ?? day.weekday
             let moved: [UUID] = classes.filter {
-                ringing.bells(of: $0, on: weekday, day) != ringing.bells(of: $0, on: weekday, nil)
+                ringing.bells(of: $0, on: day, following: weekday) != ringing.ordinaryBells(of: $0, on: day, following: weekday)
             }
             guard let variant = ringing.variant(on: day), !moved.isEmpty else { return nil }
             return ChangedBells(day: day, name: variant.name, classIDs: moved)

@@ -73,12 +73,6 @@ package struct SchoolCalendar: Sendable, Equatable {
     /// A day, or the horizon where that is later.
     func notBeforeHorizon(_ day: Day) -> Day { max(day, horizon ?? day) }
 
-    /// Returns a grade's grading terms: those set for that grade, or else the common ones.
-    package func terms(of grade: Int?) -> [Term] {
-        let own = terms.filter { term in grade.map(term.grades.contains) ?? false }
-        return own.isEmpty ? terms.filter(\.grades.isEmpty) : own
-    }
-
     package func term(on day: Day, grade: Int? = nil) -> Term? { terms(of: grade).first { $0.starts <= day && day <= $0.ends } }
 
     /// The terms that define the school days: the common ones, or those of single grades if there are no others.

@@ -19,6 +19,8 @@ struct SchoolDaysDraft: Sendable {
 
     let school: UUID
     let calendar: SchoolCalendar
+    /// The grade of each class that the school has or had, by its ID.
+    let grades: [UUID: Int]
     private(set) var homePeriods: [HomePeriod] = []
     private(set) var shifts: [ShiftOfClasses] = []
     private var weekendDays: [UUID: [Day]] = [:]
@@ -34,8 +36,10 @@ struct SchoolDaysDraft: Sendable {
         let classes: [KnownClass] = try transaction.records(
             "select id, grade, ended from directory_class where school_id = \(timetable.school) order by id"
         ) { try KnownClass(id: $0["id"], grade: $0["grade"], hasEnded: $0["ended"]) }
-        _ = classes
+        grades = Dictionary(classes.map { ($0.id, $0.grade) }) { $1 }
+        shifts = timetable.ringing.publishedShifts(by: timetable.calendar)
         weekendDays = try Self.weekendDays(timetable, lines: lines, in: transaction)
+        homePeriods += calendar.ownHolidays(at: school, grades: grades, weekendDays: weekendDays)
     }
 
     /// The days of all years.

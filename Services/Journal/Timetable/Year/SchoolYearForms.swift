@@ -1,5 +1,6 @@
 import Directory
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
@@ -12,8 +13,6 @@ struct SchoolYearForms {
     static let bell = BellInputs()
     static let shortDay = ShortDayInputs()
     static let weekCount = WeekCountInputs()
-    /// The classes of the second shift.
-    static let late = Input.identifier("late").many
 
     let database: Database
     let outbox: Outbox
@@ -40,17 +39,10 @@ struct SchoolYearForms {
 
     /// Replaces the terms of this school year and later ones with those in the form; earlier years stay.
     func terms(_ visit: Visit) async throws -> Answer {
-        let reader: FormReader = try await visit.formReader()
-        let terms = try Self.typedTerms(reader, visit)
-        let withHolidays: Bool = try reader.read(Self.term.withHolidays)
-        return try await save(visit) { school, tx in
-            let calendar: SchoolCalendar = try SchoolCalendar.of(school: school, in: tx)
-            let begin = calendar.firstDay(ofYearWith: visit.today)
-            if withHolidays {
-                try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
-            }
-            try tx.execute("delete from term where school_id = \(school) and ends_on >= \(begin)")
-            for term in terms { try term.store(at: school, in: tx) }
+        do {
+            return try await saveTerms(visit, within: nil) { "ends_on >= \($0.firstDay(ofYearWith: visit.today))" }
+        } catch let preview as TermChanges.Preview {
+            return .page(try await SchoolYearPage(for: visit, database, preview: preview), .ok)
         }
     }
 
@@ -58,18 +50,32 @@ struct SchoolYearForms {
     func nextTerms(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let days = ComingYear(today: visit.today).days
-        let reader: FormReader = try await visit.formReader()
-        let terms = try Self.typedTerms(reader, within: days, visit)
-        let withHolidays: Bool = try reader.read(Self.term.withHolidays)
-        _ = try await save(visit) { school, tx in
-            if withHolidays {
-                let calendar: SchoolCalendar = try SchoolCalendar.of(school: school, in: tx)
-                try PublicHolidays(within: terms, calendar, today: visit.today).store(at: school, in: tx)
-            }
-            try tx.execute("delete from term where school_id = \(school) and starts_on between \(days.lowerBound) and \(days.upperBound)")
-            for term in terms { try term.store(at: school, in: tx) }
+        do {
+            _ = try await saveTerms(visit, within: days) { _ in "starts_on between \(days.lowerBound) and \(days.upperBound)" }
+        } catch let preview as TermChanges.Preview {
+            return .page(try await NextTermsPage(for: visit, database, preview: preview), .ok)
         }
         return .seeOther(Routes.address("/journal/schools/{school}/school-year/next", school, query: ["saved": 1]))
+    }
+
+    /// Stores the terms of the form in place of those that meet the condition `replaced`.
+    ///
+    /// - Throws: ``TermChanges/Preview``, with nothing stored, if the form asks for a preview and has not seen this one.
+    private func saveTerms(
+        _ visit: Visit, within days: ClosedRange<Day>?, replaced: @escaping @Sendable (SchoolCalendar) -> SQL
+    ) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let terms: [SchoolCalendar.Term] = try Self.typedTerms(reader, within: days, visit)
+        let (withHolidays, asksForPreview, seen) = try reader.read(Self.term.withHolidays, Self.term.preview, Self.term.seen)
+        return try await save(visit) { school, tx in
+            let before: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+            if withHolidays { try PublicHolidays(within: terms, before.calendar, today: visit.today).store(at: school, in: tx) }
+            try tx.execute("delete from term where school_id = \(school) and \(replaced(before.calendar))")
+            for term in terms { try term.store(at: school, in: tx) }
+            guard asksForPreview else { return }
+            let changes: TermChanges = try TermChanges(since: before, today: visit.today, in: tx)
+            if let preview = changes.preview(at: school, visit), preview.seen != seen { throw preview }
+        }
     }
 
     /// Reads and validates the terms in a form.
@@ -134,6 +140,26 @@ struct SchoolYearForms {
             throw Problem.badRequest
         }
         var errors = FieldErrors()
+        let bells: [Int: SchoolBells.Bell] = Self.typedBells(reader, noting: &errors)
+        let plan = SchoolBells.Plan(shift: shift, weekday: weekday)
+        if bells.isEmpty, variant == nil, errors.messages.isEmpty, plan == .init() {
+            errors["bells"] = visit.tr("Without bells nobody knows when lessons are.")
+        }
+        try errors.throwIfAny()
+        if let variant {
+            return try await save(visit, shift: shift, variant: variant) { school, tx in
+                guard try SchoolBells.of(school: school, in: tx).variants[variant] != nil else { throw Problem.notFound }
+                try BellVariant.replace(variant, shift: shift, with: bells, in: tx)
+            }
+        }
+        return try await save(visit, shift: shift, weekday: weekday) { school, tx in
+            try SchoolBells.replace(plan, with: bells, school: school, in: tx)
+        }
+    }
+
+    /// Reads and validates the times of lessons in a form.
+    static func typedBells(_ reader: FormReader, noting errors: inout FieldErrors) -> [Int: SchoolBells.Bell] {
+        let (inputs, visit): (BellInputs, Visit) = (bell, reader.visit)
         var bells: [Int: SchoolBells.Bell] = [:]
         for number in 0...14 {
             let from = inputs.from.row(number)
@@ -150,30 +176,6 @@ struct SchoolYearForms {
             }
             bells[number] = .init(starts: starts, ends: ends)
         }
-        let plan = SchoolBells.Plan(shift: shift, weekday: weekday)
-        if bells.isEmpty, variant == nil, errors.messages.isEmpty, plan == .init() {
-            errors["bells"] = visit.tr("Without bells nobody knows when lessons are.")
-        }
-        try errors.throwIfAny()
-        if let variant {
-            return try await save(visit, shift: shift, variant: variant) { [bells] school, tx in
-                guard try SchoolBells.of(school: school, in: tx).variants[variant] != nil else { throw Problem.notFound }
-                try BellVariant.replace(variant, shift: shift, with: bells, in: tx)
-            }
-        }
-        return try await save(visit, shift: shift, weekday: weekday) { [bells] school, tx in
-            try SchoolBells.replace(plan, with: bells, school: school, in: tx)
-        }
-    }
-
-    /// Saves which classes learn in the second shift.
-    func shifts(_ visit: Visit) async throws -> Answer {
-        guard let late = try await visit.formReader()[Self.late].map({ Set($0) }) else { throw Problem.badRequest }
-        return try await save(visit, shift: 2) { school, tx in
-            let known = try Directory.classes(ofSchool: school, in: tx).map(\.id).filter(late.contains)
-            try tx.execute("delete from class_shift where school_id = \(school)")
-            try tx.execute(
-                "insert into class_shift (class_id, school_id, shift) select id, \(school), 2 from unnest(\(known)) as late (id)")
-        }
+        return bells
     }
 }

@@ -12,6 +12,10 @@ struct TermInputs: Inputs {
     let needsNames = Input.tick("needs-names")
     /// Makes the public holidays within the terms days without lessons.
     let withHolidays: Input<Bool> = Input.tick("with-holidays")
+    /// Shows first how many school days of which classes appear or go. Without it the terms are saved at once.
+    let preview: Input<Bool> = Input.tick("preview")
+    /// What the preview has given to the form. The terms are saved if their changes are still those that it has shown.
+    let seen: Input<String?> = Input.line("seen", maximumLength: 36).optional
     let name = Input.line("name-{row}", .tr("Name"), maximumLength: 40).optional
     let starts = Input.day("starts-{row}", .tr("First day"))
     let ends = Input.day("ends-{row}", .tr("Last day"))

@@ -49,6 +49,9 @@ struct SchoolYearPage: Page {
     let proposal: String?
     let terms: [Line]
     let wrongTerms: String?
+    /// Whether the form replaces stored terms, and so asks for a preview.
+    let hasTerms: Bool
+    let preview: TermChanges.Preview?
     let holidays: PublicHolidays.Offer?
     let special: [SpecialDay]
     let addingDay: [Field]
@@ -65,6 +68,13 @@ struct SchoolYearPage: Page {
     /// The identifier of the short-day bell schedule that is shown; empty when a weekday's is shown.
     let variant: String
     let classes: [ClassBox]
+    let shiftsFrom: Field
+    /// The changes of shift on coming days.
+    let plannedShifts: [SpecialDay]
+    /// The address of the page with the shifts and bells of single classes.
+    let classHours: String
+    /// The classes that have a shift or bells of their own today or later; nil if none has.
+    let ownHours: String?
     /// Grades that should not learn in the second shift.
     let warning: String?
     let folds: Folds
@@ -82,20 +92,23 @@ extension SchoolYearPage {
         let classes: [ClassRecord]
         /// The first day of the present school year.
         let begin: Day
+        /// The classes that are in the second shift today, whatever single weekdays say.
+        let secondShift: [ClassRecord]
 
         init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
             calendar = try SchoolCalendar.of(school: school, in: tx)
             ringing = try SchoolBells.of(school: school, in: tx)
             classes = try Directory.classes(ofSchool: school, in: tx)
             begin = calendar.firstDay(ofYearWith: today)
+            secondShift = classes.filter { [ringing] in ringing.standingShift(of: $0.id, on: today) == 2 }
         }
-
-        var secondShift: [ClassRecord] { classes.filter { ringing.shifts[$0.id] == 2 } }
     }
 
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, preview: TermChanges.Preview? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: errors)
+        let form =
+            preview == nil
+            ? try await FormRenderer(for: visit, errors: errors) : FormRenderer(for: visit, typed: try await visit.formReader().form)
         let read = try await database.read { tx in try Reading(school: school, today: visit.today, in: tx) }
         let calendar = read.calendar
         let ringing = read.ringing
@@ -118,6 +131,8 @@ extension SchoolYearPage {
         let known = stored.isEmpty ? entered.proposal(after: calendar) : stored
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = errors?["terms"]
+        hasTerms = !stored.isEmpty
+        self.preview = preview
         holidays = PublicHolidays(within: known, calendar, today: visit.today).offer(form)
         special = Self.unusualDays(read, school: school, visit)
         addingDay = Self.unusualDayFields(form)
@@ -141,12 +156,23 @@ extension SchoolYearPage {
                 fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
         }
         wrongBells = errors?["bells"]
-        let late = Set(read.secondShift.map(\.id))
+        let shiftForm: FormRenderer = form.ifSent(SchoolYearPart(postedTo: visit.path) == .shifts)
+        let late: Set<UUID> = Set(shiftForm.reader?[SchoolYearForms.shift.late] ?? read.secondShift.map(\.id))
+        shiftsFrom = shiftForm.field(SchoolYearForms.shift.from, visit.today)
+        plannedShifts = Self.plannedShifts(read, school: school, visit)
+        classHours = ClassHoursPage.address(school)
+        let coming: [ClassHours] = ringing.classHours.filter { visit.today <= $0.last ?? visit.today }
+        let own: [String] = read.classes.filter { one in coming.contains { $0.classIDs.contains(one.id) } }.map(\.name.text)
+        ownHours =
+            own.isEmpty ? nil : visit.tr("On some days these classes have a shift or bells of their own: %@.", own.joined(separator: ", "))
         classes = read.classes.map {
             ClassBox(id: "late-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: late.contains($0.id))
         }
         // LS-10: the school decides, and knows what it does.
-        let young = read.secondShift.filter { [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
+        let sometimesLate: [UUID] =
+            read.secondShift.map(\.id) + coming.filter { $0.shift > 1 }.flatMap(\.classIDs)
+            + ringing.shiftChanges.filter { visit.today < $0.first && $0.shift > 1 }.map(\.classID)
+        let young = read.classes.filter { sometimesLate.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
         folds = Self.folds(read, terms: known, week: week, hasWarning: !young.isEmpty, visit)
     }
@@ -180,6 +206,18 @@ extension SchoolYearPage {
             SpecialDay(
                 title: visit.format.longDate(day), detail: read.ringing.variants[variant]?.name ?? "",
                 address: Routes.address("/journal/schools/{school}/school-year/short-days/{day}/end", school, day))
+        }
+    }
+
+    private static func plannedShifts(_ read: Reading, school: UUID, _ visit: Visit) -> [SpecialDay] {
+        let planned: [ShiftChange] = read.ringing.shiftChanges.filter { visit.today < $0.first }
+        return Dictionary(grouping: planned, by: \.first).sorted { $0.key < $1.key }.map { day, changes in
+            let words: [String] = read.classes.compactMap { one in
+                changes.first { $0.classID == one.id }.map { "\(one.name.text): \(visit.tr("Shift %@", $0.shift))" }
+            }
+            return SpecialDay(
+                title: visit.tr("from %@ on", visit.format.date(day)), detail: words.joined(separator: ", "),
+                address: Routes.address("/journal/schools/{school}/school-year/shifts/{day}/end", school, day))
         }
     }
 

@@ -35,6 +35,10 @@ import Testing
                 insert into owed_mark (lesson_id, person_id, place, due_on, noted_by_name, noted_at)
                 select id, \(school.egor), 1, '2026-11-27', 'Ветрова', now() from lesson
                 """)
+            let hours = [
+                "class": school.schoolClass.text, "weekday": "5", "first": "2026-11-02", "shift": "2", "from-4": "14:00", "to-4": "14:35",
+            ]
+            _ = try await head.post("/journal/schools/\(school.school.text)/school-year/class-hours", hours)
             try await expectEqual(teacher.post(page, ["year": "2026", "marks": "yes"]).status, .notFound)
             try await expectEqual(head.post(page, ["year": "2031", "marks": "yes"]).status, .unprocessableContent)
             for _ in 1...2 { try await expectEqual(head.post(page, ["year": "2026", "marks": "yes"]).location, page) }
@@ -63,7 +67,8 @@ import Testing
             try expect(text("README.txt", in: tables).contains("study-contracts.csv"))
             try expect(text("marks.csv", in: tables).contains(#";5;"1,5";да;"#))
             try expect(text("absences.csv", in: tables).contains("Агапов Егор"))
-            try expect(text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12"))
+            try expect(text("timetable.csv", in: tables).contains("7Б;;5;3;Биология;Ветрова Анна;12;1;2;"))
+            try expect(text("class-hours.csv", in: tables).contains("7Б;2026-11-02;;5;2;4. 14:00–14:35"))
             try expect(text("calendar.csv", in: tables).contains("2026-11-02;2026-12-28;период;2-я четверть"))
             try await expectEqual(school.database.rows("select count(*) from outbox where type = \(RecordExport.name)", as: Int.self), [2])
 

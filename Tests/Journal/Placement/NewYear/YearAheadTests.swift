@@ -186,7 +186,7 @@ import Web
                 line(turning.eighth, 2, "Биология", school.biologist),
                 line(turning.eighth, 3, "Химия", school.stranger),
             ],
-            timetable, classes: { [$0] })
+            timetable, from: SchoolZone.moscow.day(of: School.noon), classes: { [$0] })
         let named: [UUID?] = week.clashes.map(\.teacher)
         #expect(named == [school.biologist])
         week.resolve()

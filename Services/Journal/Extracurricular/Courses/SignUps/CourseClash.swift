@@ -25,7 +25,7 @@ struct CourseClash: Sendable, Equatable {
                 guard timetable.calendar.weekday(followedOn: day) == time.weekday else { continue }
                 let usual = timetable.plan(of: home, on: day).filter { $0.change == nil }
                 for lesson in groups.own(usual, of: pupil.id, in: home, on: day, by: timetable) {
-                    guard let bell = timetable.bell(lesson.number, of: home, onEvery: time.weekday) else { continue }
+                    guard let bell = timetable.bell(lesson.number, of: home, onEvery: time.weekday, from: day) else { continue }
                     let held = WeeklyTime(weekday: time.weekday, starts: bell.starts, ends: bell.ends)
                     if held.meets(time) { return CourseClash(time: held, what: lesson.subject) }
                 }

@@ -135,7 +135,8 @@ package struct DiscrepancyRound: ScheduledJob {
             let classes = try await database.read { tx -> [ClassRecord] in
                 let timetable = try SchoolTimetable.of(school: school.id, in: tx)
                 let variants: [[Int: SchoolTimetable.Bell]] = timetable.ringing.variant(on: day).map { Array($0.bells.values) } ?? []
-                let first: TimeOfDay? = (variants + timetable.ringing.plans.values).flatMap(\.values).map(\.starts).min()
+                let own: [[Int: SchoolTimetable.Bell]] = timetable.ringing.classHours.map(\.bells)
+                let first: TimeOfDay? = (variants + own + timetable.ringing.plans.values).flatMap(\.values).map(\.starts).min()
                 guard let first, first <= school.zone.timeOfDay(of: now) else { return [] }
                 return try Directory.classes(ofSchool: school.id, in: tx).filter { !timetable.slots(of: $0.id, on: day).isEmpty }
             }
