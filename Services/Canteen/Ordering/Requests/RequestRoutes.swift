@@ -58,7 +58,9 @@ struct RequestRoutes {
             "/canteen/classes/{class}/eaten/undoing", .confirmClassMeals, about: ofClass, inputs: EatenForm.undoInputs,
             again: { try await EatenPage(for: $0, database, errors: $1) }
         ) { try await eaten.undo($0) }
-        book.get("/canteen/schools/{school}/home-portions", .manageTimetable, about: .school(parameter: "school"), inputs: HomePortions.query) {
+        book.get(
+            "/canteen/schools/{school}/home-portions", .manageTimetable, about: .school(parameter: "school"), inputs: HomePortions.query
+        ) {
             try await HomePortions.answer($0, database, pages)
         }
         book.page("/canteen/kitchen/portions", .editMenu, about: .anySchool, inputs: CanteenInputs.day.and(Input.saved)) {
