@@ -167,7 +167,8 @@ extension Transaction {
                 let service = try paidService(subscription.serviceID, on: account.today), !service.isClosed,
                 service.schoolID == account.schoolID, account.today <= subscription.giverUntil ?? account.today,
                 try !Departure.isAway(account, on: account.today, in: self),
-                let period = service.period(holding: account.today, startsOn: subscription.startsOn),
+                let period = try service.of(Directory.child(child, in: self)?.classID)
+                    .period(holding: account.today, startsOn: subscription.startsOn),
                 let due = try owe(period, of: service, by: subscription, at: now)
             else { return false }
             return try ChargeDue(due: due, by: nil, notesRefusal: false).run(in: self, outbox, at: now) == .paid

@@ -76,7 +76,8 @@ extension Transaction {
             let pupil = pupils.first { $0.id == account.personID }
             let offered = ofSchool.filter { $0.audience.includes(grade: pupil?.className?.grade, classID: pupil?.classID) }
             return ServicesReading(
-                account: account, services: ofSchool + elsewhere, subscriptions: own, dues: dues.filter { $0.accountID == account.id },
+                account: account, services: (ofSchool + elsewhere).map { $0.of(pupil?.classID) }, subscriptions: own,
+                dues: dues.filter { $0.accountID == account.id },
                 offered: Set(offered.map(\.id)), comingEnd: ends[account.personID] ?? ComingEnd())
         }
     }

@@ -18,7 +18,7 @@ struct PaidService: Equatable {
     let isClosed: Bool
     /// The price from a day on, in their order.
     let prices: [Price]
-    /// How many are subscribed today.
+    /// How many seats are taken today.
     let subscribers: Int
     /// It is the parents' part of one child's contract (``ParentsPart``). Its prices are the sums of its months.
     var isOfContract = false
@@ -26,6 +26,8 @@ struct PaidService: Equatable {
     var isOfTrip: Bool = false
     /// The school's calendar, for a monthly service.
     var calendar: SchoolDays = SchoolDays()
+    /// The class of the pupil for whom periods are asked; nil asks for the whole school.
+    var schoolClass: UUID?
 
     struct Price: Equatable {
         let from: Day
@@ -38,6 +40,31 @@ struct PaidService: Equatable {
 
     /// The same as a condition on a service `s`.
     static let inCatalogue: SQL = "(s.contract_id is null and s.trip_place_id is null)"
+
+    /// For how many days a leaver's seat waits for his order to be cancelled.
+    static let daysSeatIsKept: Int = 7
+
+    /// Returns the condition that a subscription `b` to a service `s` takes a seat on a day.
+    ///
+    /// A leaver's seat is kept for seven days from his first day away, or from a backdated order, whatever he has paid for.
+    fileprivate static func takesSeat(on day: Day) -> SQL {
+        let away: SQL = Departure.firstDay(of: "m.person_id", from: "s.school_id", today: "\(day)::date")
+        let endedByOrder: SQL = "case when b.may_resume and b.ended_by_change is null then (b.ended_at at time zone m.time_zone)::date end"
+        return """
+            case when b.ends_on is null then true when b.ends_on < \(day) and not b.may_resume then false else (
+                select case when coalesce(gone.since > \(day), true) then b.ends_on >= \(day)
+                    else (b.ends_on >= \(day) or b.ended_by_change is null)
+                        and greatest(gone.since, \(endedByOrder)) > \(day - daysSeatIsKept) end
+                from meals_account m cross join lateral (select \(away) offset 0) gone (since) where m.id = b.account_id) end
+            """
+    }
+
+    /// Returns the service with the periods of a pupil of a class, whose own holidays may make a month free.
+    func of(_ schoolClass: UUID?) -> PaidService {
+        var service: PaidService = self
+        service.schoolClass = schoolClass
+        return service
+    }
 
     /// What a whole period costs that begins on a day.
     func price(on day: Day) -> Money? { prices.last { $0.from <= day }?.price ?? prices.first?.price }
@@ -66,7 +93,7 @@ struct PaidService: Equatable {
         return nil
     }
 
-    private func rests(in period: ServicePeriod) -> Bool { !isOfContract && terms.rests(in: period, by: calendar) }
+    private func rests(in period: ServicePeriod) -> Bool { !isOfContract && terms.rests(in: period, by: calendar, for: schoolClass) }
 
     /// What the statement says a period was: the books explain themselves, in the language of the school.
     func words(_ period: ServicePeriod) -> String {
@@ -227,7 +254,7 @@ extension Transaction {
                 coalesce(w.prices, '{}') as prices, s.contract_id is not null as is_of_contract, s.holidays_paid_from,
                 s.trip_place_id is not null as is_of_trip,
                 case when s.rhythm = 'month' then \(Directory.calendar(ofSchool: "s.school_id")) end as calendar,
-                (select count(*) from subscription b where b.service_id = s.id and (b.ends_on is null or b.ends_on >= \(day))) as subscribers
+                (select count(*) from subscription b where b.service_id = s.id and \(PaidService.takesSeat(on: day))) as subscribers
             from paid_service s
             join provider p on p.account_id = s.provider_id
             left join lateral (

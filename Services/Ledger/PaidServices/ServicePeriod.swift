@@ -30,10 +30,11 @@ struct ServiceTerms: Equatable {
     /// Whether it begins and ends within one summer, and so is meant for the holidays.
     var isOfSummer: Bool { (6...8).contains(from.month) && until?.year == from.year && (until?.month ?? 9) <= 8 }
 
-    /// Whether a period is not owed, because it is a month in which the school does not teach.
-    func rests(in period: ServicePeriod, by calendar: SchoolDays) -> Bool {
+    /// Whether a period is not owed, because it is a month in which the school, or the pupil's class, has no school day.
+    func rests(in period: ServicePeriod, by calendar: SchoolDays, for schoolClass: UUID? = nil) -> Bool {
         guard rhythm == .month, holidaysPaidFrom.map({ $0 > period.last }) ?? true else { return false }
-        return !calendar.teaches(in: Month(of: period.first))
+        let month: Month = Month(of: period.first)
+        return !calendar.teaches(in: month) || !calendar.teaches(in: month, schoolClass)
     }
 
     /// The period in which a day lies; nil when nothing is owed for that day by the calendar, or for a visit on it.
@@ -78,11 +79,11 @@ extension SchoolDays {
     /// Stands for a class that has no school days of its own.
     private static let anyClass: UUID = UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0))
 
-    /// Whether a month has a school day for the whole school; where the calendar is silent, June to August have none.
-    func teaches(in month: Month) -> Bool {
+    /// Whether a month has a school day for a class, or for the whole school; where the calendar is silent, June to August have none.
+    func teaches(in month: Month, _ schoolClass: UUID? = nil) -> Bool {
         (0..<month.length).contains { offset in
             let day: Day = month.first + offset
-            return byCalendar(day, for: Self.anyClass) ?? !(6...8).contains(day.month)
+            return byCalendar(day, for: schoolClass ?? Self.anyClass) ?? !(6...8).contains(day.month)
         }
     }
 }

@@ -51,7 +51,8 @@ struct SubscribeChild {
         let startsOn = max(account.today, offer.terms.from)
         let isPaid = try transaction.paidUntil(service, accountID, from: account.today) != nil
         if offer.rhythm == .once, isPaid { throw SubscriptionRefused.subscribedAlready }
-        let period = offer.rhythm == .visit ? nil : offer.period(holding: account.today, startsOn: startsOn)
+        let schoolClass: UUID? = try Directory.child(child, in: transaction)?.classID
+        let period = offer.rhythm == .visit ? nil : offer.of(schoolClass).period(holding: account.today, startsOn: startsOn)
         let due = isPaid ? .zero : period?.amount ?? .zero
         if let agreed, agreed != due { throw SubscriptionRefused.priceChanged(due) }
         guard due <= account.available || due == .zero else { throw SubscriptionRefused.notEnough(due, account.available) }

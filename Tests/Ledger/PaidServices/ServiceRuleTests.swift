@@ -30,6 +30,17 @@ import Testing
         #expect(!terms(.month, "2027-06-01").isOfSummer && !terms(.month, "2027-06-01", "2028-06-30").isOfSummer)
     }
 
+    @Test("ID-35: a month that a class spends on holidays of its own is free for that class alone")
+    func holidaysOfClass() throws {
+        let first: UUID = .v7()
+        let holidays: HomePeriod = HomePeriod(id: .v7(), kind: .holidays, first: day("2027-05-26"), last: day("2027-06-10"), classIDs: [first])
+        let calendar: SchoolDays = SchoolDays(
+            SchoolDaysChanged(
+                schoolID: .v7(), version: 1, terms: [TermDays(first: day("2027-04-01"), last: day("2027-06-10"))], homePeriods: [holidays]))
+        let june: ServicePeriod = ServicePeriod(key: "2027-06", first: day("2027-06-01"), last: day("2027-06-30"), amount: .roubles(300))
+        #expect([first, UUID.v7()].map { terms(.month).rests(in: june, by: calendar, for: $0) } == [true, false])
+    }
+
     private func terms(_ rhythm: ServiceRhythm, _ from: String = "2026-09-01", _ until: String? = nil) -> ServiceTerms {
         ServiceTerms(rhythm: rhythm, from: day(from), until: until.map(day))
     }

@@ -127,6 +127,18 @@ import Testing
         try await expect(school.firstDifference() == nil)
     }
 
+    @Test("a leaver's seat is kept for seven days, and not until his paid month ends", arguments: Order.allCases)
+    func seat(_ order: Order) async throws {
+        try await open()
+        try await subscribe()
+        try await enter(order)
+        try await chargeServices(day: 0)
+        let taken: [Int?] = try await school.database.read { tx in
+            try [0, 6, 7].map { try tx.paidService(service, on: school.today + $0)?.subscribers }
+        }
+        #expect(taken == [1, 1, order == .rights ? 1 : 0])
+    }
+
     @Test("an excursion that waited for money is owed again when a leaving is cancelled, and paid once") func once() async throws {
         try await open()
         try await school.database.transaction { tx in

@@ -44,7 +44,7 @@ struct MonthPicture: Equatable {
     let dailyCost: Money?
     /// What of today's balance is on its way out of the account: it pays for no lunch.
     let leaving: Money
-    /// Whether each coming day is a school day; one that it lacks is so from Monday to Friday.
+    /// Whether the child eats at school on each coming day; on one that it lacks he does from Monday to Friday.
     var schoolDays: [Day: Bool] = [:]
 
     /// Adds up a month's lines.

@@ -256,7 +256,7 @@ extension StatementPage.Reading {
                 seesCertificate: powers.may(.seeCertificate, child),
                 seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds,
                 schoolDays: !purchases.isEmpty && filter.month == Month(of: account.today)
-                    ? try tx.schoolDays(of: child, at: account.schoolID, in: account.today...filter.last) : [:])
+                    ? try MealDays(of: child, at: account.schoolID, in: account.today...filter.last, tx).eats : [:])
         }
         guard let read else { return nil }
         self = read

@@ -73,7 +73,8 @@ struct AccrueSubsidies: ScheduledJob {
             let subsidy = try transaction.record(
                 """
                 select s.school_id, s.amount, s.every, s.starts_on, s.valid_until, s.accrued_through, s.ended_by is not null as is_revoked,
-                    s.ended_at is not null as is_ended, s.title, \(lastDayOfLeaver) as last_day, \(restOfLeaverGoesBack) as back_on
+                    s.ended_at is not null as is_ended, s.title, \(lastDayOfLeaver) as last_day, \(restOfLeaverGoesBack) as back_on,
+                    s.accrued_through = any(s.days_at_home) as was_at_home
                 from subsidy s join meals_account m on m.id = s.meals_id where s.id = \(id)
                 """, as: SubsidyToAccrue.self),
             let rhythm = SubsidyRhythm(rawValue: subsidy.every),
@@ -90,7 +91,13 @@ struct AccrueSubsidies: ScheduledJob {
         let schedule = SubsidySchedule(rhythm: rhythm, startsOn: subsidy.startsOn, until: until)
         // The certificate gave the days of its term their money also when nobody looked until it was over; what was not
         // spent by then goes back in the same moment, so nothing is posted for days that can no more be paid for.
-        let calendar = isOver || last <= through ? [:] : try transaction.schoolDays(of: child, at: school, in: (through + 1)...last)
+        var calendar: [Day: Bool] = [:]
+        if !isOver, through < last, rhythm == .schoolDay {
+            let coming: MealDays = try MealDays(of: child, at: school, in: (through + 1)...last, transaction)
+            calendar = coming.subsidised(today: today)
+            try coming.note(on: id, since: today - ReviewSubsidies.daysAtHome, in: transaction)
+            if subsidy.wasAtHome { try ReviewSubsidies.request(forSubsidy: id, in: transaction) }
+        }
         let days = isOver ? [] : schedule.due(after: through, today: last, calendar: calendar)
         for day in days {
             try transaction.post(
@@ -137,6 +144,8 @@ private struct SubsidyToAccrue: Record {
     /// Of a pupil who has left: his last day, and when the rest goes back.
     let lastDay: Day?
     let backOn: Day?
+    /// Whether the last day that was accrued was a day at home.
+    let wasAtHome: Bool
 
     init(row: DatabaseRow) throws {
         schoolID = try row["school_id"]
@@ -150,5 +159,6 @@ private struct SubsidyToAccrue: Record {
         title = try row["title"]
         lastDay = try row["last_day"]
         backOn = try row["back_on"]
+        wasAtHome = try row["was_at_home"]
     }
 }

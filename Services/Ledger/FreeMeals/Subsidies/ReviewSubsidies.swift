@@ -1,4 +1,3 @@
-import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -6,12 +5,14 @@ import Service
 
 /// Corrects daily subsidies after their school's calendar has changed (AC-08).
 ///
-/// A day that has become a school day is accrued. The money of a day that is no longer one goes back to the municipality, unless the subsidy
+/// A day on which the child now eats at school is accrued. The money of any other day goes back to the municipality, unless the subsidy
 /// paid for something on that day. Each correction is the difference between what the day should have and what the books have for it, so
 /// repeating a review moves nothing.
 enum ReviewSubsidies {
     /// How many days are reviewed, today included. Older days have been eaten and paid for, and stay as they are.
     static let days = 7
+    /// How many days back a day at home is still followed when it is entered late or withdrawn (HM-10).
+    static let daysAtHome: Int = 31
 
     /// Notes the daily subsidies of these schools. They are reviewed after the commit, one at a time, so that tills never wait for a school.
     static func request(for schools: [UUID], in tx: borrowing Transaction) throws {
@@ -24,6 +25,11 @@ enum ReviewSubsidies {
             where m.school_id = any(\(schools)) and s.every = 'schoolDay' and s.ended_at is null order by s.id
             on conflict (subsidy_id) do update set subsidy_id = excluded.subsidy_id
             """)
+    }
+
+    /// Notes one subsidy whose day is over, so that its money goes back if the child did not come.
+    static func request(forSubsidy id: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute("insert into subsidy_review (subsidy_id) values (\(id)) on conflict do nothing")
     }
 
     /// Reviews every subsidy that has been noted.
@@ -43,14 +49,18 @@ enum ReviewSubsidies {
         // Locks the child's account, and accrues the days up to today.
         var isChanged = try AccrueSubsidies.accrue(id, in: tx, at: now)
         guard let subsidy = try tx.record(DailySubsidy.select(id, at: now), as: DailySubsidy.self) else { return isChanged }
-        let first = max(subsidy.startsOn, subsidy.today - (days - 1))
+        let first = max(subsidy.startsOn, subsidy.today - (daysAtHome - 1))
         guard first <= subsidy.today else { return isChanged }
-        let calendar = try tx.schoolDays(of: subsidy.child, at: subsidy.school, in: first...subsidy.today)
+        let mealDays: MealDays = try MealDays(of: subsidy.child, at: subsidy.school, in: first...subsidy.today, tx)
+        let calendar: [Day: Bool] = mealDays.subsidised(today: subsidy.today)
+        try mealDays.note(on: id, since: first, in: tx)
         let booked = try BookedSubsidyDay.of(id, since: first, in: tx)
         let municipality = try tx.open(.municipality, of: subsidy.school, at: now)
         var balance = subsidy.balance
         // School days first: their money may be what another day has to give back.
-        let period = Array(first...subsidy.today)
+        let period = (first...subsidy.today).filter {
+            $0 > subsidy.today - days || mealDays.atHome.contains($0) || subsidy.daysAtHome.contains($0)
+        }
         for day in period.filter({ calendar[$0] == true }) + period.filter({ calendar[$0] != true }) {
             let known = booked[day] ?? BookedSubsidyDay()
             let change = calendar[day] == true ? subsidy.amount - known.accrued : known.isSpent ? .zero : -min(known.accrued, balance)
@@ -68,24 +78,6 @@ enum ReviewSubsidies {
     }
 }
 
-extension Transaction {
-    /// Whether each day of a period is a school day for a child: as `ledger import-calendar` says, else as Journal's calendar says.
-    ///
-    /// - Parameter usualSchool: Whose calendar counts until Directory knows the child; a subsidy stays with the school that entered it.
-    func schoolDays(of child: UUID, at usualSchool: UUID, in period: ClosedRange<Day>) throws -> [Day: Bool] {
-        let pupil = try Directory.child(child, in: self)
-        let school = pupil?.schoolID ?? usualSchool
-        let schoolClass = pupil?.classID
-        let calendar = try Directory.schoolDays(of: school, in: self)
-        let exceptions = try rows(
-            """
-            select day, is_school_day from school_calendar
-            where school_id = \(school) and day between \(period.lowerBound) and \(period.upperBound)
-            """, as: Day.self, Bool.self)
-        return Dictionary(period.map { ($0, calendar.isSchoolDay($0, for: schoolClass)) } + exceptions, uniquingKeysWith: { $1 })
-    }
-}
-
 /// A subsidy that has not ended, of a pupil who has not left.
 private struct DailySubsidy: Record {
     let school: UUID
@@ -95,10 +87,13 @@ private struct DailySubsidy: Record {
     let balance: Money
     let startsOn: Day
     let today: Day
+    /// The days that were last known to be spent at home.
+    let daysAtHome: [Day]
 
     static func select(_ id: UUID, at now: Date) -> SQL {
         """
-        select s.school_id, m.person_id, s.title, s.amount, s.balance, s.starts_on, (\(now) at time zone b.time_zone)::date as today
+        select s.school_id, m.person_id, s.title, s.amount, s.balance, s.starts_on, s.days_at_home,
+            (\(now) at time zone b.time_zone)::date as today
         from subsidy s join meals_account m on m.id = s.meals_id join school_books b on b.school_id = s.school_id
         where s.id = \(id) and s.ended_at is null and m.is_open
         """
@@ -112,6 +107,7 @@ private struct DailySubsidy: Record {
         balance = try row["balance"]
         startsOn = try row["starts_on"]
         today = try row["today"]
+        daysAtHome = try row["days_at_home"]
     }
 }
 

@@ -41,13 +41,13 @@ extension SchoolOfTests {
     }
 
     /// Days are counted from today.
-    private func publish(_ version: Int64, off: [Int] = [], working: [Int] = [], sixDay: [Int] = []) async throws {
+    private func publish(_ version: Int64, off: [Int] = [], working: [Int] = [], sixDay: [Int] = [], home: [HomePeriod] = []) async throws {
         let today = school.today
         try await school.hear(
             SchoolDaysChanged(
                 schoolID: school.school, version: version, terms: [TermDays(first: today - 30, last: today + 30)],
                 daysOff: off.map { today + $0 }, workingDays: working.map { today + $0 },
-                classDays: [DaysOfClasses(classIDs: [sixDayClass], days: sixDay.map { today + $0 })]))
+                classDays: [DaysOfClasses(classIDs: [sixDayClass], days: sixDay.map { today + $0 })], homePeriods: home))
     }
 
     /// Masha's and Egor's subsidies in roubles, so many days from now.
@@ -89,6 +89,36 @@ extension SchoolOfTests {
         let later = try await balances(after: 9)
         try await publish(6, off: [0])
         try await expectEqual(balances(after: 9), later)
+    }
+
+    private func home(_ kind: HomePeriodKind, _ days: ClosedRange<Int>) -> HomePeriod {
+        HomePeriod(
+            id: .v7(), kind: kind, first: school.today + days.lowerBound, last: school.today + days.upperBound, classIDs: [fiveDayClass])
+    }
+
+    @Test("HM-3, HM-10: a day at home brings no money, also when it is entered weeks late, and brings it once when that is withdrawn")
+    func atHome() async throws {
+        try await open()
+        try await publish(1, home: [home(.remote, 3...4)])
+        try await expectEqual(balances(after: 14), [1_100, 900])
+        for version: Int64 in 2...3 {
+            try await publish(version, home: [home(.remote, 3...4), home(.suspended, 5...5)])
+            try await expectEqual(balances(after: 14), [1_100, 800])
+        }
+        for version: Int64 in 4...5 {
+            try await publish(version)
+            try await expectEqual(balances(after: 14), [1_100, 1_100])
+        }
+    }
+
+    @Test("HM-2: a frost day keeps its money only for a child who came and ate", arguments: [false, true])
+    func mayStay(hasEaten: Bool) async throws {
+        try await open()
+        try await publish(1, home: [home(.mayStayHome, 0...0)])
+        try await expectEqual(balances(after: 0), [100, 100])
+        if hasEaten { try await school.decide([school.charge(school.egor, 40, .collective)]) }
+        _ = try await balances(after: 1)
+        try await expectEqual(balances(after: 1), [100, hasEaten ? 60 : 0])
     }
 
     @Test("The forecast of a balance counts a lunch for school days only")
