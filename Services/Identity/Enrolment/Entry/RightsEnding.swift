@@ -29,7 +29,6 @@ struct RightsEnding: Record, Sendable {
     let paperNumber: String
     let paperDay: Day
     let enteredBy: UUID
-    let isCarriedOut: Bool
     let wasPrimary: Bool
     /// The class into which the parent had asked to move the child, if the entry has withdrawn that request.
     let askedClassID: UUID?
@@ -43,7 +42,6 @@ struct RightsEnding: Record, Sendable {
         paperNumber = try row["paper_number"]
         paperDay = try row["paper_on"]
         enteredBy = try row["entered_by"]
-        isCarriedOut = try row["is_carried_out"]
         wasPrimary = try row["was_primary"]
         askedClassID = try row["asked_class_id"]
     }
@@ -53,7 +51,7 @@ struct RightsEnding: Record, Sendable {
         try tx.records(
             """
             select id, guardian_id, child_id, from_on, paper_kind, paper_number, paper_on, entered_by,
-                carried_out_at is not null as is_carried_out, was_primary, asked_class_id
+                was_primary, asked_class_id
             from rights_ending where guardian_id = \(parent) and child_id = \(child) and cancelled_at is null
             """, as: RightsEnding.self
         ).first
