@@ -57,7 +57,7 @@ struct AbsenceForms {
                 throw Problem.notFound
             }
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let text = try Self.text(reader, schoolClass, timetable)
+            let text = try Self.text(reader, about: child, in: tx)
             let id = Self.id(of: reader.form, text.term, child, visit)
             // Taken back since, it is not made once more either.
             guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
@@ -84,7 +84,7 @@ struct AbsenceForms {
                 case .over: throw Problem.notFound
                 // A form with the last day alone changes only that.
                 case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
-                    text = try Self.text(reader, note.classID, timetable)
+                    text = try Self.text(reader, about: child, in: tx)
                     try Self.checkRights(for: text.term, of: child, visit, in: tx)
                 case .open, .running:
                     text = AbsenceText(
@@ -164,7 +164,7 @@ struct AbsenceForms {
 
 extension AbsenceForms {
     /// Reads the note's days, reason and text from the form; throws all validation errors at once.
-    private static func text(_ reader: FormReader, _ schoolClass: UUID, _ timetable: SchoolTimetable) throws -> AbsenceText {
+    private static func text(_ reader: FormReader, about child: UUID, in tx: borrowing Transaction) throws -> AbsenceText {
         let visit = reader.visit
         var errors = FieldErrors()
         let first = reader.read(inputs.firstLesson, noting: &errors)
@@ -175,11 +175,24 @@ extension AbsenceForms {
         }
         let (days, words) = try reader.read(inputs.days, inputs.words, besides: errors)
         let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound, firstLesson: first, lastLesson: last)
-        // Of a class without a timetable nobody knows when it has lessons.
-        if timetable.hasLessons(schoolClass), term.firstSchoolDay(timetable, schoolClass) == nil {
+        guard try mayHaveLessons(child, within: term, in: tx) else {
             throw FieldErrors(inputs.days.first, visit.tr("There are no lessons then: no note is needed."))
         }
         return AbsenceText(term: term, reason: reader[inputs.reason] ?? .illness, words: words)
+    }
+
+    /// Returns whether a pupil misses anything on these days, in the classes that he has then.
+    private static func mayHaveLessons(_ child: UUID, within term: AbsenceTerm, in tx: borrowing Transaction) throws -> Bool {
+        guard let record = try Directory.child(child, in: tx), let places = try PupilPlaces(of: record, in: tx) else { return true }
+        for place in places.places(from: term.from, to: term.until) where place.classID != child {
+            let days: [Day] = (term.from...term.until).filter { places.place(on: $0) == place }
+            guard let first = days.first, let last = days.last else { continue }
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
+            let own: AbsenceTerm = AbsenceTerm(from: first, until: last, firstLesson: term.firstLesson, lastLesson: term.lastLesson)
+            // Of a class without a timetable nobody knows when it has lessons.
+            if !timetable.hasLessons(place.classID) || own.firstSchoolDay(timetable, place.classID) != nil { return true }
+        }
+        return false
     }
 
     /// Refuses days after the writer's last day as the child's guardian, because the note would not hold for them.

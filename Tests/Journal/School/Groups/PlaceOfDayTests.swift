@@ -194,6 +194,24 @@ import Testing
         #expect(events.contains { "\($0)".contains("§ 77") } == isOwnSchool)
     }
 
+    @Test("An absence note goes by the lessons of the class that the pupil has on its day") func noteAhead() async throws {
+        try await open()
+        try await tell(
+            school.masha,
+            coming: [
+                ComingMove(day: day(23), schoolID: school.school, classID: otherClass),
+                ComingMove(day: day(26), schoolID: school.school, classID: nil),
+            ])
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            // Only 7 «А» has lessons on Monday, and by Friday she has left.
+            for (date, status) in [("2026-11-23", HTTPResponse.Status.seeOther), ("2026-11-27", .unprocessableContent)] {
+                let form: [String: String] = ["reason": "illness", "from": date]
+                try await expectEqual(mother.post("/journal/children/\(school.masha.text)/absence", form).status, status, "\(date)")
+            }
+        }
+    }
+
     @Test("A future lesson lists the pupils of its day, and takes nothing for one who has yet to come") func roll() async throws {
         struct Gradebook: Decodable {
             struct Row: Decodable { let name: String }

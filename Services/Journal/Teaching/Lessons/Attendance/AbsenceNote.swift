@@ -66,12 +66,14 @@ package struct AbsenceNote: Sendable, Equatable {
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
     /// The event that publishes the note, with the days that hold and without the parent's words.
-    package func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
+    ///
+    /// - Parameter home: the class whose bells give the hours of a part of a day; nil for the note's own.
+    package func told(_ timetable: SchoolTimetable, bellsOf home: UUID? = nil) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
             noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from,
             until: (heldTerm ?? term).until, firstLesson: term.firstLesson, lastLesson: term.lastLesson,
-            awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: classID, on: term.from)?.starts },
-            awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: classID, on: term.until)?.ends },
+            awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: home ?? classID, on: term.from)?.starts },
+            awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: home ?? classID, on: term.until)?.ends },
             reason: reason, state: state, at: writtenAt, ended: isWithdrawn || heldTerm == nil)
     }
 }
@@ -151,7 +153,16 @@ extension AbsenceNote {
                 ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
                 recorded_until = excluded.recorded_until
             """)
-        try outbox.publish(saved.told(timetable), in: transaction)
+        let home: UUID? = try otherClass(in: transaction)
+        let bells: SchoolTimetable = try home.map { try SchoolTimetable.of(school: schoolID, only: $0, in: transaction) } ?? timetable
+        try outbox.publish(saved.told(bells, bellsOf: home), in: transaction)
+    }
+
+    /// For a part of a day, returns the class that the pupil has then if it is another of the note's school.
+    private func otherClass(in transaction: borrowing Transaction) throws -> UUID? {
+        guard !term.isWholeDays else { return nil }
+        return try Directory.stays(ofPupils: [personID], includingComing: true, in: transaction)
+            .first { $0.includes(term.from) && $0.schoolID == schoolID && $0.classID != classID }?.classID
     }
 }
 
