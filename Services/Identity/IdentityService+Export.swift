@@ -5,6 +5,7 @@ extension IdentityService {
     static let exportInventory = ExportInventory(
         exported: [
             "classes.csv": "class",
+            "buildings.csv": "building",
             "pupils.csv": "person pupil list_number",
             "guardians.csv": "guardianship contact",
             "staff.csv": "role_held",

@@ -52,6 +52,7 @@ import Web
         PeopleRoutes(cabinet: cabinet).add(to: &book)
         EntryRoutes(cabinet: cabinet).add(to: &book)
         ClassAndStaffRoutes(cabinet: cabinet).add(to: &book)
+        BuildingForms(database: parts.database, outbox: parts.outbox).add(to: &book)
         ListRoutes(cabinet: cabinet, pages: parts.pages).add(to: &book)
         YearChangeRoutes(cabinet: cabinet).add(to: &book)
         InvitationRoutes(cabinet: cabinet).add(to: &book)

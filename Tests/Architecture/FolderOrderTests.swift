@@ -30,7 +30,9 @@ import Testing
             "Onboarding": ["Consents", "Grants", "Invitations", "Registration"],
             "SigningIn": ["SignIn", "Recovery", "RoleOffers", "Profile", "Kiosks"],
             "Parents": ["Families", "Looks", "Contracts", "Certificates"],
-            "Enrolment": ["Orders", "Moves", "Roster", "Export", "PeoplePages", "Merging", "Entry", "Letterhead", "OrderPages"],
+            "Enrolment": [
+                "Orders", "Moves", "Roster", "Export", "PeoplePages", "Merging", "Buildings", "Entry", "Letterhead", "OrderPages",
+            ],
             "Staffing": ["Municipalities", "Staff"],
             "Paperwork": ["ClassLists", "StudyCertificates", "AlphabeticalBook", "SchoolExport"],
             "YearChange": [],

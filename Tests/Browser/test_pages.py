@@ -63,6 +63,7 @@ PAGES = {
         "/identity/staff", "/identity/people/{parent}/roles", "/identity/audit", "/identity/guesses", "/identity/consents", "/identity/consent-texts",
         "/identity/schools/{school}/orders", "/identity/schools/{school}/alphabetical-book",
         "/identity/schools/{school}/study-certificates?q=иван", "/identity/schools/{school}/letterhead",
+        "/identity/schools/{school}/buildings",
         "/journal/schools/{school}/movement",
         "/identity/schools/{school}/orders/new?kind=promotion&from={class}",
         "/identity/modules", "/identity/terminals", "/access/devices", "/access/schools/{school}/visitor-term", "/notifier/messages", "/notifier/fates", "/notifier/fates?all=1",

@@ -37,7 +37,7 @@ extension World {
                     "parent": this.world.mother, "child": this.world.child, "member": this.world.school,
                     "list": path.contains("/book-lists") ? this.bookList : this.list, "order": this.order, "line": this.orderLine,
                     "municipality": this.world.municipality, "offer": this.offer, "issued": this.issued,
-                    "pupil": this.world.child,
+                    "pupil": this.world.child, "building": this.world.school,
                     "class": this.world.ownClass,
                     "invitation": path.contains("/family/") ? this.familyInvitation : this.classInvitation,
                 ]

@@ -32,15 +32,17 @@ struct YearClassesPage: Page {
     let action: String
     let calendar: String
     let calendarAddress: String?
+    /// The URL of the school's buildings; nil for a school with one.
+    let buildings: String?
     let grades: [Grade]
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let today = visit.today
-        let (desk, staff, mayChoose) = try await database.read { tx in
+        let (desk, staff, mayChoose, buildingCount) = try await database.read { tx in
             try (
                 YearDesk(of: school, on: today, in: tx), SchoolTeacher.all(at: school, in: tx),
-                visit.mayChooseClassTeachers(at: school, in: tx)
+                visit.mayChooseClassTeachers(at: school, in: tx), SchoolBuildings.of(school, in: tx).count
             )
         }
         let form = try await FormRenderer(for: visit, errors: errors)
@@ -54,6 +56,7 @@ struct YearClassesPage: Page {
                 ? visit.tr("The new year's terms are entered in the journal.") : visit.tr("The new year's terms are not entered."))
         calendarAddress =
             visit.sections.contains("substitutions") ? Routes.address("/journal/schools/{school}/school-year/next", school) : nil
+        buildings = buildingCount > 1 ? BuildingForms.address(of: school) : nil
         let unled = desk.classesWithoutTeacher
         grades = (0...12).compactMap { grade in
             desk.plan.flatMap { Self.grade(grade, of: $0, staff: staff, mayChoose: mayChoose, unled: unled, form) }

@@ -20,6 +20,7 @@ struct ClassesPage: Page {
     let section = "people"
     let school: String
     let action: String
+    let buildings: String
     let classes: [SchoolClass]
     let isEmpty: Bool
     let empty: StateBlock
@@ -29,6 +30,7 @@ struct ClassesPage: Page {
         title = visit.tr("Classes")
         self.school = school.name
         action = Routes.address("/identity/schools/{school}/classes", school.id)
+        buildings = BuildingForms.address(of: school.id)
         classes = found.map { item in
             SchoolClass(
                 id: item.id, name: item.name.description, pupils: visit.trn(item.pupils, "%d pupil", "%d pupils"),

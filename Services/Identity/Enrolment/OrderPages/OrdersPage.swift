@@ -26,6 +26,7 @@ struct OrdersPage: Page {
     let tabs: LinkRow?
     let book: String
     let letterhead: String
+    let buildings: String
     let waiting: ProfileSafety.Link?
     let kinds: [ProfileSafety.Link]
     let years: Pager
@@ -37,6 +38,7 @@ struct OrdersPage: Page {
         (title, self.school, book) = (visit.tr("Orders about pupils"), school.name, school.book)
         tabs = visit.tabs(around: "orders")
         letterhead = school.letterhead
+        buildings = BuildingForms.address(of: school.id)
         let count = try tx.first(
             "select count(*) from order_line l join person p on p.id = l.person_id where l.school_id = \(school.id) and \(ListedLine.waiting)",
             as: Int.self)

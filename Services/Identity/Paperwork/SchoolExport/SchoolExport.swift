@@ -32,7 +32,7 @@ struct SchoolExport: Sendable {
         let book = try BookEntry.all(of: school, in: tx).map { $0.cells(visit).map(Self.text) }
         let records = SchoolRecords(school: school, zone: try Directory.zone(of: school, in: tx))
         let owners: ExportTable = try records.owners(in: tx)
-        let papers: [ExportTable] = try records.papers(in: tx)
+        let papers: [ExportTable] = try records.papers(in: tx) + [records.buildings(in: tx)]
         let withNumbers: [ExportTable] = try [
             pupils(in: tx), guardians(ofLeavers: false, in: tx), guardians(ofLeavers: true, in: tx), staff(in: tx),
             owners,

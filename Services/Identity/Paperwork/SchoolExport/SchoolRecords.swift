@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Lists
@@ -39,6 +40,17 @@ struct SchoolRecords {
 
     func papers(in tx: borrowing Transaction) throws -> [ExportTable] {
         try [consents(in: tx), consentTexts(in: tx), contracts(in: tx), pastClasses(in: tx), certificates(in: tx)]
+    }
+
+    /// Each building with each of its open classes; a building without classes has one row.
+    func buildings(in tx: borrowing Transaction) throws -> ExportTable {
+        let known: [SchoolBuilding] = try SchoolBuildings.of(school, in: tx)
+        let classes: [ListedClass] = try ListedClass.of(school, in: tx)
+        let rows: [[String]] = known.flatMap { building -> [[String]] in
+            let own: [ListedClass] = classes.filter { one in known.first { $0.classIDs.contains(one.id) }?.id ?? school == building.id }
+            return own.isEmpty ? [[building.name, ""]] : own.map { [building.name, $0.name.compact] }
+        }
+        return ExportTable("buildings", about: "здания школы и их классы.", columns: ["Здание", "Класс"], rows: rows)
     }
 
     private func consents(in tx: borrowing Transaction) throws -> ExportTable {

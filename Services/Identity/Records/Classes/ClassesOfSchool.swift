@@ -55,8 +55,9 @@ struct OpenClass: Sendable {
         let proposed = UUID.v7()
         let changed = try transaction.first(
             """
-            insert into class as c (id, school_id, grade, letter)
-            values (\(proposed), \(schoolID), \(name.grade), \(name.letter))
+            insert into class as c (id, school_id, grade, letter, building_id)
+            values (\(proposed), \(schoolID), \(name.grade), \(name.letter),
+                \(SchoolBuildings.ofNewClass(grade: name.grade, letter: name.letter, at: schoolID)))
             on conflict (school_id, grade, letter) do update set ended = false, version = c.version + 1
             where c.ended
             returning c.id

@@ -27,7 +27,8 @@ enum PeopleFacts {
         try transaction.records(
             """
             select id, version, name, time_zone, modules, contacts, is_municipality, municipality_id, ended,
-                coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording
+                coalesce((select wording from school_wording w where w.school_id = school.id), '{}') as wording,
+                \(SchoolBuildings.ofSchool) as buildings
             from school
             where \(which.rows(by: "id"))
             """
@@ -35,11 +36,12 @@ enum PeopleFacts {
             let texts: [String: String] = try row["wording", as: JSON<[String: String]>.self].value
             let letterhead: SchoolLetterhead = SchoolLetterhead(
                 authority: texts["authority"] ?? "", name: texts["name"] ?? "", details: texts["details"] ?? "", place: texts["place"] ?? "")
+            let buildings: [SchoolBuilding] = try row["buildings", as: JSON<[SchoolBuilding]>.self].value
             return try SchoolChanged(
                 schoolID: row["id"], version: row["version"], name: row["name"], timeZone: row["time_zone"],
                 modules: row["modules", as: [String].self], contacts: row["contacts", as: JSON<[SchoolContact]>.self].value,
                 isMunicipality: row["is_municipality", as: Bool.self], municipalityID: row["municipality_id"], letterhead: letterhead,
-                ended: row["ended"])
+                buildings: buildings.count > 1 ? buildings : nil, ended: row["ended"])
         }
     }
 
@@ -170,6 +172,7 @@ struct TouchedPeople {
     /// that nobody waits here for what Identity itself has just decided.
     func publish(to outbox: Outbox, in transaction: borrowing Transaction) throws {
         func told<E: VersionedEvent>(_ facts: [E]) -> [Told<E>] { facts.map { Told($0, epoch: outbox.epoch) } }
+        let schools: Set<UUID> = try schools.union(SchoolBuildings.touch(by: classes, in: transaction))
         if !schools.isEmpty {
             let facts = try PeopleFacts.schools(.ids(Array(schools)), in: transaction)
             try outbox.publish(facts, in: transaction)
