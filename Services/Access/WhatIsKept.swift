@@ -32,6 +32,7 @@ enum WhatIsKept {
         KeptTable("reading", about: ["person_id"], .blanked("person_id = null, card = null")),
         KeptTable("roll_call_start", about: [], merely: ["begun_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("roll_call_tick", about: ["person_id"], merely: ["ticked_by"], .deleted),
+        KeptTable("roll_call_expected", about: ["person_id"], .deleted),
         KeptTable("card", about: ["person_id"], .deleted),
         KeptTable(
             "waiting_card", about: [],
@@ -52,6 +53,7 @@ enum WhatIsKept {
         KeptTable("leave_permission", about: ["person_id"], merely: ["given_by", "withdrawn_by"], .deleted),
         KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("noted_absence", about: ["person_id"], isForGuardians: true, .deleted),
+        KeptTable("noted_attendance", about: ["person_id"], .deleted),
         KeptTable("fire_mode", about: [], merely: ["started_by", "ended_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("wardrobe_coat", about: ["person_id"], .deleted),
         KeptTable(

@@ -1,4 +1,6 @@
 import ArgumentParser
+import Directory
+import Events
 import Foundation
 import Logging
 import Messaging
@@ -15,6 +17,7 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     @Option(help: "Its name within the school: small Latin letters, digits, hyphens.") var name: String
     @Option(help: "Where it stands, as people say it.") var place: String
     @Option(help: "The school's name; not needed where there is one.") var school: String?
+    @Option(help: "The name of its building; the main one if left out.") var building: String?
     @Option(help: "entered or left, if there is only one way through it.") var direction: String?
     @Option(help: "own (our JSON over MQTT or AMQP), ironlogic, sigur or zkteco.") var make = DeviceMake.own
     @Flag(help: "It keeps a list of the cards that open.") var list = false
@@ -37,13 +40,20 @@ struct RegisterDeviceCommand: AsyncParsableCommand {
     }
 
     func run() async throws {
-        let (name, place, school, settings) = (name, place, school, settings)
+        let (name, place, school, settings, building) = (name, place, school, settings, building)
         let way = direction.flatMap(Direction.init(rawValue:))
         if direction != nil, way == nil { throw ValidationError("--direction is entered or left") }
         try await withParts(of: AccessService.self, options) { parts in
             let id = try await chosenSchool(school, parts.database)
+            let known: [SchoolBuilding] = try await parts.database.read { try Directory.school(id, in: $0)?.buildings ?? [] }
+            let chosen: UUID? = known.first { $0.name.lowercased() == building?.lowercased() }?.id
+            if let building, chosen == nil {
+                let names: String = known.isEmpty ? "only its main one" : known.map { "«\($0.name)»" }.joined(separator: ", ")
+                throw ValidationError("the school has no building «\(building)»: it has \(names)")
+            }
             let device = RegisterDevice(
-                school: id, name: name, place: place, direction: way, broker: AccessService.brokerPlace(parts), settings: settings)
+                school: id, name: name, place: place, direction: way, broker: AccessService.brokerPlace(parts), settings: settings,
+                building: chosen)
             // Unbuffered, so that the password is out should the command be interrupted while it waits for the broker.
             try await Self.register(device, parts) { try FileHandle.standardOutput.write(contentsOf: $0) }
         }

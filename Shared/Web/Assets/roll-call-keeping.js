@@ -17,21 +17,30 @@
  * @property {{ id: string, name: string, people: Listed[] }[]} groups
  * @property {Call & { starts: string[], expectsEverybody?: boolean }} [call]
  * @property {{ endedAt: number, address: string }} [ended]
+ * @property {boolean} [isByLessons]
+ * @property {string} [building]
+ * @property {string} [buildingName]
+ * @property {Building[]} [otherBuildings]
  * @property {number} [offset] How far this device's clock is behind the server's.
  */
-/** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean }} Listed */
+/** @typedef {Pick<List, "building" | "buildingName" | "groups" | "call" | "ended" | "isByLessons">} Building */
+/** @typedef {{ hours?: { from: number, until: number }[], reason?: string }} ByLessons */
+/** @typedef {{ id: string, name: string, isInside: boolean, leftAt?: number, isWithheld?: boolean } & ByLessons} Listed */
 /** @typedef {{ id: string, person: string, name?: string }} Tick */
 /** @typedef {{ start: string, beganAt: number, ticks: Tick[] }} Call */
 /** @typedef {{ start: string, person: string, name?: string, by?: string, isWithdrawn?: boolean }} TickFields */
-/** @typedef {{ id: string, school: string, heardAt: number, at: number, clock: number }} Stamp */
+/** @typedef {{ id: string, school: string, building?: string, heardAt: number, at: number, clock: number }} Stamp */
 /** @typedef {Stamp & ({ kind: "start" | "end" } | { kind: "tick" } & TickFields)} Mark */
 /** @typedef {{ key: string, text: string, mark: Mark }} Entry */
 /**
  * @typedef {object} RollCall The global `rollCall`.
- * @property {List | undefined} list
+ * @property {List | undefined} list The list of the building that is shown.
+ * @property {() => { id: string, name: string, isRunning: boolean, isShown: boolean }[]} buildings Returns none at a school with one.
+ * @property {(building?: string) => void} show
+ *   Chooses a building. Until then the reader's usual one is shown, unless a roll call runs only in another.
  * @property {"" | "away" | "signed-out" | "refused"} trouble Why the server does not answer. It is empty while the server does.
  * @property {() => number} now Returns the time by the server's clock.
- * @property {(kind?: Mark["kind"]) => Mark[]} marks Returns the marks that wait to be sent.
+ * @property {(kind?: Mark["kind"]) => Mark[]} marks Returns the marks that wait to be sent: all, or the shown building's of a kind.
  * @property {() => Call | undefined} current Returns the roll call that runs as far as this telephone knows, with the ticks that stand.
  * @property {() => void} begin
  * @property {() => void} end
@@ -61,7 +70,39 @@
   let list;
   /** @type {RollCall["trouble"]} */
   let trouble = "";
+  /** @type {string | undefined} */
+  let chosen;
   const now = () => Date.now() + (list?.offset ?? 0);
+
+  // MARK: Buildings
+
+  /** @returns {List[]} A whole list for each building, the reader's usual one first. */
+  function lists() {
+    if (!list) return [];
+    const common = { ...list, call: undefined, ended: undefined, isByLessons: undefined };
+    return [list, ...(list.otherBuildings ?? []).map((other) => ({ ...common, ...other }))];
+  }
+
+  function shown() {
+    if (!list?.otherBuildings) return list;
+    const all = lists();
+    return all.find((one) => one.building === chosen) ?? all.find(runningIn) ?? list;
+  }
+
+  /** @type {RollCall["buildings"]} */
+  function buildings() {
+    const open = shown()?.building;
+    return lists().flatMap((one) => {
+      const { building: id, buildingName: name = "" } = one;
+      return id ? [{ id, name, isRunning: Boolean(runningIn(one)), isShown: id === open }] : [];
+    }).sort((one, other) => one.name.localeCompare(other.name));
+  }
+
+  /**
+   * @param {Mark} mark
+   * @param {List | undefined} one
+   */
+  const isOf = (mark, one) => !one?.building || (mark.building ?? list?.building) === one.building;
 
   // MARK: Marks
 
@@ -108,7 +149,8 @@
   function note(kind, id, fields) {
     if (!list) return;
     const key = `${prefix}${kind}:${id}`;
-    const text = JSON.stringify({ kind, id, school: list.school, heardAt: list.now, at: now(), clock: Date.now(), ...fields });
+    const place = { school: list.school, building: shown()?.building };
+    const text = JSON.stringify({ kind, id, ...place, heardAt: list.now, at: now(), clock: Date.now(), ...fields });
     try {
       localStorage.setItem(key, text);
       unstored.delete(key);
@@ -118,20 +160,32 @@
   }
 
   /** @type {RollCall["marks"]} */
-  const marks = (kind) => entries().map(({ mark }) => mark).filter((mark) => mark.school === list?.school && (!kind || mark.kind === kind));
+  function marks(kind) {
+    const all = entries().map(({ mark }) => mark).filter((mark) => mark.school === list?.school);
+    if (!kind) return all;
+    const open = shown();
+    return all.filter((mark) => mark.kind === kind && isOf(mark, open));
+  }
 
   /** @type {RollCall["current"]} */
-  function current() {
-    if (!list) return undefined;
-    const { call: heard, longest } = list;
-    const ended = new Set(marks("end").map((mark) => mark.id));
-    const own = marks("start")
-      .filter(({ id }) => !heard?.starts.includes(id))
+  const current = () => runningIn(shown());
+
+  /**
+   * @param {List | undefined} building
+   * @returns {Call | undefined}
+   */
+  function runningIn(building) {
+    if (!building) return undefined;
+    const { call: heard, longest } = building;
+    const waiting = marks();
+    const ended = new Set(waiting.filter((mark) => mark.kind === "end").map((mark) => mark.id));
+    const own = waiting
+      .filter((mark) => mark.kind === "start" && isOf(mark, building) && !heard?.starts.includes(mark.id))
       .map(({ id, at }) => ({ start: id, beganAt: at, starts: [id], ticks: [] }));
     const last = [...(heard ? [heard] : []), ...own].sort((one, other) => one.beganAt - other.beganAt).pop();
     if (!last || last.starts.some((id) => ended.has(id)) || Math.abs(now() - last.beganAt) >= longest) return undefined;
     const ticks = new Map(last.ticks.map((tick) => [tick.id, tick]));
-    for (const mark of marks()) {
+    for (const mark of waiting) {
       if (mark.kind !== "tick" || !last.starts.includes(mark.start)) continue;
       if (mark.isWithdrawn) ticks.delete(mark.id);
       else ticks.set(mark.id, mark);
@@ -174,7 +228,7 @@
   }
 
   // A sign-in that has run out takes the list with it, but not in the middle of a roll call.
-  const eraseUnlessRunning = () => (current() ? undefined : erase());
+  const eraseUnlessRunning = () => (lists().some(runningIn) ? undefined : erase());
 
   /**
    * Keeps the page with its files. The page comes last, so that one that is kept has all it needs; files of an earlier version go after it.
@@ -234,7 +288,7 @@
   function bodyOf(sent) {
     const all = sent.map(({ mark }) => mark);
     /** @param {Stamp} stamp */
-    const press = ({ id, heardAt, at, clock }) => ({ start: id, moment: { heardAt, at, age: Date.now() - clock } });
+    const press = ({ id, building, heardAt, at, clock }) => ({ start: id, building, moment: { heardAt, at, age: Date.now() - clock } });
     return {
       starts: all.filter((mark) => mark.kind === "start").map(press),
       ends: all.filter((mark) => mark.kind === "end").map(press),
@@ -306,7 +360,8 @@
     const call = current();
     /** @type {Intl.DateTimeFormatOptions} */
     const format = { hour: "numeric", minute: "2-digit", timeZone: document.body.dataset.zone || undefined };
-    const since = call ? running.replace("%@", new Date(call.beganAt).toLocaleTimeString(document.documentElement.lang, format)) : "";
+    const time = call && new Date(call.beganAt).toLocaleTimeString(document.documentElement.lang, format);
+    const since = time ? [running.replace("%@", time), shown()?.buildingName].filter(Boolean).join(": ") : "";
     // The guard's page says by itself that one is running, while it has a connection.
     if (trouble === "away" && list) leadToRollCall(since || title);
     else leadToRollCall(document.getElementById("to-roll-call") ? "" : since);
@@ -327,12 +382,14 @@
 
   window.rollCall = {
     get list() {
-      return list;
+      return shown();
     },
     get trouble() {
       return trouble;
     },
     now,
+    buildings,
+    show: (building) => void (chosen = building),
     marks,
     current,
     begin,

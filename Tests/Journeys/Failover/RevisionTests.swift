@@ -22,7 +22,7 @@ import Testing
         BankDetailsChanged.name: "encoding",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
-        SchoolDaysChanged.name: "homePeriods",
+        SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacher",
     ]
 
     private static let offered: [Republication] = [

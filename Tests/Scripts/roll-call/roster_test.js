@@ -27,7 +27,8 @@ function roster(people, changes, ticks = []) {
     mayEnd: false,
     groups: [{ id: "7", name: "7", people }, visitors],
   };
-  const made = rosterOf({ ...list, ...changes }, { start: "", beganAt, ticks }, { typed: "typed", notIn: "not in", left: () => "left" });
+  const labels = { typed: "typed", notIn: "not in", notDue: "not due", left: () => "left" };
+  const made = rosterOf({ ...list, ...changes }, { start: "", beganAt, ticks }, labels);
   return { ...made, missing: missingOf(made.groups.flatMap((group) => group.people)).map(({ id }) => id) };
 }
 
@@ -46,6 +47,14 @@ Deno.test("with a list of half an hour ago it waits for the whole school", () =>
 Deno.test("neither a guest nor a latecomer proves that the gates work", () => {
   assert.deepEqual(roster([home]).missing, ["home", "guest"]);
   assert.equal(roster([inside, home], { call: { start: "", starts: [], beganAt, ticks: [], expectsEverybody: true } }).isSure, false);
+});
+
+Deno.test("without a gate it waits for those who have lessons at the start, and says why", () => {
+  const learns = person("learns", { hours: [{ from: beganAt, until: beganAt + 1 }], reason: "no gate" });
+  const finished = person("finished", { hours: [{ from: 0, until: beganAt }], reason: "no gate" });
+  const { missing, groups, isSure } = roster([learns, finished, home], { isByLessons: true });
+  assert.deepEqual([missing, isSure], [["learns", "guest"], true]);
+  assert.deepEqual(groups[0].people.map(({ note }) => note), ["no gate", "not due", "not due"]);
 });
 
 Deno.test("a tick ends the waiting, and typed names make a group of their own", () => {

@@ -127,6 +127,9 @@ struct GateLog: Sendable {
     func lines(of entries: [Entry], for visit: Visit, in tx: borrowing Transaction) throws -> [Line] {
         let people = try Reader.these(Array(Set(entries.compactMap(\.person))), at: school, on: visit.today, in: tx)
         let isGuard = try Directory.decide(visit.viewer, .watchGate, about: .school(school), on: visit.today, in: tx) == .allowed
+        let held: [Entry] = entries.filter { $0.reason == RefusalReason.earlyLeave.rawValue }
+        let lapsed: [LeavePermission] = try LeavePermission.lapsed(at: school, on: held.map { visit.zone.day(of: $0.occurredAt) }, in: tx)
+        let givers: [UUID: PersonRecord] = try Directory.people(lapsed.map(\.givenBy), in: tx)
         return entries.map { entry in
             let person = entry.person.flatMap { people[$0] }
             let day = visit.zone.day(of: entry.occurredAt)
@@ -136,12 +139,19 @@ struct GateLog: Sendable {
                 let own = person.flatMap { $0.isPupil && !$0.hasLeft && !$0.isFinishingDay ? $0.id : nil }
                 address = own.map { Routes.address("/access/children/{child}/cards", $0) }
             }
+            var refusal: String? = Self.refusal(of: entry, for: visit)
+            if let said = refusal, entry.reason == RefusalReason.earlyLeave.rawValue,
+                let void = lapsed.first(where: { $0.personID == entry.person && $0.day == day })
+            {
+                let giver: String = givers[void.givenBy]?.name.initials ?? visit.tr("Name not known")
+                refusal = visit.tr("%@. A permission was given by a person whose rights have ended: %@", said, giver)
+            }
             return Line(
                 id: entry.id.text, time: visit.format.time(entry.occurredAt),
                 day: day == visit.today ? nil : visit.format.date(day, thisYear: visit.today.year),
                 name: person?.listedName ?? entry.card.map { visit.tr("Card %@", $0) } ?? visit.tr("Name not known"),
                 group: person.flatMap(visit.group(of:)), way: [direction, entry.place].compactMap(\.self).joined(separator: ", "),
-                refusal: Self.refusal(of: entry, for: visit),
+                refusal: refusal,
                 correction: entry.correction.map { entry.isTakenBack ? visit.tr("Does not count: %@", $0) : visit.tr("Corrected: %@", $0) },
                 isTakenBack: entry.isTakenBack, address: isGuard ? address : nil)
         }

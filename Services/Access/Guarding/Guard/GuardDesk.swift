@@ -50,16 +50,19 @@ extension GuardDesk {
             let lines = try log.lines(of: refusals + log.entries(limit: Self.lastPassages, in: tx), for: visit, in: tx)
             return (
                 refused: refusals.isEmpty ? nil : lines.first, lines: Array(lines.dropFirst(refusals.count)),
-                fire: try FireSwitch(school: school, for: visit, in: tx), call: try RollCall.all(at: school, in: tx).last,
+                fire: try FireSwitch(school: school, for: visit, in: tx),
+                call: try RollCall.all(at: school, in: tx).last { $0.isRunning(at: now) },
+                record: try Directory.school(school, in: tx),
                 found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
             )
         }
         list = try await InsideList(for: visit, database)
         fire = read.fire
-        rollCall = read.call.flatMap {
-            $0.isRunning(at: now) ? visit.tr("A roll call has been running since %@", visit.format.time($0.beganAt)) : nil
+        rollCall = read.call.map { call in
+            let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))
+            return read.record?.nameOfBuilding(call.building).map { "\(since): \($0)" } ?? since
         }
-        rollCallAddress = Routes.address("/access/roll-call", query: ["school": school])
+        rollCallAddress = Routes.address("/access/roll-call", query: ["school": school, "building": read.call?.building])
         (refused, lines) = (read.refused, read.lines)
         self.log = Routes.address("/access/schools/{school}/log", school)
         found = Array(read.found.prefix(Self.maximumFound))

@@ -21,6 +21,8 @@ struct InsideList: Encodable, Sendable, Equatable {
         let of: String
         let people: [Somebody]
         let hasPeople: Bool
+        /// Whether the class stays at home today, and nobody of it has come.
+        var isAtHome: Bool = false
     }
 
     struct Oddity: Encodable, Sendable, Equatable {
@@ -72,13 +74,22 @@ extension InsideList {
         }
         let pupils = Set(read.pupils.map(\.id))
         let notPupils = Set(read.inside.keys).subtracting(pupils).union(read.visitors.compactMap(\.facts.host))
-        let others = try await database.read { try Directory.people(Array(notPupils), in: $0) }
-        /// Since when somebody is there, and whether a guard says so and no gate.
-        func since(_ time: Date, _ person: UUID) -> String {
-            read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
+        let (insiders, hasMoves) = (Array(read.inside.keys), !read.gone.isEmpty)
+        let (others, calendar, leavers, buildings) = try await database.read { tx in
+            var names: [UUID: String] = [:]
+            if let record = try Directory.school(school, in: tx), !record.buildings.isEmpty {
+                names = try Presence.buildings(at: record, among: insiders, now: Date(), in: tx).compactMapValues(record.nameOfBuilding)
+            }
+            let leavers: Set<UUID> = hasMoves ? try Attending.leftEarlier(school, than: today, in: tx) : []
+            return (try Directory.people(Array(notPupils), in: tx), try Directory.schoolDays(of: school, in: tx), leavers, names)
         }
-        // A newcomer has no class before his first day, and is not expected.
-        let expected = read.pupils.filter { $0.classID != nil || read.inside[$0.id] != nil }
+        /// Since when somebody is there, whether a guard says so and no gate, and in which of several buildings.
+        func since(_ time: Date, _ person: UUID) -> String {
+            let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
+            return buildings[person].map { "\(text), \($0)" } ?? text
+        }
+        // A newcomer has no class before his first day, and is not expected. Nor is a leaver whose order is dated back.
+        let expected = read.pupils.filter { ($0.classID != nil && !leavers.contains($0.id)) || read.inside[$0.id] != nil }
         let byClass = Dictionary(grouping: expected, by: \.className)
         let classes = byClass.sorted { ($0.key ?? ClassName(grade: 99, letter: "")) < ($1.key ?? ClassName(grade: 99, letter: "")) }.map {
             name, pupils in
@@ -90,10 +101,13 @@ extension InsideList {
                             ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
                 }
             }
+            let due: Int = pupils.count { pupil in
+                read.inside[pupil.id] != nil || pupil.classID.map { calendar.learningDay(today, of: $0, pupil: pupil.id).isAtHome } != true
+            }
             return Group(
                 id: "class-\(name.map { "\($0.grade)\($0.letter)" } ?? "none")", name: name?.description ?? visit.tr("without a class"),
                 count: inside.count,
-                of: visit.tr("of %@", pupils.count), people: inside, hasPeople: !inside.isEmpty)
+                of: visit.tr("of %@", due), people: inside, hasPeople: !inside.isEmpty, isAtHome: due == 0)
         }
         func group(_ id: String, _ name: String, of people: [PersonRecord]) -> Group {
             let inside = people.sortedByName { NameOrder($0.name, id: $0.id) }.compactMap { person in

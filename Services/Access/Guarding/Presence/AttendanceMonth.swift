@@ -15,7 +15,7 @@ struct AttendanceMonth: Encodable, Sendable, Equatable {
     struct Cell: Encodable, Sendable, Equatable {
         var number: String?
         var minutes = 0
-        /// The time at school: `6:05`, with `?` where a swipe is missing; a dash on a school day without a passage.
+        /// The time at school: `6:05`, with `?` where a swipe is missing; a dash or «дома» on a school day without a passage.
         var sign: String?
         /// The cell's content in words.
         var said: String?
@@ -56,11 +56,11 @@ extension AttendanceMonth {
         return first...(later - later.day)
     }
 
-    /// Each child's days with lessons, by the calendar of the school and class in which he learned on that day.
-    static func lessonDays(of children: [ChildRecord], among days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [UUID: Set<
-        Day
-    >] {
-        let stays = Dictionary(grouping: try Directory.stays(ofPupils: children.map(\.id), in: tx), by: \.personID)
+    /// What each of these days is for each child, by the calendar of the school and class that he has on that day.
+    static func learningDays(
+        of children: [ChildRecord], among days: [Day], in tx: borrowing Transaction
+    ) throws -> [UUID: [Day: LearningDay]] {
+        let stays = Dictionary(grouping: try Directory.stays(ofPupils: children.map(\.id), includingComing: true, in: tx), by: \.personID)
         func place(of child: ChildRecord, on day: Day) -> (school: UUID, schoolClass: UUID?) {
             let stay = stays[child.id]?.first { day <= $0.until ?? day }
             return stay.map { ($0.schoolID, $0.classID) } ?? (child.schoolID, child.classID)
@@ -70,18 +70,18 @@ extension AttendanceMonth {
             calendars[school] = try Directory.schoolDays(of: school, in: tx)
         }
         return children.reduce(into: [:]) { found, child in
-            found[child.id] = Set(
-                days.filter { day in
-                    let (school, schoolClass) = place(of: child, on: day)
-                    return (calendars[school] ?? SchoolDays()).isSchoolDay(day, for: schoolClass)
-                })
+            for day in days {
+                let (school, schoolClass) = place(of: child, on: day)
+                // No period or lesson names the school as a class, so a child without a class gets the school's common days.
+                found[child.id, default: [:]][day] = calendars[school]?.learningDay(day, of: schoolClass ?? school, pupil: child.id)
+            }
         }
     }
 
     /// - Parameter address: builds the page's URL for a week, a month and a fragment.
     init(
-        _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], lessonDays: Set<Day>, isOpen: Bool,
-        for visit: Visit,
+        _ days: ClosedRange<Day>, of child: ChildRecord, _ times: [Day: TimeAtSchool], learningDays: [Day: LearningDay],
+        isOpen: Bool, for visit: Visit,
         address: (_ week: Day?, _ month: Day, _ fragment: String) -> String
     ) {
         let first = days.lowerBound
@@ -112,14 +112,15 @@ extension AttendanceMonth {
             Week(
                 cells: (monday...(monday + 6)).map { day in
                     guard days.contains(day) else { return Cell() }
-                    var cell = Self.cell(day, times[day], isSchoolDay: lessonDays.contains(day), for: visit)
+                    var cell = Self.cell(day, times[day], learningDays[day], for: visit)
                     cell.address = times[day].map { _ in address(monday, day, "week-\(child.id.text)") }
                     return cell
                 })
         }
     }
 
-    private static func cell(_ day: Day, _ time: TimeAtSchool?, isSchoolDay: Bool, for visit: Visit) -> Cell {
+    private static func cell(_ day: Day, _ time: TimeAtSchool?, _ learning: LearningDay?, for visit: Visit) -> Cell {
+        let isSchoolDay: Bool = learning?.isSchoolDay ?? false
         var cell = Cell(number: "\(day.day)", isOff: !isSchoolDay, isToday: day == visit.today)
         if let time {
             let hours = time.minutes == 0 ? "" : "\(time.minutes / 60):\(time.minutes % 60 < 10 ? "0" : "")\(time.minutes % 60)"
@@ -129,6 +130,8 @@ extension AttendanceMonth {
             cell.said = words.isEmpty ? visit.tr("%@ h %@ min", 0, 0) : words.joined(separator: ", ")
         } else if !isSchoolDay {
             cell.said = visit.tr("no lessons")
+        } else if let reason = learning.flatMap(visit.reasonToStayHome(on:)) {
+            (cell.sign, cell.said) = (visit.tr("at home"), reason)
         } else if day < visit.today {
             (cell.sign, cell.said) = ("—", visit.tr("no passages"))
         }

@@ -30,14 +30,28 @@ struct ChildToday: Encodable, Sendable, Equatable {
 extension ChildToday {
     init(of child: UUID, for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let (record, passages) = try await database.read(keepingPlans: true) { tx in
-            (try Directory.child(child, in: tx), try Passage.withTakenBack(of: [child], on: [today], in: tx))
+        let (record, passages, learning, gateless) = try await database.read(keepingPlans: true) { tx in
+            guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
+            let passages: [Passage] = try Passage.withTakenBack(of: [child], on: [today], in: tx)
+            let unseen: [ChildRecord] = passages.allSatisfy(\.isEnded) ? [record] : []
+            let days: [UUID: [Day: LearningDay]] = try AttendanceMonth.learningDays(of: unseen, among: [today], in: tx)
+            return (record, passages, days[child]?[today], try Self.withoutGate(among: unseen, in: tx))
         }
-        guard let record else { throw Problem.notFound }
-        self.init(record, passages, for: visit)
+        self.init(record, passages, learning, hasGate: gateless.isEmpty, for: visit)
     }
 
-    init(_ child: ChildRecord, _ all: [Passage], for visit: Visit) {
+    /// Returns those of the children who learn in one of a school's several buildings that has no gate.
+    static func withoutGate(among children: [ChildRecord], in tx: borrowing Transaction) throws -> Set<UUID> {
+        var found: Set<UUID> = []
+        for child in children {
+            guard let school = try Directory.school(child.schoolID, in: tx), !school.buildings.isEmpty else { continue }
+            let watched: [UUID] = try Device.gates(of: school.id, in: tx).map { school.buildingID(named: $0.buildingID) }
+            if !watched.contains(school.buildingID(of: child)) { found.insert(child.id) }
+        }
+        return found
+    }
+
+    init(_ child: ChildRecord, _ all: [Passage], _ learning: LearningDay?, hasGate: Bool, for visit: Visit) {
         let passages = all.filter { !$0.isEnded }
         takenBack = all.filter(\.isEnded).map {
             let time = visit.format.time($0.occurredAt)
@@ -58,7 +72,14 @@ extension ChildToday {
         case .left:
             let time = visit.format.time(last?.occurredAt ?? visit.now)
             state = isGirl ? visit.tr("she left at %@", time) : visit.tr("he left at %@", time)
-        case nil: state = isGirl ? visit.tr("she has not come today") : visit.tr("he has not come today")
+        case nil:
+            if let reason = learning.flatMap(visit.reasonToStayHome(on:)) {
+                state = visit.tr("today: %@", reason)
+            } else if !hasGate {
+                state = visit.tr("the building has no turnstile")
+            } else {
+                state = isGirl ? visit.tr("she has not come today") : visit.tr("he has not come today")
+            }
         }
         id = child.id
         name = child.name?.given ?? child.pupilCode
@@ -122,7 +143,7 @@ extension AttendancePage {
         let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
         // With the days on either side, for a stay may reach over midnight.
         let shown = [month, monday...(monday + 6), today...today].flatMap { ($0.lowerBound - 1)...($0.upperBound + 1) }
-        let (records, passages, lessonDays, earlyLeave) = try await database.read(keepingPlans: true) { tx in
+        let (records, passages, learning, gateless, earlyLeave) = try await database.read(keepingPlans: true) { tx in
             var records: [ChildRecord]
             if let children {
                 records = try Directory.children(children, in: tx)
@@ -133,8 +154,12 @@ extension AttendancePage {
             }
             records = try Attending.asBegun(records, on: today, in: tx).filter { !$0.hasLeft }
             let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
-            let lessonDays = try AttendanceMonth.lessonDays(of: records, among: month, in: tx)
-            return (records, passages, lessonDays, try EarlyLeaveLink.of(records, for: visit, in: tx))
+            let learning = try AttendanceMonth.learningDays(of: records, among: Array(month) + [today], in: tx)
+            let unseen: [ChildRecord] = records.filter { child in
+                !passages.contains { $0.personID == child.id && $0.day == today && !$0.isEnded }
+            }
+            let gateless: Set<UUID> = try ChildToday.withoutGate(among: unseen, in: tx)
+            return (records, passages, learning, gateless, try EarlyLeaveLink.of(records, for: visit, in: tx))
         }
         func address(week: Day?, month: Day?, _ fragment: String?) -> String {
             let query: KeyValuePairs<String, (any AddressValue)?> = ["week": week, "month": month.map(AttendanceMonth.text)]
@@ -167,11 +192,13 @@ extension AttendancePage {
                     inside: visit.duration(time.minutes), note: visit.note(on: time))
             }
             return Kid(
-                today: ChildToday(child, all.filter { $0.day == today }, for: visit), days: days.reversed(), hasDays: !days.isEmpty,
+                today: ChildToday(
+                    child, all.filter { $0.day == today }, learning[child.id]?[today], hasGate: !gateless.contains(child.id), for: visit),
+                days: days.reversed(), hasDays: !days.isEmpty,
                 weekSum: days.count > 1 && !weekSum.isEmpty ? weekSum : nil,
                 month: AttendanceMonth(
-                    month, of: child, times, lessonDays: lessonDays[child.id] ?? [], isOpen: asked != nil || records.count == 1, for: visit,
-                    address: address),
+                    month, of: child, times, learningDays: learning[child.id] ?? [:], isOpen: asked != nil || records.count == 1,
+                    for: visit, address: address),
                 notesPath: visit.viewer.isPupil
                     ? nil : Routes.address("/journal/children/{child}/absence-in-short", child.id, query: ["week": monday]),
                 earlyLeave: earlyLeave[child.id])

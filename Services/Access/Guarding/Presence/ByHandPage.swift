@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -32,6 +33,10 @@ struct ByHandPage: Page {
     let time: Field
     /// The time of a passage that is recorded afterwards: `08:10`.
     let at: String?
+    /// The choice of the guard's building; nil at a school with one.
+    let buildings: Field?
+    /// The ID of the chosen building.
+    let building: String?
     let found: [Somebody]
     let hasFound: Bool
 }
@@ -40,6 +45,7 @@ extension ByHandPage {
     struct Query: Inputs {
         let who = Input.lookup("who", .tr("Name or class")).assisted(type: "search")
         let at = ByHandForm.inputs.at
+        let building: Input<UUID?> = ByHandForm.inputs.building
         let done = Input.choice("done", of: EnterByHand.Outcome.allCases)
         let person = Input.identifier("person")
     }
@@ -56,7 +62,8 @@ extension ByHandPage {
             (
                 found: asked.isEmpty ? nil : try Reader.find(asked, at: school, on: today, in: tx),
                 last: try last.flatMap { try Reader.these([$0], at: school, on: today, in: tx)[$0] },
-                inside: try Presence.inside(school: school, on: today, in: tx)
+                inside: try Presence.inside(school: school, on: today, in: tx),
+                buildings: try Directory.school(school, in: tx)?.buildings ?? []
             )
         }
         let people: [Reader] =
@@ -78,6 +85,15 @@ extension ByHandPage {
         who = search.field(nothingFound: refusal)
         time = FormRenderer(for: visit, typed: visit.queryReader.form, errors: errors).field(Self.query.at)
         at = earlier?.iso
+        let asksFor: UUID? = visit.query(Self.query.building)
+        let chosen: UUID? = read.buildings.first { $0.id == asksFor }?.id
+        let choices: [(UUID?, String)] = read.buildings.map { ($0.id, $0.name) }
+        building = chosen?.text
+        buildings =
+            choices.isEmpty
+            ? nil
+            : FormRenderer(for: visit, typed: nil)
+                .field(Self.query.building, chosen, among: choices, blank: visit.tr("where the pupil's class learns"))
         let into = Way(value: "entered", title: visit.tr("Let in"))
         let out = Way(value: "left", title: visit.tr("Goes out"))
         let shown = errors.messages.isEmpty ? here : []

@@ -18,16 +18,19 @@ struct EnterByHand: Sendable {
     let direction: Direction
     /// The place that families see beside the passage's time.
     let place: String
+    /// The building in which the guard sits; nil for the main one.
+    var building: UUID?
 
     /// - Parameters:
     ///   - time: when he passed.
     ///   - now: when it is written down: later, where the guard had only paper for a while.
     func run(at time: Date, writtenAt now: Date, in tx: borrowing Transaction, outbox: Outbox) throws -> Outcome {
-        let desk = Device.desk(of: school)
+        let desk = Device.desk(of: building ?? school)
         try tx.execute(
             """
-            insert into device (id, school_id, name, place, password_hash, ended)
-            values (\(desk), \(school), \("desk-\(desk.text)"), \(place), 'none', true) on conflict do nothing
+            insert into device (id, school_id, name, place, password_hash, ended, building_id)
+            values (\(desk), \(school), \("desk-\(desk.text)"), \(place), 'none', true, \(building == school ? nil : building))
+            on conflict do nothing
             """)
         try tx.execute(
             """

@@ -1,8 +1,9 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
 
-/// One alarm at a school: every start that belongs to it, whichever telephone made it and whenever it arrived (BY-09).
+/// One alarm in a building: every start that belongs to it, whichever telephone made it and whenever it arrived (BY-09).
 ///
 /// Nothing stores which starts belong together. It follows from their times alone, so the order of their arrival cannot matter.
 struct RollCall: Sendable, Equatable {
@@ -12,6 +13,7 @@ struct RollCall: Sendable, Equatable {
         let beganAt: Date
         let endedAt: Date?
         let begunBy: UUID?
+        var building: UUID?
     }
 
     /// A roll call that nobody ends is over after this time, and a later start begins another.
@@ -26,19 +28,34 @@ struct RollCall: Sendable, Equatable {
     private(set) var starts: [UUID]
     /// The people who sent the starts, each once, the earliest first.
     private(set) var begunBy: [UUID]
+    /// The building that is cleared; nil where the school had only one.
+    let building: UUID?
 
     /// When it was ended, or when it is over by itself.
     var overAt: Date { min(endedAt ?? .distantFuture, beganAt + Self.longest) }
 
     func isRunning(at now: Date) -> Bool { endedAt == nil && now < overAt }
 
-    /// The roll calls that these starts make, oldest first.
+    /// Whether the roll call is that of one of the school's present buildings.
+    func concerns(_ building: UUID, of school: SchoolRecord) -> Bool {
+        self.building == nil || school.buildingID(named: self.building) == building
+    }
+
+    /// The roll calls that these starts make, oldest first. Starts in different buildings never join.
     static func merged(_ starts: [Start]) -> [RollCall] {
+        Dictionary(grouping: starts, by: \.building).values.flatMap(merged(inOneBuilding:))
+            .sorted { ($0.beganAt, $0.id.text) < ($1.beganAt, $1.id.text) }
+    }
+
+    private static func merged(inOneBuilding starts: [Start]) -> [RollCall] {
         var calls: [RollCall] = []
         for start in starts.sorted(by: { ($0.beganAt, $0.id.text) < ($1.beganAt, $1.id.text) }) {
             guard var last = calls.last, start.beganAt < last.overAt else {
                 let begunBy = [start.begunBy].compactMap(\.self)
-                calls.append(RollCall(id: start.id, beganAt: start.beganAt, endedAt: start.endedAt, starts: [start.id], begunBy: begunBy))
+                calls.append(
+                    RollCall(
+                        id: start.id, beganAt: start.beganAt, endedAt: start.endedAt, starts: [start.id], begunBy: begunBy,
+                        building: start.building))
                 continue
             }
             last.starts.append(start.id)
@@ -52,9 +69,9 @@ struct RollCall: Sendable, Equatable {
     /// Returns all of a school's stored roll calls, oldest first.
     static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
         let rows = try tx.rows(
-            "select id, began_at, ended_at, begun_by from roll_call_start where school_id = \(school)",
-            as: UUID.self, Date.self, Date?.self, UUID?.self)
-        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2, begunBy: $0.3) })
+            "select id, began_at, ended_at, begun_by, building_id from roll_call_start where school_id = \(school)",
+            as: UUID.self, Date.self, Date?.self, UUID?.self, UUID?.self)
+        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2, begunBy: $0.3, building: $0.4) })
     }
 
     /// The roll call of a start at one of these schools.

@@ -31,9 +31,11 @@ struct RollCallForms {
 
     /// Begins a roll call. A second press makes a second start, which joins the first.
     func begin(_ visit: Visit) async throws -> Answer {
-        let start = RollCallMarks.Press(start: .v7(), now: visit.now)
+        let start = RollCallMarks.Press(start: .v7(), now: visit.now, building: visit.query(RollCallSchool.building))
         let school = try await database.transaction { tx -> UUID in
-            let school = try RollCallSchool(for: visit, in: tx).record.id
+            let record: SchoolRecord = try RollCallSchool(for: visit, in: tx).record
+            guard start.building.map(record.hasBuilding) ?? true else { throw Problem.notFound }
+            let school = record.id
             try RollCallMarks(starts: [start]).merge(at: school, from: visit.viewer.personID, mayEnd: false, now: visit.now, in: tx)
             return school
         }

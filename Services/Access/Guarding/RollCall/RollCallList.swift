@@ -6,6 +6,8 @@ import Postgres
 import Web
 
 /// What a phone caches for an alarm: the school's people and the running roll call. Times are Unix milliseconds.
+///
+/// At a school with several buildings, the list's own fields describe the viewer's usual building.
 struct RollCallList: Codable, Sendable {
     struct Somebody: Codable, Sendable {
         let id: String
@@ -14,6 +16,16 @@ struct RollCallList: Codable, Sendable {
         let leftAt: Int64?
         /// True if the viewer may not know where this person is; `isInside` means nothing then.
         var isWithheld: Bool?
+        /// The hours in which lessons place the person here, where no gate can tell.
+        var hours: [Hours]?
+        /// Why the person is expected without a passage into this building.
+        var reason: String?
+    }
+
+    struct Hours: Codable, Sendable {
+        let from: Int64
+        /// The end, which is not included.
+        let until: Int64
     }
 
     struct Group: Codable, Sendable {
@@ -37,7 +49,7 @@ struct RollCallList: Codable, Sendable {
         let ticks: [Tick]
         /// The URL of the roll call's result.
         let address: String
-        /// True if the gates knew of nobody at the start; a phone then expects everybody until the end.
+        /// True if gates and lessons knew of nobody at the start; a phone then expects everybody until the end.
         var expectsEverybody: Bool?
     }
 
@@ -45,6 +57,17 @@ struct RollCallList: Codable, Sendable {
     struct Ended: Codable, Sendable {
         let endedAt: Int64
         let address: String
+    }
+
+    /// The people and the roll call of one building.
+    struct Building: Codable, Sendable {
+        let building: String
+        let buildingName: String?
+        let groups: [Group]
+        var call: Call?
+        var ended: Ended?
+        /// True if no working gate counts the people, so that only lessons say who is expected.
+        var isByLessons: Bool?
     }
 
     let school: String
@@ -59,44 +82,78 @@ struct RollCallList: Codable, Sendable {
     let groups: [Group]
     let call: Call?
     let ended: Ended?
+    let isByLessons: Bool?
+    /// The ID of the building; nil, like the next two fields, at a school with one.
+    let building: String?
+    let buildingName: String?
+    let otherBuildings: [Building]?
 }
 
 extension RollCallList {
+    /// Converts to Unix milliseconds, rounded up so that a start made after learning of an end is never before it.
+    private static func milliseconds(_ date: Date) -> Int64 { Int64((date.timeIntervalSince1970 * 1000).rounded(.up)) }
+
     init(of school: SchoolRecord, for visit: Visit, in tx: borrowing Transaction) throws {
-        /// Converts to Unix milliseconds, rounded up so that a start made after learning of an end is never before it.
-        func milliseconds(_ date: Date) -> Int64 { Int64((date.timeIntervalSince1970 * 1000).rounded(.up)) }
         self.school = school.id.text
         reader = visit.viewer.personID.text
-        now = milliseconds(visit.now)
+        now = Self.milliseconds(visit.now)
         (longest, lead) = (Int64(RollCall.longest * 1000), Int64(RollCall.lead * 1000))
         mayEnd = try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(school.id)
         let classes = try Directory.roles(of: visit.viewer.personID, in: tx).filter { $0.schoolID == school.id }.compactMap(\.classID)
         own = try Directory.classes(classes, in: tx).filter { !$0.hasEnded }.map(\.name).min().map(Roll.id(of:))
-        let last = try RollCall.all(at: school.id, in: tx).last
-        let isAlarm = try FireMode.isOn(school: school.id, in: tx) || last?.isRunning(at: visit.now) == true
+        let calls: [RollCall] = try RollCall.all(at: school.id, in: tx)
+        let isAlarm: Bool = try FireMode.isOn(school: school.id, in: tx) || calls.contains { $0.isRunning(at: visit.now) }
         let sight = try RollSight(of: visit.viewer, at: school.id, on: school.zone.day(of: visit.now), isAlarm: isAlarm, in: tx)
-        groups = try Roll(of: school, for: visit, in: tx).groups.compactMap { group in
+        let unwatched: [UUID: ExpectedByLessons.Reason] = try ExpectedByLessons.unwatchedBuildings(of: school, at: visit.now, in: tx)
+        let usual: UUID = try RollCallSchool.usualBuilding(of: visit.viewer.personID, at: school, now: visit.now, in: tx)
+        var today: ExpectedByLessons?
+        var parts: [Building] = []
+        for id in [usual] + school.buildings.map(\.id).filter({ $0 != usual }) {
+            let last: RollCall? = calls.last { $0.concerns(id, of: school) && visit.now < $0.beganAt + RollCall.longest }
+            let running: RollCall? = last?.endedAt == nil ? last : nil
+            if running == nil, today == nil { today = try ExpectedByLessons(at: school, visit.now, in: tx) }
+            let byLessons: [UUID: ExpectedByLessons.Entry] = try running?.expected(at: school.id, in: tx) ?? today?.people[id] ?? [:]
+            let ticks: [RollCallTick] = try running?.ticks(at: school.id, in: tx) ?? []
+            let roll: Roll = try Roll(
+                of: school, building: school.buildings.isEmpty ? nil : running.map(\.building) ?? id, byLessons: byLessons,
+                ticked: Set(ticks.filter { $0.typedName == nil }.map(\.person)), for: visit, in: tx)
+            var part: Building = Building(
+                building: id.text, buildingName: school.nameOfBuilding(id), groups: Self.groups(of: roll, sight, for: visit))
+            if unwatched[id] != nil || byLessons.values.contains(where: { $0.reason != .noCard }) { part.isByLessons = true }
+            if let last {
+                let address: String = Routes.address("/access/roll-calls/{call}", last.id)
+                if let endedAt = last.endedAt {
+                    part.ended = Ended(endedAt: Self.milliseconds(endedAt), address: address)
+                } else {
+                    let isUnknown: Bool = try byLessons.isEmpty && Roll.wasEmpty(at: last, of: school, in: tx)
+                    part.call = Call(
+                        start: last.id.text, starts: last.starts.map(\.text), beganAt: Self.milliseconds(last.beganAt),
+                        ticks: ticks.map { Tick(id: $0.id.text, person: $0.person.text, name: $0.typedName) }, address: address,
+                        expectsEverybody: isUnknown ? true : nil)
+                }
+            }
+            parts.append(part)
+        }
+        (groups, call, ended, isByLessons) = (parts[0].groups, parts[0].call, parts[0].ended, parts[0].isByLessons)
+        building = parts.count > 1 ? parts[0].building : nil
+        buildingName = parts[0].buildingName
+        otherBuildings = parts.count > 1 ? Array(parts.dropFirst()) : nil
+    }
+
+    private static func groups(of roll: Roll, _ sight: RollSight, for visit: Visit) -> [Group] {
+        roll.groups.compactMap { group in
             let people = group.people.compactMap { one -> Somebody? in
                 guard sight.includes(one.id) else {
                     return one.isGuest ? nil : Somebody(id: one.id.text, name: one.name, isInside: false, leftAt: nil, isWithheld: true)
                 }
-                return Somebody(id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds))
+                let hours: [Hours]? = one.byLessons?.hours.map {
+                    Hours(from: milliseconds($0.lowerBound), until: milliseconds($0.upperBound))
+                }
+                return Somebody(
+                    id: one.id.text, name: one.name, isInside: one.isInside, leftAt: one.leftAt.map(milliseconds), hours: hours,
+                    reason: one.reason(for: visit))
             }
             return people.isEmpty ? nil : Group(id: group.id, name: group.name, people: people)
-        }
-        guard let last, visit.now < last.beganAt + RollCall.longest else {
-            (call, ended) = (nil, nil)
-            return
-        }
-        let address = Routes.address("/access/roll-calls/{call}", last.id)
-        if let endedAt = last.endedAt {
-            (call, ended) = (nil, Ended(endedAt: milliseconds(endedAt), address: address))
-        } else {
-            let ticks = try last.ticks(at: school.id, in: tx).map { Tick(id: $0.id.text, person: $0.person.text, name: $0.typedName) }
-            call = Call(
-                start: last.id.text, starts: last.starts.map(\.text), beganAt: milliseconds(last.beganAt), ticks: ticks,
-                address: address, expectsEverybody: try Roll.wasEmpty(at: last, of: school, in: tx) ? true : nil)
-            ended = nil
         }
     }
 }

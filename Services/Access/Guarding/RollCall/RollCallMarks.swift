@@ -38,6 +38,8 @@ struct RollCallMarks: Codable, Sendable, Equatable {
     struct Press: Codable, Sendable, Equatable {
         let start: UUID
         let moment: Moment
+        /// The building in which a roll call was begun; nil means the sender's usual one.
+        var building: UUID?
     }
 
     struct Tick: Codable, Sendable, Equatable {
@@ -64,12 +66,19 @@ struct RollCallMarks: Codable, Sendable, Equatable {
     /// - Parameter mayEnd: whether the sender may end a roll call; the sender's ends are dropped otherwise.
     func merge(at school: UUID, from sender: UUID, mayEnd: Bool, now: Date, in tx: borrowing Transaction) throws {
         guard starts.count + ends.count <= Self.maximumPresses, ticks.count <= Self.maximumTicks else { throw Problem.badRequest }
+        let record: SchoolRecord? = starts.isEmpty && ends.isEmpty ? nil : try Directory.school(school, in: tx)
         if !starts.isEmpty {
+            var buildings: [UUID?] = starts.map { _ in nil }
+            if let record, !record.buildings.isEmpty {
+                let usual: UUID = try RollCallSchool.usualBuilding(of: sender, at: record, now: now, in: tx)
+                buildings = starts.map { record.buildingID(named: $0.building ?? usual) }
+            }
             try tx.execute(
                 """
-                insert into roll_call_start (school_id, id, began_at, begun_by)
-                select \(school), id, began_at, \(sender)
-                from unnest(\(starts.map(\.start))::uuid[], \(starts.map { $0.moment.time(receivedAt: now) })::timestamptz[]) as sent (id, began_at)
+                insert into roll_call_start (school_id, id, began_at, begun_by, building_id)
+                select \(school), id, began_at, \(sender), building_id
+                from unnest(\(starts.map(\.start))::uuid[], \(starts.map { $0.moment.time(receivedAt: now) })::timestamptz[],
+                    \(buildings)::uuid[]) as sent (id, began_at, building_id)
                 order by id, began_at on conflict do nothing
                 """)
         }
@@ -84,6 +93,7 @@ struct RollCallMarks: Codable, Sendable, Equatable {
                 where s.school_id = \(school) and s.id = sent.id
                 """)
         }
+        if let record { try RollCall.noteExpected(at: record, now: now, in: tx) }
         try mergeTicks(at: school, from: sender, now: now, in: tx)
     }
 
@@ -133,8 +143,8 @@ struct RollCallMarks: Codable, Sendable, Equatable {
 
 extension RollCallMarks.Press {
     /// A press on a page without scripts, which happens as it arrives.
-    init(start: UUID, now: Date) {
+    init(start: UUID, now: Date, building: UUID? = nil) {
         let time = now.timeIntervalSince1970 * 1000
-        self.init(start: start, moment: RollCallMarks.Moment(heardAt: time, at: time, age: 0))
+        self.init(start: start, moment: RollCallMarks.Moment(heardAt: time, at: time, age: 0), building: building)
     }
 }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -35,6 +36,15 @@ struct RollCallsPage: Page {
         let state: String
         let begunBy: String?
         let address: String
+        /// The building's name; nil at a school with one.
+        let building: String?
+    }
+
+    /// A building in which no roll call is running.
+    struct Building: Encodable, Sendable, Equatable {
+        let name: String
+        /// The URL that begins one.
+        let begin: String
     }
 
     static let template = "roll-call/all"
@@ -42,8 +52,9 @@ struct RollCallsPage: Page {
     let section = "roll-call"
     let school: String
     let calls: [Line]
-    /// The URL that begins a roll call; nil while one is running.
+    /// The URL that begins a roll call; nil while one is running, and at a school with several buildings.
     let begin: String?
+    let buildings: [Building]
 }
 
 extension RollCallsPage {
@@ -60,10 +71,14 @@ extension RollCallsPage {
             Line(
                 began: call.began(format, now: visit.now), state: call.state(for: visit, format),
                 begunBy: call.whoBegan(among: read.staff, for: visit),
-                address: Routes.address("/access/roll-calls/{call}", call.id))
+                address: Routes.address("/access/roll-calls/{call}", call.id), building: read.school.nameOfBuilding(call.building))
         }
-        let isRunning = read.calls.last?.isRunning(at: visit.now) ?? false
-        begin = isRunning ? nil : Routes.address("/access/roll-calls", query: ["school": read.school.id])
+        let running: [RollCall] = read.calls.filter { $0.isRunning(at: visit.now) }
+        begin =
+            running.isEmpty && read.school.buildings.isEmpty ? Routes.address("/access/roll-calls", query: ["school": read.school.id]) : nil
+        buildings = read.school.buildings.filter { one in !running.contains { $0.concerns(one.id, of: read.school) } }.map {
+            Building(name: $0.name, begin: Routes.address("/access/roll-calls", query: ["school": read.school.id, "building": $0.id]))
+        }
     }
 }
 

@@ -29,7 +29,9 @@ struct RollCallResultPage: Page {
     let summary: String
     /// The gates had nobody inside at the start, so the list of the missing proves nothing.
     let isUnknown: Bool
-    /// Whether only the viewer's own pupils are named, as the roll call is over; `summary` counts the whole school.
+    /// Whether lessons stood in for a working gate, so that people without lessons may be missing too.
+    let isByLessons: Bool
+    /// Whether only the viewer's own pupils are named, as the roll call is over; `summary` counts everybody.
     let isPartial: Bool
     let missing: [Group]
     /// Whether the classes start collapsed: the roll call is over and more people are missing than a class has.
@@ -54,6 +56,7 @@ extension RollCallResultPage {
         let staff: [UUID: PersonRecord]
         let mayEnd: Bool
         let wasEmpty: Bool
+        let isByLessons: Bool
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -72,7 +75,8 @@ extension RollCallResultPage {
         func isMissing(_ person: Roll.Somebody) -> Bool { person.isExpected(at: call) && ticked[person.id] == nil }
         missing = read.roll.groups.compactMap { one in
             let people = one.people.filter { isMissing($0) && read.sight.includes($0.id) }.map { person in
-                let note = person.leftAt.map { visit.tr("went out at %@", format.time($0)) }
+                let exit: Date? = person.wasInside(at: call) ? person.leftAt : nil
+                let note: String? = exit.map { visit.tr("went out at %@", format.time($0)) } ?? person.reason(for: visit)
                 return Somebody(id: person.id.text, name: person.name, note: note ?? "")
             }
             return group(one.id, one.name, people)
@@ -88,7 +92,8 @@ extension RollCallResultPage {
         isPartial = read.sight != .everybody
         out = (listed + [group("typed", visit.tr("Not on the list"), isPartial ? [] : typed)]).compactMap(\.self)
         title = visit.tr("Result of the roll call")
-        school = read.school.name
+        school = [read.school.name, read.school.nameOfBuilding(call.building)].compactMap(\.self).joined(separator: ", ")
+        isByLessons = read.isByLessons
         when = "\(call.began(format, now: visit.now)), \(call.state(for: visit, format))"
         begunBy = call.whoBegan(among: read.staff, for: visit)
         let all = read.roll.groups.flatMap(\.people)
@@ -101,7 +106,9 @@ extension RollCallResultPage {
         ticks = isRunning ? Routes.address("/access/roll-calls/{call}/ticks", call.id) : nil
         other = try await FormRenderer(for: visit, errors: errors).field(RollCallForms.ticks.name)
         let question = Confirmation(
-            id: "end", button: visit.tr("End the roll call"), heading: visit.tr("End the roll call for the whole school?"),
+            id: "end", button: visit.tr("End the roll call"),
+            heading: call.building == nil
+                ? visit.tr("End the roll call for the whole school?") : visit.tr("End the roll call for this building?"),
             sentence: visit.tr("Ticks that still wait on telephones are added to the result when they arrive."),
             action: Routes.address("/access/roll-calls/{call}/end", call.id), decision: visit.tr("Yes, end it"))
         end = isRunning && read.mayEnd ? question : nil
@@ -114,14 +121,18 @@ extension RollCallResultPage {
         else { throw Problem.notFound }
         let ticks = try call.ticks(at: id, in: tx)
         let named = Set(ticks.filter { $0.typedName == nil }.map(\.person))
+        let byLessons: [UUID: ExpectedByLessons.Entry] = try call.expected(at: id, in: tx)
         return Read(
             school: school, call: call,
-            roll: try Roll(of: school, past: call.isRunning(at: visit.now) ? nil : call, ticked: named, for: visit, in: tx),
+            roll: try Roll(
+                of: school, building: call.building, byLessons: byLessons, past: call.isRunning(at: visit.now) ? nil : call,
+                ticked: named, for: visit, in: tx),
             sight: try RollSight(
                 of: visit.viewer, at: id, on: school.zone.day(of: visit.now), isAlarm: call.isRunning(at: visit.now), in: tx),
             ticks: ticks,
             staff: try Directory.people(Array(Set(ticks.compactMap(\.tickedBy) + call.begunBy)), in: tx),
             mayEnd: try Directory.workplaces(of: visit.viewer, .endRollCall, in: tx).contains(id),
-            wasEmpty: try Roll.wasEmpty(at: call, of: school, in: tx))
+            wasEmpty: try byLessons.isEmpty && Roll.wasEmpty(at: call, of: school, in: tx),
+            isByLessons: byLessons.values.contains { $0.reason != .noCard })
     }
 }

@@ -21,6 +21,19 @@ enum Attending {
         try tx.rows("select b.person_id from \(Directory.begunDays) b where b.school_id = \(school) and b.day = \(day)", as: UUID.self)
     }
 
+    /// Returns those of the moved pupils whose order is dated back, so that their last day at the school was before yesterday.
+    ///
+    /// The gate still lets them through, but only a passage shows that one of them has come.
+    static func leftEarlier(_ school: UUID, than day: Day, in tx: borrowing Transaction) throws -> Set<UUID> {
+        Set(
+            try tx.rows(
+                """
+                select b.person_id from \(Directory.begunDays) b where b.school_id = \(school) and b.day = \(day) and not exists (
+                    select from \(Directory.allStays) s where s.person_id = b.person_id and s.school_id = b.school_id
+                        and coalesce(s.from_on, '-infinity') <= b.day and coalesce(s.until_on, 'infinity') >= b.day - 1 offset 0)
+                """, as: UUID.self))
+    }
+
     /// Returns the SQL query for the `person_id` of those of these pupils who began a day at another school and not at this one.
     ///
     /// Only that school's gate proves it: an order may be entered late, when the pupil is already sitting in his new school.

@@ -51,7 +51,8 @@ struct DeviceDesk {
         do {
             let new = try Self.inputs.read(sent, of: try sent.read(Self.inputs.make))
             let register = RegisterDevice(
-                school: school, name: new.name, place: new.place, direction: new.direction, broker: broker, settings: new.settings)
+                school: school, name: new.name, place: new.place, direction: new.direction, broker: broker, settings: new.settings,
+                building: new.building)
             let credentials = try await database.transaction { [outbox] in try register.run(in: $0, outbox: outbox) }
             _ = await tellBroker()
             return .page(try await DevicesPage(for: visit, self, credentials: credentials), .created)
@@ -67,7 +68,8 @@ struct DeviceDesk {
         guard let known = try await database.read({ try Device.device(id, in: $0) }), !known.isEnded else { throw Problem.notFound }
         let new = try Self.inputs.read(sent, of: known.settings.make)
         let change = ChangeDevice(
-            device: id, name: new.name, place: new.place, direction: new.direction, settings: new.settings, broker: broker)
+            device: id, name: new.name, place: new.place, direction: new.direction, settings: new.settings, broker: broker,
+            building: new.building)
         do {
             let isChanged = try await database.transaction { [outbox] in try change.run(in: $0, outbox: outbox) }
             guard isChanged else { throw Problem.notFound }

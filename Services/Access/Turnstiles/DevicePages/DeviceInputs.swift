@@ -1,3 +1,5 @@
+import Directory
+import Events
 import Foundation
 import Kernel
 import Web
@@ -10,6 +12,8 @@ struct DeviceInputs: Inputs {
         let place: String
         let direction: Direction?
         let settings: DeviceSettings
+        /// Nil if the form names none.
+        let building: UUID?
     }
 
     /// The fields as a page draws them.
@@ -33,6 +37,7 @@ struct DeviceInputs: Inputs {
     let name = Input.line("name", .tr("Name"), maximumLength: 41, hint: .tr("In small Latin letters: gate-1"))
         .explained(.tr("Small Latin letters, digits and hyphens, from 2 to 41.")).assisted(autocomplete: "off")
     let place = Input.line("place", .tr("Place"), maximumLength: 1000).ifEmpty(.tr("Say where it stands."))
+    let building: Input<UUID?> = Input.identifier("building", .tr("Building")).optional
     let direction = Input.choice("direction", .tr("Way through it"), of: [Direction.entered, .left]).optional
     let serial = Input.line("serial", .tr("Serial number"), maximumLength: 40).optional
     let server = Input.line("server", .tr("The Sigur server signs in"), maximumLength: 41).optional
@@ -54,7 +59,7 @@ struct DeviceInputs: Inputs {
     /// Reads a submitted form for a device of this make; throws `FieldErrors`.
     func read(_ sent: FormReader, of make: DeviceMake) throws -> Described {
         let (name, place, notation, bits, poll) = try sent.read(name, place, notation, bits, poll)
-        let (serial, server, addresses) = try sent.read(serial, server, addresses)
+        let (serial, server, addresses, building) = try sent.read(serial, server, addresses, building)
         func isTicked(_ tick: Input<Bool>, _ setting: DeviceSettings.Key) -> Bool { make.has(setting) && sent[tick] == true }
         let cards = CardFormat(
             notation: sent.has(self.notation) ? notation : make.usualCards.notation,
@@ -68,7 +73,7 @@ struct DeviceInputs: Inputs {
         if make.has(.server) { settings.server = server }
         if make.has(.addresses) { settings.addresses = addresses.split { $0.isWhitespace || ",;".contains($0) }.map(String.init) }
         if make.has(.pollSeconds) { settings.pollSeconds = poll }
-        return Described(name: name, place: place, direction: sent[direction], settings: settings)
+        return Described(name: name, place: place, direction: sent[direction], settings: settings, building: building)
     }
 
     /// Converts a refusal of a device's name, place or settings into `FieldErrors`; returns other errors unchanged.
@@ -81,6 +86,7 @@ struct DeviceInputs: Inputs {
         case .unfitName: return FieldErrors(name, visit.tr("Small Latin letters, digits and hyphens, from 2 to 41."))
         case .nameTaken: return FieldErrors(name, visit.tr("Another device has this name."))
         case .noPlace: return FieldErrors(place, visit.tr("Say where it stands."))
+        case .noSuchBuilding: return FieldErrors(building, visit.tr("The school has no such building."))
         case nil: return error
         }
     }
@@ -90,7 +96,7 @@ struct DeviceInputs: Inputs {
     /// - Parameters:
     ///   - device: nil for a new one.
     ///   - others: the devices of its school.
-    func shown(_ device: Device?, of make: DeviceMake, among others: [Device], in form: FormRenderer) -> Shown {
+    func shown(_ device: Device?, of make: DeviceMake, among others: [Device], at school: SchoolRecord?, in form: FormRenderer) -> Shown {
         let visit = form.visit
         let settings = device?.settings ?? DeviceSettings(make: make, keepsList: DeviceSettings(make: make).getsNoCards)
         let renaming = device == nil ? nil : visit.tr("After a change of its name the device must be set up anew; its password stays.")
@@ -99,6 +105,11 @@ struct DeviceInputs: Inputs {
             form.field(name, device?.ownName, hint: renaming), form.field(place, device?.place),
             form.field(direction, device?.direction, among: ways, blank: visit.tr("both ways")),
         ]
+        if let school, !school.buildings.isEmpty || form.errors[building] != nil {
+            let choices: [(UUID?, String)] =
+                school.buildings.isEmpty ? [(school.id, school.name)] : school.buildings.map { ($0.id, $0.name) }
+            fields.insert(form.field(building, school.buildingID(named: device?.buildingID), among: choices), at: 2)
+        }
         if make.has(.serial) { fields.append(form.field(serial, settings.serial, label: make == .sigur ? visit.tr("Access point") : nil)) }
         if make.has(.server) {
             let servers = others.filter { !$0.isEnded && $0.settings.make == .sigur && $0.settings.server == nil && $0.id != device?.id }

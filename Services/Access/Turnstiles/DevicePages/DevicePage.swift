@@ -64,7 +64,7 @@ extension DevicePage {
                 device: device, others: try Device.all(of: device.schoolID, in: tx),
                 health: try DeviceHealth.all(of: device.schoolID, at: now, in: tx)[id],
                 messages: try DeviceMessage.last(of: device, in: tx),
-                list: list, holders: holders
+                list: list, holders: holders, school: try Directory.school(school, in: tx)
             )
         }
         let device = read.device
@@ -96,7 +96,7 @@ extension DevicePage {
         }.prefix(Self.openMessages)
         messages = open.map { all[$0] }
         earlier = all.indices.filter { !open.contains($0) }.map { all[$0] }
-        settings = DeviceDesk.inputs.shown(device, of: device.settings.make, among: read.others, in: form)
+        settings = DeviceDesk.inputs.shown(device, of: device.settings.make, among: read.others, at: read.school, in: form)
         isRefused = form.typed != nil
         renew = Confirmation(
             id: "renew", button: visit.tr("New password"), heading: visit.tr("Give %@ a new password?", device.ownName),

@@ -10,6 +10,8 @@ struct DevicesPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let place: String
+        /// Nil at a school with one building.
+        let building: String?
         let seen: String
         let clock: String?
         /// The confirmation dialog for retiring the device, which cannot be undone.
@@ -63,10 +65,11 @@ extension DevicesPage {
         let school = try visit.uuid("school")
         let now = visit.now
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (all, health, mayLoadCards) = try await desk.database.read { tx in
+        let (all, health, mayLoadCards, record) = try await desk.database.read { tx in
             (
                 try Device.all(of: school, in: tx), try DeviceHealth.all(of: school, at: now, in: tx),
-                try Directory.schools(of: visit.viewer, .manageCards, in: tx).contains { $0.id == school }
+                try Directory.schools(of: visit.viewer, .manageCards, in: tx).contains { $0.id == school },
+                try Directory.school(school, in: tx)
             )
         }
         let devices = all.filter { !$0.isEnded }
@@ -74,7 +77,9 @@ extension DevicesPage {
         address = Routes.address("/access/schools/{school}/devices", school)
         let rows = devices.map { device in
             Row(
-                name: device.ownName, place: device.place, seen: visit.lastHeard(health[device.id]), clock: visit.clock(of: device),
+                name: device.ownName, place: device.place,
+                building: record.flatMap { $0.nameOfBuilding($0.buildingID(named: device.buildingID)) },
+                seen: visit.lastHeard(health[device.id]), clock: visit.clock(of: device),
                 retire: visit.retirement(of: device), address: Routes.address("/access/devices/{device}", device.id),
                 warnings: visit.warnings(about: device, health[device.id], among: all))
         }
@@ -87,7 +92,7 @@ extension DevicesPage {
             return Make(title: visit.title(of: make), address: address + "#new", isCurrent: make == chosen)
         }
         make = chosen.rawValue
-        settings = DeviceDesk.inputs.shown(nil, of: chosen, among: all, in: form)
+        settings = DeviceDesk.inputs.shown(nil, of: chosen, among: all, at: record, in: form)
         fields = settings.fields
         cards = mayLoadCards ? ListDoor.cards.address(of: school) : nil
         logs = ListDoor.terminalLogs.address(of: school)

@@ -11,6 +11,8 @@ struct ChangeDevice {
     let direction: Direction?
     let settings: DeviceSettings
     var broker = BrokerPlace()
+    /// Nil leaves the device where it is. The main building has the school's identifier.
+    var building: UUID?
 
     /// - Returns: whether there is such a device in service.
     /// - Throws: ``RegisterDevice/Refused``, or ``DeviceSettings/Refused``.
@@ -20,14 +22,17 @@ struct ChangeDevice {
         guard let known = try Device.device(device, in: transaction), !known.isEnded else { return false }
         try RegisterDevice.check(name: name, place: place)
         try settings.check(for: known.name, at: known.schoolID, in: transaction)
-        guard (name, place, direction, settings) != (known.ownName, known.place, known.direction, known.settings) else { return true }
+        let building: UUID? = building == nil ? known.buildingID : try RegisterDevice.stored(building, at: known.schoolID, in: transaction)
+        guard
+            (name, place, direction, settings, building) != (known.ownName, known.place, known.direction, known.settings, known.buildingID)
+        else { return true }
         do {
             try transaction.savepoint {
                 if name != known.ownName { try rename(known, in: transaction) }
                 _ = try transaction.execute(
                     """
                     update device set place = \(place), direction = \(direction?.rawValue), settings = \(JSON(settings)),
-                        version = version + 1
+                        building_id = \(building), version = version + 1
                     where id = \(device)
                     """)
             }

@@ -4,8 +4,13 @@ import Postgres
 
 /// A school names its devices as it likes; at the broker and the bridge each needs a name that no other school's has.
 extension Device {
-    /// Returns the ID of the pseudo-device for the passages that a school's guard enters by hand.
-    static func desk(of school: UUID) -> UUID { .derived(from: school, "passages by hand") }
+    /// Returns the ID of the pseudo-device for the passages that a guard enters by hand in a building.
+    static func desk(of building: UUID) -> UUID { .derived(from: building, "passages by hand") }
+
+    /// In SQL: whether the row `device` is such a pseudo-device.
+    static let isDesk: SQL = "(device.name = 'desk-' || device.id)"
+
+    var isDesk: Bool { id == Self.desk(of: buildingID ?? schoolID) }
 
     /// Thrown when a command names a device whose name several schools use.
     struct Ambiguous: Error, Equatable, CustomStringConvertible {

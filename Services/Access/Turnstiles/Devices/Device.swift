@@ -22,6 +22,8 @@ struct Device: Sendable, Equatable {
     let clockAheadSeconds: Int64?
     let isEnded: Bool
     var settings = DeviceSettings()
+    /// The building in which it stands; nil for the main one.
+    var buildingID: UUID?
 
     /// The device as everyone else hears of it.
     var changed: DeviceChanged {
@@ -30,7 +32,7 @@ struct Device: Sendable, Equatable {
 
     private static let columns: SQL = """
         select id, school_id, name, coalesce(broker_user, name) as broker_user, place, direction, password_hash, version, last_seen_at,
-            clock_ahead_seconds, ended, settings, coalesce(own_name, name) as own_name
+            clock_ahead_seconds, ended, settings, coalesce(own_name, name) as own_name, building_id
         from device
         """
 
@@ -117,6 +119,6 @@ extension Device: Record {
             brokerUser: row["broker_user"], place: row["place"],
             direction: row["direction", as: String?.self].flatMap(Direction.init(rawValue:)), passwordHash: row["password_hash"],
             version: row["version"], lastSeenAt: row["last_seen_at"], clockAheadSeconds: row["clock_ahead_seconds"], isEnded: row["ended"],
-            settings: row["settings", as: JSON<DeviceSettings>.self].value)
+            settings: row["settings", as: JSON<DeviceSettings>.self].value, buildingID: row["building_id"])
     }
 }

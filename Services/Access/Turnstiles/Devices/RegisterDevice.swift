@@ -1,4 +1,5 @@
 import Crypto
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -14,12 +15,15 @@ struct RegisterDevice {
     let direction: Direction?
     var broker = BrokerPlace()
     var settings = DeviceSettings()
+    /// Nil for the main building.
+    var building: UUID?
 
     enum Refused: Error, Equatable {
         /// Small Latin letters, digits and hyphens: the name stands in a routing key and an MQTT topic.
         case unfitName
         case nameTaken
         case noPlace
+        case noSuchBuilding
     }
 
     /// What the installer types into the device, shown once and never stored.
@@ -43,6 +47,15 @@ struct RegisterDevice {
         guard !place.isEmpty else { throw .noPlace }
     }
 
+    /// Returns a building as the table of devices has it: nil for the main one.
+    ///
+    /// - Throws: ``Refused/noSuchBuilding``.
+    static func stored(_ building: UUID?, at school: UUID, in transaction: borrowing Transaction) throws -> UUID? {
+        guard let building, building != school else { return nil }
+        guard try Directory.school(school, in: transaction)?.hasBuilding(building) == true else { throw Refused.noSuchBuilding }
+        return building
+    }
+
     /// - Throws: ``Refused``, or ``DeviceSettings/Refused``.
     func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Credentials {
         try Self.check(name: name, place: place)
@@ -51,15 +64,16 @@ struct RegisterDevice {
         var settings = settings
         if let server = settings.server { settings.server = try Device.called(server, at: school, in: transaction)?.name ?? server }
         try settings.check(for: name, at: school, in: transaction)
+        let building: UUID? = try Self.stored(building, at: school, in: transaction)
         let password = BrokerPassword.make()
         let user = broker.user(of: name)
         do {
             try transaction.savepoint {
                 _ = try transaction.execute(
                     """
-                    insert into device (id, school_id, name, broker_user, place, direction, password_hash, settings, own_name)
+                    insert into device (id, school_id, name, broker_user, place, direction, password_hash, settings, own_name, building_id)
                     values (\(id), \(school), \(name), \(user), \(place), \(direction?.rawValue), \(BrokerPassword.hash(password)),
-                        \(JSON(settings)), \(name == ownName ? nil : ownName))
+                        \(JSON(settings)), \(name == ownName ? nil : ownName), \(building))
                     """)
             }
         } catch let error as PostgresError where Device.nameConstraints.contains(error.constraint) {

@@ -14,7 +14,7 @@ struct MeasureDevices: ScheduledJob {
 
     func round(at _: Date) async throws -> Int {
         let report = ReadingReport(logger: logger)
-        for device in try await database.read({ try Device.all(in: $0) }) where device.id != Device.desk(of: device.schoolID) {
+        for device in try await database.read({ try Device.all(in: $0) }) where !device.isDesk {
             let labels = [("device", device.name), ("school", device.schoolID.text)]
             Gauge(label: "access_device_in_service", dimensions: labels).record(device.isEnded ? 0 : 1)
             guard !device.isEnded else { continue }

@@ -10,7 +10,7 @@ import Service
 ///
 /// A device that sends signs of life is silent after a quarter of an hour without any. The others speak only when somebody passes, so
 /// they are silent after an hour without a message only if the same hour was busy a week ago, and today is a school day by the calendar
-/// or the school's other devices are busy.
+/// or the building's other devices are busy. Pupils who stay at home today do not count among those of a week ago.
 enum Silence {
     static let withoutSigns: TimeInterval = 15 * 60
     static let withoutPassages: TimeInterval = 3600
@@ -76,22 +76,42 @@ enum Silence {
     /// The devices of a school through which people should have passed in the last hour.
     private static func expected(at school: UUID, _ now: Date, in transaction: borrowing Transaction) throws -> Set<UUID> {
         let zone = try Directory.zone(of: school, in: transaction)
-        let usual = try passages(at: school, inHourBefore: now - 7 * 86_400, zone, in: transaction).filter { $0.value >= busy }
+        let lastWeek: Date = now - 7 * 86_400
+        let usual = try passages(at: school, inHourBefore: lastWeek, zone, in: transaction).filter { $0.value >= busy }
         guard !usual.isEmpty else { return [] }
-        if try Directory.schoolDays(of: school, in: transaction).byCalendar(zone.day(of: now)) == true { return Set(usual.keys) }
-        return try passages(at: school, inHourBefore: now, zone, in: transaction).values.reduce(0, +) >= busy ? Set(usual.keys) : []
+        let record: SchoolRecord? = try Directory.school(school, in: transaction)
+        let buildings: [UUID: UUID] = try Device.all(of: school, in: transaction).reduce(into: [:]) {
+            $0[$1.id] = record?.buildingID(named: $1.buildingID) ?? school
+        }
+        let crowds: [UUID?: Int] = try passages(at: school, inHourBefore: now, zone, in: transaction).reduce(into: [:]) {
+            $0[buildings[$1.key], default: 0] += $1.value
+        }
+        let besideBusy: Set<UUID> = Set(usual.keys.filter { crowds[buildings[$0], default: 0] >= busy })
+        let day: Day = zone.day(of: now)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school, in: transaction)
+        guard calendar.byCalendar(day) == true else { return besideBusy }
+        var atHome: [UUID] = []
+        var isAnybodyDue: [UUID?: Bool] = [:]
+        for pupil in try Directory.pupils(ofSchool: school, on: day, in: transaction) {
+            let isDue: Bool = pupil.classID.map { calendar.learningDay(day, of: $0, pupil: pupil.id).isExpectedAtSchool } ?? false
+            let building: UUID = record?.buildingID(of: pupil) ?? school
+            isAnybodyDue[building] = isDue || isAnybodyDue[building] == true
+            if !isDue { atHome.append(pupil.id) }
+        }
+        let due: [UUID: Int] = try passages(at: school, inHourBefore: lastWeek, zone, without: atHome, in: transaction)
+        return besideBusy.union(due.filter { $0.value >= busy && isAnybodyDue[buildings[$0.key]] != false }.keys)
     }
 
     /// Counts an hour's passages by device, only those received within it: an imported log never makes a device silent.
     private static func passages(
-        at school: UUID, inHourBefore end: Date, _ zone: SchoolZone, in transaction: borrowing Transaction
+        at school: UUID, inHourBefore end: Date, _ zone: SchoolZone, without people: [UUID] = [], in transaction: borrowing Transaction
     ) throws -> [UUID: Int] {
         let start = end - withoutPassages
         let counts = try transaction.rows(
             """
             select device_id, count(*) from passage
             where school_id = \(school) and day between \(zone.day(of: start)) and \(zone.day(of: end))
-                and occurred_at > \(start) and received_at <= \(end) and occurred_at <= \(end)
+                and occurred_at > \(start) and received_at <= \(end) and occurred_at <= \(end) and person_id <> all(\(people)::uuid[])
             group by device_id
             """, as: UUID.self, Int.self)
         return Dictionary(counts) { first, _ in first }

@@ -68,7 +68,7 @@ struct JudgedReading {
         Touch(
             id: .derived(from: device.id, reading.key), schoolID: device.schoolID, deviceID: device.id,
             key: reading.key, time: occurredAt, receivedAt: receivedAt, direction: direction,
-            isTimeRepaired: clock.isRepaired)
+            isTimeRepaired: clock.isRepaired, buildingID: device.buildingID)
     }
 
     /// What the guard is shown: the gate stayed shut, or let through a card that does not open.

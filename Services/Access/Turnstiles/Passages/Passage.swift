@@ -20,13 +20,15 @@ struct Passage: Sendable, Equatable {
     var isCorrected = false
     /// It counts no more, and lies in `ended_passage`.
     var isEnded = false
+    /// The building of its device; nil for the main one.
+    var buildingID: UUID?
 
-    var isByHand: Bool { deviceID == Device.desk(of: schoolID) }
+    var isByHand: Bool { deviceID == Device.desk(of: buildingID ?? schoolID) }
 
     var recorded: PassageRecorded {
         PassageRecorded(
             passageID: id, personID: personID, schoolID: schoolID, deviceID: deviceID, place: place, direction: told, occurredAt: occurredAt,
-            receivedAt: receivedAt, day: day, repaired: isRepaired, byHand: isByHand ? true : nil)
+            receivedAt: receivedAt, day: day, repaired: isRepaired, byHand: isByHand ? true : nil, buildingID: buildingID)
     }
 
     var changed: PassageChanged {
@@ -108,13 +110,17 @@ struct Passage: Sendable, Equatable {
     /// - Parameter query: gives `columns` and `is_ended`.
     static func found(_ query: SQL, in transaction: borrowing Transaction) throws -> [Passage] {
         try transaction.records(
-            "select found.*, (select place from device where id = found.device_id) as place from (\(query)) found order by occurred_at, id"
+            """
+            select found.*, gate.place, gate.building_id from (\(query)) found
+            left join lateral (select place, building_id from device where id = found.device_id offset 0) gate on true
+            order by occurred_at, id
+            """
         ) { row in
             try Passage(
                 id: row["id"], personID: row["person_id"], schoolID: row["school_id"], deviceID: row["device_id"],
                 direction: Direction(rawValue: row["direction", as: String.self]), occurredAt: row["occurred_at"],
                 receivedAt: row["received_at"], day: row["day"], place: row["place", as: String?.self] ?? "", isRepaired: row["repaired"],
-                version: row["version"], isCorrected: row["is_corrected"], isEnded: row["is_ended"])
+                version: row["version"], isCorrected: row["is_corrected"], isEnded: row["is_ended"], buildingID: row["building_id"])
         }
     }
 }

@@ -90,13 +90,26 @@ extension Presence {
             ), uniquingKeysWith: { first, _ in first })
     }
 
-    /// Who of them was let in by the guard, without a card.
+    /// Returns the building in which each of these people is, by the gate that he has passed. Those who are not inside are left out.
+    static func buildings(
+        at school: SchoolRecord, among people: [UUID], now: Date, in transaction: borrowing Transaction
+    ) throws -> [UUID: UUID] {
+        try transaction.rows(
+            """
+            select person_id, (select building_id from device where id = last_device_id) from presence
+            where person_id = any(\(people)) and school_id = \(school.id) and \(isInside(on: school.zone.day(of: now), at: now))
+            """, as: UUID.self, UUID?.self
+        ).reduce(into: [:]) { $0[$1.0] = school.buildingID(named: $1.1) }
+    }
+
+    /// Who of those inside was let in by the guard, without a card.
     static func letInByHand(school: UUID, on day: Day, at now: Date = Date(), in transaction: borrowing Transaction) throws -> Set<UUID> {
         Set(
             try transaction.rows(
                 """
                 select person_id from presence
-                where school_id = \(school) and \(isInside(on: day, at: now)) and last_device_id = \(Device.desk(of: school))
+                where school_id = \(school) and \(isInside(on: day, at: now))
+                    and last_device_id in (select id from device where device.school_id = \(school) and \(Device.isDesk))
                 """, as: UUID.self))
     }
 }

@@ -133,7 +133,7 @@ struct SettlePassages {
         return Passage(
             id: crossing.named.id, personID: person, schoolID: first.schoolID, deviceID: first.deviceID, direction: step.direction,
             occurredAt: step.time, receivedAt: first.receivedAt, day: way.zone(of: first.schoolID).day(of: step.time),
-            place: places[first.deviceID] ?? "", isRepaired: crossing.isRepaired)
+            place: places[first.deviceID] ?? "", isRepaired: crossing.isRepaired, buildingID: first.buildingID)
     }
 
     private func write(_ writes: Writes, in tx: borrowing Transaction, outbox: Outbox) throws {

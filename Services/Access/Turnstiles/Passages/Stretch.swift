@@ -80,7 +80,8 @@ struct Stretch {
     private static func readTouches(within windows: SQL, into all: inout [UUID: Stretch], in tx: borrowing Transaction) throws {
         let rows = try tx.records(
             """
-            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired, r.outcome
+            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired, r.outcome,
+                d.building_id
             from \(windows) cross join lateral (
                 select * from reading where person_id = w.person and occurred_at between w.from_at and w.until_at offset 0) r
             join device d on d.id = r.device_id
@@ -91,10 +92,11 @@ struct Stretch {
             let key = try row["key", as: String.self]
             let touch = try Touch(
                 id: .derived(from: device, key), schoolID: row["school_id"], deviceID: device, key: key, time: row["occurred_at"],
-                receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"])
+                receivedAt: row["received_at"], direction: Direction(rawValue: row["direction"]), isTimeRepaired: row["is_time_repaired"],
+                buildingID: row["building_id"])
             return try (row["person_id"], touch, row["place"], row["outcome"])
         }
-        let desks = Set(Set(rows.map(\.touch.schoolID)).map(Device.desk))
+        let desks = Set(Set(rows.map { $0.touch.buildingID ?? $0.touch.schoolID }).map(Device.desk))
         for row in rows {
             var touch = row.touch
             touch.isByHand = desks.contains(touch.deviceID)
@@ -146,7 +148,7 @@ struct Stretch {
                     Touch(
                         id: passage.id, schoolID: passage.schoolID, deviceID: passage.deviceID, key: passage.id.text,
                         time: ruling.touched.lowerBound, receivedAt: passage.receivedAt, direction: passage.isCorrected ? nil : direction,
-                        isByHand: passage.isByHand, isKnown: true, ruling: ruling))
+                        isByHand: passage.isByHand, isKnown: true, ruling: ruling, buildingID: passage.buildingID))
             } else {
                 continue
             }

@@ -28,6 +28,8 @@ struct Touch: Sendable, Equatable {
     /// Whether others know a passage by this identifier.
     var isKnown = false
     var ruling: Ruling?
+    /// The building of the device; nil for the main one.
+    var buildingID: UUID?
 }
 
 /// Makes one passage of each real one: terminals without a turnstile do not know the direction, and people hold their card twice.

@@ -140,6 +140,39 @@ import Testing
         try await expectEqual(cards(), before)
     }
 
+    @Test("a leaver whose order is dated back is on the roll only if she has come", arguments: [0, 3])
+    func roll(daysBack: Int) async throws {
+        try await school.story { [self] client in
+            try await open()
+            try await place(version: 2, away: school.today - daysBack)
+            let keeper = try await school.browser(client, school.gateGuard)
+            try await expectEqual(keeper.get("/access/roll-call/list").body.contains("Белова"), daysBack == 0)
+            try await pass("in", at: site.at("0:00"))
+            try await expect(keeper.get("/access/roll-call/list").body.contains("Белова"))
+        }
+    }
+
+    @Test("a parent has no say about the days after his last")
+    func lastDay() async throws {
+        try await school.story { [self] client in
+            try await open()
+            try await site.setRule(lastGrade: 7)
+            let mother = try await school.browser(client, school.mother)
+            for days in [1, 5] { _ = try await mother.post(leavePath, ["day": (school.today + days).iso, "from": "10:00"]) }
+            let grant: Guardianship = Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: school.today + 2)
+            let rights: RightsChanged = RightsChanged(personID: .v7(), version: 1, roles: [], children: [grant])
+            try await site.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+            let father = try await school.browser(client, rights.personID)
+            let page: String = try await father.get(leavePath).body
+            #expect(page.ranges(of: "early-leave/withdrawal").count == 1 && page.contains("последнего дня вашего доступа"))
+            let later: [UUID] = try await site.database.rows(
+                "select id from leave_permission where day = \(school.today + 5)", as: UUID.self)
+            let answer: Browser.Seen = try await father.post("\(leavePath)/withdrawal", ["permission": try #require(later.first).text])
+            #expect(answer.body.contains("Ваш доступ закончится"))
+            try await expectEqual(site.count("leave_permission where withdrawn_at is null"), 2)
+        }
+    }
+
     @Test("a permission holds while its giver's rights and the pupil's stay hold on its day, and again after a cancellation")
     func permissions() async throws {
         try await school.story { [self] client in
@@ -164,7 +197,16 @@ import Testing
             try await rights(2, until: school.today - 1)
             try await expectEqual(site.verdict("out", at: "10:30"), .refused(.earlyLeave))
             try await expectEqual(shown(), 0)
-            try await expect(!school.browser(client, school.gateGuard).get("\(here)/early-leave").body.contains("Белова"))
+            let keeper = try await school.browser(client, school.gateGuard)
+            let list: String = try await keeper.get("\(here)/early-leave").body
+            #expect(list.contains("<del>сегодня с 10:00</del>") && list.contains("права этого человека прекращены"))
+            let gate: Device = try await site.gate()
+            try await site.database.transaction {
+                try Refusal.record(
+                    question: "1", at: gate, card: SchoolWithLibrary.card, number: nil, person: school.masha, reason: "earlyLeave",
+                    direction: .left, time: school.now, day: school.today, in: $0)
+            }
+            try await expect(keeper.get("\(here)/inside").body.contains("чьи права прекращены"))
             try await rights(3, until: nil)
             try await expectEqual(site.verdict("out", at: "10:30"), .permitted)
 

@@ -149,8 +149,9 @@ import Testing
             let lessonDays = try await school.database.transaction { tx in
                 try Directory.apply([Told(next)], in: tx)
                 try Directory.apply([Told(moved)], in: tx)
-                return try AttendanceMonth.lessonDays(
-                    of: Directory.children([school.masha], in: tx), among: monday...(monday + 2), in: tx)
+                return try AttendanceMonth.learningDays(
+                    of: Directory.children([school.masha], in: tx), among: Array(monday...(monday + 2)), in: tx
+                ).mapValues { Set($0.filter(\.value.isSchoolDay).keys) }
             }
             #expect(lessonDays[school.masha] == [monday, monday + 1], "after a move, the day off of her school of then")
             for odd in ["1900-01", "2199-12", "0000-00", "x"] {

@@ -69,13 +69,13 @@ struct EarlyLeaveForms {
 
     func withdrawFromChild(_ visit: Visit) async throws -> Answer {
         let child = try visit.uuid("child")
-        try await withdraw(visit) { _ in [child] }
+        try await withdraw(visit, isTeacher: false) { _ in [child] }
         return .seeOther(Routes.address("/access/children/{child}/early-leave", child, query: ["withdrawn": "1"]))
     }
 
     func withdrawInClass(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("class")
-        try await withdraw(visit) { tx in
+        try await withdraw(visit, isTeacher: true) { tx in
             guard let schoolClass = try Directory.schoolClass(id, in: tx) else { return [] }
             return try PermissionsPage.pupils(of: schoolClass, on: visit.today, in: tx).map(\.id)
         }
@@ -85,10 +85,16 @@ struct EarlyLeaveForms {
     /// Withdraws the permission that the form names.
     ///
     /// One that was replaced meanwhile gives an error, since the child could still leave by the new one.
-    private func withdraw(_ visit: Visit, from pupils: @escaping @Sendable (borrowing Transaction) throws -> [UUID]) async throws {
+    private func withdraw(
+        _ visit: Visit, isTeacher: Bool, from pupils: @escaping @Sendable (borrowing Transaction) throws -> [UUID]
+    ) async throws {
         let id = try await visit.formReader().read(Self.permission)
         try await database.transaction { tx in
-            guard try LeavePermission.withdraw(id, from: pupils(tx), by: visit.viewer.personID, at: visit.now, in: tx) else {
+            let (own, person) = (try pupils(tx), visit.viewer.personID)
+            guard try LeavePermission.withdraw(id, from: own, by: person, isTeacher: isTeacher, at: visit.now, in: tx) else {
+                if try LeavePermission.of(pupils: own, from: visit.today, in: tx).contains(where: { $0.id == id }) {
+                    throw FieldErrors(Self.permission, visit.tr("Your access ends before this day."))
+                }
                 throw FieldErrors(Self.permission, visit.tr("This permission has been withdrawn or replaced already. These hold now."))
             }
         }

@@ -16,16 +16,18 @@ struct LeavePermission: Sendable, Equatable {
     let givenBy: UUID
 
     /// The condition that the pupil's stay and the giver's rights both hold on the day of permission `l`.
-    ///
+    static let holds: SQL = "(\(isInClass) and \(hasRights))"
+
+    private static let hasRights: SQL = Directory.giverHasRights("l.given_by", about: "l.person_id", on: "l.day")
+
     /// The pupil must begin or spend that day in the class for which it was given, or in the one to which a change of year will carry it.
-    static let holds: SQL = """
-        ((l.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) or exists (
+    private static let isInClass: SQL = """
+        (l.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) or exists (
                 select from \(Directory.allStays) own where own.person_id = l.person_id and own.class_id = l.class_id
                     and l.day between coalesce(own.from_on, '-infinity') and coalesce(own.until_on, 'infinity') offset 0) or exists (
                 select from \(Directory.comingPlaces) coming join \(Directory.pupilsInClasses) present using (person_id)
                 where coming.person_id = l.person_id and coming.day <= l.day and present.class_id = l.class_id
                     and coming.class_id = \(Attending.classID(of: "l.person_id", at: "l.school_id", on: "l.day")) offset 0))
-            and \(Directory.giverHasRights("l.given_by", about: "l.person_id", on: "l.day")))
         """
 
     /// Returns the pupils' valid permissions from a day on.
@@ -49,6 +51,11 @@ struct LeavePermission: Sendable, Equatable {
         try holding("l.school_id = \(school) and l.day = \(day)", in: tx)
     }
 
+    /// Returns a school's permissions for these days that would hold if their givers' rights had not ended.
+    static func lapsed(at school: UUID, on days: [Day], in tx: borrowing Transaction) throws -> [LeavePermission] {
+        days.isEmpty ? [] : try standing("l.school_id = \(school) and l.day = any(\(days)) and \(isInClass) and not (\(hasRights))", in: tx)
+    }
+
     /// Returns the pupils' permissions, from a day on, that somebody other than the giver has withdrawn.
     ///
     /// One is left out if the giver's side, family or teacher, has given another since.
@@ -68,21 +75,31 @@ struct LeavePermission: Sendable, Equatable {
 
     /// Returns the permissions that match a condition, are not withdrawn, and hold on their day.
     private static func holding(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
+        try standing("\(condition) and \(holds)", in: tx)
+    }
+
+    /// Returns the permissions that match a condition and are not withdrawn.
+    private static func standing(_ condition: SQL, in tx: borrowing Transaction) throws -> [LeavePermission] {
         try tx.records(
             """
             select l.id, l.person_id, l.day, l.from_time, l.is_by_teacher, l.given_by from leave_permission l
-            where \(condition) and l.withdrawn_at is null and \(holds) order by l.day, l.from_time, l.id, l.person_id
+            where \(condition) and l.withdrawn_at is null order by l.day, l.from_time, l.id, l.person_id
             """, as: LeavePermission.self)
     }
 
     /// Withdraws a permission from those of these pupils who have it. What is withdrawn stays on record.
     ///
+    /// A parent cannot withdraw one for a day after the end of his rights.
+    ///
     /// - Returns: whether anybody had it.
-    static func withdraw(_ id: UUID, from pupils: [UUID], by person: UUID, at now: Date, in tx: borrowing Transaction) throws -> Bool {
+    static func withdraw(
+        _ id: UUID, from pupils: [UUID], by person: UUID, isTeacher: Bool = false, at now: Date, in tx: borrowing Transaction
+    ) throws -> Bool {
         let withdrawn = try tx.execute(
             """
-            update leave_permission set withdrawn_by = \(person), withdrawn_at = \(now)
+            update leave_permission l set withdrawn_by = \(person), withdrawn_at = \(now)
             where person_id = any(\(pupils)) and id = \(id) and withdrawn_at is null
+                and (\(isTeacher) or \(Directory.giverHasRights("\(person)", about: "l.person_id", on: "l.day")))
             """)
         return withdrawn > 0
     }

@@ -18,14 +18,18 @@ struct PermissionRow: Encodable, Sendable, Equatable {
     /// The pupils' names, for a permission given to several.
     var names: String?
     var withdrawal: Withdrawal?
+    /// Why the permission does not hold; nil for one that does.
+    var lapse: String?
 }
 
 extension PermissionRow {
     /// Returns a row for each permission of these pupils; other pupils' permissions are left out.
     ///
     /// - Parameter withdrawal: the URL that withdraws a permission; nil if the viewer may not.
+    /// - Parameter lastDay: the last day of the viewer's rights, after which he withdraws nothing.
     static func rows(
-        _ permissions: [LeavePermission], of pupils: [ChildRecord], withdrawal: String?, for visit: Visit, in tx: borrowing Transaction
+        _ permissions: [LeavePermission], of pupils: [ChildRecord], withdrawal: String?, until lastDay: Day? = nil, for visit: Visit,
+        in tx: borrowing Transaction
     ) throws -> [PermissionRow] {
         let givers = try Directory.people(Array(Set(permissions.map(\.givenBy))), in: tx)
         let holders = Dictionary(grouping: permissions, by: \.id).mapValues { Set($0.map(\.personID)) }
@@ -40,7 +44,20 @@ extension PermissionRow {
                 who: withClass(who, of: first), when: permission.when(for: visit),
                 source: givers[permission.givenBy].map { "\(role): \($0.name.initials)" } ?? role,
                 names: own.count == 1 ? nil : own.map(name).joined(separator: ", "),
-                withdrawal: withdrawal.map { Withdrawal(action: $0, permission: permission.id.text) })
+                withdrawal: permission.day > lastDay ?? permission.day
+                    ? nil : withdrawal.map { Withdrawal(action: $0, permission: permission.id.text) })
+        }
+    }
+
+    /// A row for each of today's permissions whose giver has lost his rights, so that the guard does not take his word for it.
+    static func lapsed(
+        at school: UUID, of pupils: [ChildRecord], for visit: Visit, in tx: borrowing Transaction
+    ) throws -> [PermissionRow] {
+        let permissions: [LeavePermission] = try LeavePermission.lapsed(at: school, on: [visit.today], in: tx)
+        return try rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx).map { row in
+            var lapsed: PermissionRow = row
+            lapsed.lapse = visit.tr("Does not hold: this person's rights have ended")
+            return lapsed
         }
     }
 

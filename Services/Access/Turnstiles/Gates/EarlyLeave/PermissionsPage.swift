@@ -49,14 +49,17 @@ extension PermissionsPage {
             }
             let lastGrade = try EarlyLeaveRule.lastGrade(at: child.schoolID, in: tx)
             let applies = !child.hasLeft && EarlyLeaveRule.covers(child, lastGrade: lastGrade)
+            let viewer: UUID = visit.viewer.personID
+            let lastDay: Day? = try Directory.rights(ofGivers: applies && mayGive ? [viewer] : [], in: tx).lastDay(of: viewer, about: id)
             let rows = try PermissionRow.rows(
                 LeavePermission.of(pupils: applies ? [id] : [], from: visit.today, in: tx), of: [child],
-                withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, for: visit, in: tx)
+                withdrawal: mayGive ? Routes.address("/access/children/{child}/early-leave/withdrawal", id) : nil, until: lastDay,
+                for: visit, in: tx)
             var page = PermissionsPage(
                 form, section: "attendance", subject: PermissionRow.name(child),
                 enforcement: applies ? try Enforcement(at: child.schoolID, for: visit, in: tx) : nil, permissions: rows,
                 giving: applies && mayGive
-                    ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil) : nil)
+                    ? Giving(form, action: Routes.address("/access/children/{child}/early-leave", id), who: nil, lastDay: lastDay) : nil)
             page.overruled = try PermissionRow.overruled(of: applies ? [child] : [], for: visit, in: tx)
             page.back = Routes.address("/access/children/{child}/attendance", id)
             return page
@@ -125,9 +128,10 @@ extension PermissionsPage {
 }
 
 extension PermissionsPage.Giving {
-    fileprivate init(_ form: FormRenderer, action: String, who: Field?) {
+    fileprivate init(_ form: FormRenderer, action: String, who: Field?, lastDay: Day? = nil) {
+        let hint: String? = lastDay.map { form.visit.tr("No later than %@, the last day of your access.", form.visit.format.date($0)) }
         self.init(
-            action: action, who: who, day: form.field(EarlyLeaveForms.when.day, form.visit.today),
+            action: action, who: who, day: form.field(EarlyLeaveForms.when.day, form.visit.today, hint: hint),
             from: form.field(EarlyLeaveForms.when.from))
     }
 }

@@ -11,6 +11,11 @@ struct PupilsDay: Sendable, Equatable {
         let ends: TimeOfDay
         /// The group of the class that has the lesson; nil for the whole class.
         var groupID: UUID?
+        /// The keys of its teachers, substitutes included.
+        var teachers: [UUID]?
+
+        /// Returns the key of a teacher, whom Journal names only by initials and surname. No name is stored here.
+        static func key(ofTeacher initials: String, at school: UUID) -> UUID { .derived(from: school, initials.filter(\.isLetter)) }
     }
 
     /// The range of lessons that a parent's note says the pupil will miss; a nil end is open.
@@ -58,10 +63,11 @@ struct PupilsDay: Sendable, Equatable {
         return absences.contains { $0.covers(next) } ? .permitted : .held
     }
 
-    /// Reads a pupil's day with one statement, and a second where the class is divided for a lesson.
+    /// Reads a pupil's day with one statement, one for the calendar, and a third where the class is divided for a lesson.
     /// The day is that of the class in which he began it.
     ///
-    /// - Returns: nil when the rule does not apply to this person, or the class's lesson times are not known.
+    /// - Returns: nil when the rule does not apply to this person, he has no lessons at school that day,
+    ///   or the class's lesson times are not known.
     static func of(_ person: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> PupilsDay? {
         let classID = Attending.classID(of: "\(person)", at: "\(school)", on: "\(day)::date")
         let found = try tx.records(
@@ -93,6 +99,7 @@ struct PupilsDay: Sendable, Equatable {
         guard let read = found.first else { return nil }
         let grade = try read.grade ?? Directory.schoolClass(read.classID, in: tx)?.name.grade
         guard EarlyLeaveRule.covers(grade: grade, lastGrade: read.lastGrade) else { return nil }
+        guard try !Directory.schoolDays(of: school, in: tx).learningDay(day, of: read.classID, pupil: person).isAtHome else { return nil }
         var own = read.own
         if own.lessons.contains(where: { $0.groupID != nil }) {
             let groups = try Directory.groups(beside: [person], on: day, in: tx)[person] ?? [:]

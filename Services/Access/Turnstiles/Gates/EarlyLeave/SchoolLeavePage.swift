@@ -72,7 +72,8 @@ extension SchoolLeavePage {
         let pupils = all.filter { EarlyLeaveRule.covers($0, lastGrade: lastGrade) }
         let permissions = try LeavePermission.of(school: school, on: visit.today, in: tx)
         return Today(
-            permissions: try PermissionRow.trips(trips, of: all, for: visit)
+            permissions: try PermissionRow.lapsed(at: school, of: pupils, for: visit, in: tx)
+                + PermissionRow.trips(trips, of: all, for: visit)
                 + PermissionRow.rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx)
                 + PermissionRow.notes(at: school, of: pupils, for: visit, in: tx))
     }

@@ -4,21 +4,25 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps Access's copy of when a pupil is due at school: his class's lessons, his parents' notes, and his trips.
+/// Keeps Access's copy of when a pupil is due at school: his class's lessons, his parents' notes, his trips and his absences.
 enum WhenHoursChange {
     static let hearing = Hearing(
         queue: "access.hours",
         [
-            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours"),
+            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 2),
             .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
             .each(TripPlaceChanged.self) { place, tx, _ in try TripPlace.store(place, in: tx) }.kept(in: "trip_place"),
+            // Only today's roll call reads these, so their history is never fetched.
+            .batch(AttendanceChanged.self) { marks, tx, _ in try store(marks, now: Date(), in: tx) }.withoutCatchingUp(),
         ])
 
     static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
         let days = received.map(\.event)
         let lessons = days.map { day in
-            (day.ended ? [] : day.lessons).filter { !$0.isCancelled && !$0.isClub }.map {
-                PupilsDay.Lesson(number: $0.number, starts: $0.startsAt, ends: $0.endsAt, groupID: $0.groupID)
+            (day.ended ? [] : day.lessons).filter { !$0.isCancelled && !$0.isClub }.map { slot in
+                PupilsDay.Lesson(
+                    number: slot.number, starts: slot.startsAt, ends: slot.endsAt, groupID: slot.groupID,
+                    teachers: slot.teacher?.split(separator: ",").map { PupilsDay.Lesson.key(ofTeacher: String($0), at: day.schoolID) })
             }
         }
         try tx.execute(
@@ -29,7 +33,7 @@ enum WhenHoursChange {
                 with ordinality as told (class_id, day, school_id, version, place)
             order by class_id, day, version desc
             on conflict (class_id, day) do update set school_id = excluded.school_id, version = excluded.version, lessons = excluded.lessons
-            where excluded.version > known.version
+            where excluded.version \(VersionRule(for: received).comparison) known.version
             """)
     }
 
@@ -47,6 +51,29 @@ enum WhenHoursChange {
             on conflict (id) do update set person_id = excluded.person_id, school_id = excluded.school_id, from_on = excluded.from_on,
                 until_on = excluded.until_on, first_lesson = excluded.first_lesson, last_lesson = excluded.last_lesson,
                 ended = excluded.ended, version = excluded.version
+            where excluded.version > known.version
+            """)
+    }
+
+    /// For how many days after their own the marks of attendance are kept.
+    static let attendanceDays: Int = 3
+
+    static func store(_ received: [Received<AttendanceChanged>], now: Date, in tx: borrowing Transaction) throws {
+        // The term is longer than the difference between two schools' clocks.
+        let recent: [Received<AttendanceChanged>] = received.filter { $0.event.day >= SchoolZone.moscow.day(of: now) - attendanceDays }
+        guard !recent.isEmpty else { return }
+        let marks: [AttendanceChanged] = recent.map(\.event)
+        let absences: [Bool?] = marks.map { $0.ended ? nil : $0.state == .absent || $0.state == .excused }
+        try tx.execute(
+            """
+            insert into noted_attendance as known (id, person_id, day, lesson_number, is_absent, version)
+            select distinct on (id) * from unnest(
+                \(marks.map(\.attendanceID)), \(marks.map(\.personID)), \(marks.map(\.day)), \(marks.map(\.lessonNumber)),
+                \(absences)::boolean[], \(recent.map(\.version))
+            ) as told (id, person_id, day, lesson_number, is_absent, version)
+            order by id, version desc
+            on conflict (id) do update set day = excluded.day, lesson_number = excluded.lesson_number, is_absent = excluded.is_absent,
+                version = excluded.version
             where excluded.version > known.version
             """)
     }

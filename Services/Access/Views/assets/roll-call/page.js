@@ -1,6 +1,6 @@
 // The roll call on a telephone (BY-09). It is drawn from what roll-call-keeping.js keeps, so it is the same with and without a network.
 
-import { write } from "../../../../../Shared/Web/Assets/elements.js";
+import { make, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { drawGroups, drawPaper, drawPeople, sortPeople } from "./lists.js";
 import { rosterOf } from "./roster.js";
 import { startSyncing, sync, syncStatus } from "./syncing.js";
@@ -18,6 +18,7 @@ let undo;
  * @type {string | undefined}
  */
 let chosen = history.state?.group;
+let drawnBuildings = "";
 
 function draw({ sortsAtOnce = false } = {}) {
   const { list, trouble } = rollCall;
@@ -29,8 +30,43 @@ function draw({ sortsAtOnce = false } = {}) {
   part("running").hidden = !call;
   write(part("since"), call ? filled(words.since, timeOf(call.beganAt)) : "");
   if (!call) undo = undefined;
+  drawBuildings();
   if (list && call) drawRunning(list, call, sortsAtOnce);
   else if (list) drawEnded(list);
+}
+
+/** Draws the links to a school's buildings. They are made anew only when they change, so that focus stays. */
+function drawBuildings() {
+  const buildings = rollCall.buildings();
+  const state = JSON.stringify(buildings);
+  part("buildings").hidden = !buildings.length;
+  if (state === drawnBuildings) return;
+  drawnBuildings = state;
+  part("buildings").replaceChildren(...buildings.map(({ id, name, isRunning, isShown }) => {
+    const link = make("a", { href: addressOf(id) }, isRunning ? `${name}: ${words.goesOn}` : name);
+    if (isShown) link.setAttribute("aria-current", "true");
+    link.addEventListener("click", (event) => {
+      event.preventDefault();
+      undo = undefined;
+      stayIn(id);
+      draw({ sortsAtOnce: true });
+      part("buildings [aria-current]").focus();
+    });
+    return link;
+  }));
+}
+
+/** @param {string} building */
+const addressOf = (building) => `?${new URLSearchParams({ school: words.school, building })}`;
+
+/**
+ * Keeps the page on one building, also after a reload and whatever begins in another.
+ * @param {string | undefined} building
+ */
+function stayIn(building) {
+  if (!building) return;
+  rollCall.show(building);
+  history.replaceState(history.state, "", addressOf(building));
 }
 
 /** @param {List} list */
@@ -54,6 +90,10 @@ function drawRunning(list, call, sortsAtOnce) {
   const everybody = groups.flatMap((group) => group.people);
   const open = groups.find((group) => group.id === (chosen ?? list.own));
   part("unsure").hidden = isSure && !open?.people.some((one) => one.isWithheld);
+  part("by-lessons").hidden = !list.isByLessons || !part("unsure").hidden;
+  write(part("others-title"), list.isByLessons ? words.othersByLessons : words.others);
+  write(part("whole"), list.buildingName ?? words.whole);
+  write(part("end-question"), list.building ? words.endBuilding : words.endSchool);
   part("end").hidden = !list.mayEnd;
   // With a connection it is the guard who says that an alarm is over.
   part("anew").hidden = list.mayEnd || !rollCall.trouble;
@@ -84,6 +124,7 @@ function choose(group) {
  * @param {boolean} isOut
  */
 function setOut({ id, name, isTyped }, isOut) {
+  stayIn(rollCall.list?.building);
   if (isOut && isTyped) rollCall.tick(undefined, name);
   else if (isOut) rollCall.tick(id);
   else if (isTyped) rollCall.untick((tick) => (id ? tick.id === id : tick.name === name));
@@ -107,12 +148,14 @@ function whenConfirmed(question, act) {
     part(question).querySelector("dialog")?.close();
     part(question).removeAttribute("open");
     undo = undefined;
+    stayIn(rollCall.list?.building);
     act();
     drawAndSend();
   });
 }
 
 part("begin").addEventListener("click", () => {
+  stayIn(rollCall.list?.building);
   if (!rollCall.current()) rollCall.begin();
   drawAndSend();
   (part("people").hidden ? part("groups").querySelector("button") : part("group"))?.focus();
@@ -140,4 +183,5 @@ addEventListener("beforeprint", () => {
 
 // This page says by itself how old its list is.
 document.getElementById("offline")?.remove();
+rollCall.show(new URLSearchParams(location.search).get("building") ?? undefined);
 startSyncing(draw);

@@ -14,13 +14,13 @@
  * @property {boolean} [isTyped]
  */
 /** @typedef {{ id: string, name: string, people: Person[] }} Group */
-/** @typedef {{ typed: string, notIn: string, left: (at: number) => string }} Labels */
+/** @typedef {{ typed: string, notIn: string, notDue: string, left: (at: number) => string }} Labels */
 
 // A list that is older than this at the alarm does not know who has come.
 const freshness = 30 * 60000;
 
 /**
- * Returns the groups, and whether the gates know who is inside.
+ * Returns the groups, and whether gates or lessons say who is inside.
  * A list from before the alarm withholds where most people are: the roll call waits for all of those.
  * @param {List} list
  * @param {Call} call
@@ -30,15 +30,21 @@ export function rosterOf(list, call, labels) {
   const out = new Set(call.ticks.map((tick) => tick.person));
   /** @param {Listed} one */
   const wasInside = (one) => one.isInside || (one.leftAt ?? -Infinity) >= call.beganAt - list.lead;
+  /** @param {Listed} one */
+  const hasLessons = (one) => Boolean(one.hours?.some(({ from, until }) => from <= call.beganAt && call.beganAt < until));
+  /** @param {Listed} one */
+  const isDue = (one) => wasInside(one) || hasLessons(one);
   // One who comes in after a start with nobody inside says nothing of the others.
   const isSure = !list.call?.expectsEverybody && call.beganAt - list.now < freshness &&
-    list.groups.some((group) => group.id !== "visitors" && group.people.some(wasInside));
+    list.groups.some((group) => group.id !== "visitors" && group.people.some(isDue));
 
   /** @param {Listed} one */
   function noteOn(one) {
-    if (one.isInside || one.isWithheld) return "";
-    if (one.leftAt && wasInside(one)) return labels.left(one.leftAt);
-    return isSure ? labels.notIn : "";
+    if (one.isWithheld) return "";
+    if (!one.isInside && one.leftAt && wasInside(one)) return labels.left(one.leftAt);
+    if (isDue(one)) return one.reason ?? "";
+    if (!isSure) return "";
+    return list.isByLessons ? labels.notDue : labels.notIn;
   }
 
   /** @type {Group[]} */
@@ -48,7 +54,7 @@ export function rosterOf(list, call, labels) {
       ...one,
       group: group.name,
       isOut: out.has(one.id),
-      isExpected: wasInside(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
+      isExpected: isDue(one) || one.isWithheld || (!isSure && group.id !== "visitors"),
       note: noteOn(one),
     })),
   }));

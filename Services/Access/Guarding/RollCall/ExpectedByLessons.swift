@@ -1,0 +1,177 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The pupils and teachers of whom no gate can say whether they are inside, with the hours in which their lessons place them there.
+struct ExpectedByLessons: Sendable {
+    /// Why a roll call expects somebody without a passage. The raw value is stored.
+    enum Reason: String, Sendable {
+        case noGate
+        case silentGate
+        case noCard
+
+        func words(for visit: Visit) -> String {
+            switch self {
+            case .noGate: visit.tr("by the timetable: there is no turnstile")
+            case .silentGate: visit.tr("by the timetable: the turnstile is silent")
+            case .noCard: visit.tr("by the timetable: has no card")
+            }
+        }
+    }
+
+    struct Entry: Sendable {
+        let reason: Reason
+        let hours: [Range<Date>]
+    }
+
+    /// The people of each building.
+    private(set) var people: [UUID: [UUID: Entry]] = [:]
+
+    /// Reads a school's day as it is known at a moment.
+    init(at school: SchoolRecord, _ moment: Date, in tx: borrowing Transaction) throws {
+        let day: Day = school.zone.day(of: moment)
+        let hours: [(UUID, JSON<[PupilsDay.Lesson]>)] = try tx.rows(
+            "select class_id, lessons from class_hours where school_id = \(school.id) and day = \(day) and lessons <> '[]'",
+            as: UUID.self, JSON<[PupilsDay.Lesson]>.self)
+        guard !hours.isEmpty else { return }
+        let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
+        let lessons: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { found, row in
+            if !calendar.learningDay(day, of: row.0).isAtHome { found[row.0] = row.1.value }
+        }
+        let gone: Set<UUID> = try Attending.leftEarlier(school.id, than: day, in: tx)
+        let pupils: [ChildRecord] = try Attending.pupils(at: school.id, on: day, in: tx).filter { pupil in
+            guard let home = pupil.classID, lessons[home] != nil, !gone.contains(pupil.id) else { return false }
+            return !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
+        }
+        let staff: [PersonRecord] = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools), in: tx)
+        let cards: [UUID: [Card]] = try Card.open(of: pupils.map(\.id) + staff.map(\.id), in: tx)
+        let unwatched: [UUID: Reason] = try Self.unwatchedBuildings(of: school, at: moment, in: tx)
+        func reason(for person: UUID, in building: UUID) -> Reason? {
+            unwatched[building] ?? (cards[person]?.contains { Admission.fault(of: $0, on: day) == nil } == true ? nil : .noCard)
+        }
+
+        var minutes: [UUID: [UUID: [Range<Int>]]] = [:]
+        let unseen: [ChildRecord] = pupils.filter { reason(for: $0.id, in: school.buildingID(of: $0)) != nil }
+        let own: [UUID: [Range<Int>]] = try Self.minutes(of: unseen, lessons, at: school.id, on: day, in: tx)
+        for pupil in unseen { minutes[school.buildingID(of: pupil), default: [:]][pupil.id] = own[pupil.id] }
+        for (building, classes) in Dictionary(grouping: lessons, by: { school.buildingID(ofClass: $0.key) }) {
+            let held: [PupilsDay.Lesson] = classes.flatMap(\.value)
+            for teacher in staff where reason(for: teacher.id, in: building) != nil {
+                let key: UUID = PupilsDay.Lesson.key(ofTeacher: teacher.name.initials, at: school.id)
+                let taught: [PupilsDay.Lesson] = held.filter { $0.teachers?.contains(key) == true }
+                if !taught.isEmpty { minutes[building, default: [:]][teacher.id] = PupilsDay(lessons: taught).minutesAtSchool() }
+            }
+        }
+        guard !minutes.isEmpty else { return }
+
+        let passed: Whereabouts = try Whereabouts(at: school, until: moment, isPast: true, pupils: unseen.map(\.id), in: tx)
+        let midnight: Date = school.zone.start(of: day)
+        func date(_ minute: Int) -> Date { midnight + TimeInterval(minute * 60) }
+        for (building, some) in minutes {
+            for (person, spans) in some where !passed.elsewhere.contains(person) {
+                guard let reason = reason(for: person, in: building) else { continue }
+                // He may have come back through a silent gate, but the guard who wrote down his exit would have seen him.
+                let exit: Whereabouts.Last? = passed.last[person].flatMap { $0.hasLeft && $0.time >= midnight ? $0 : nil }
+                if let exit, school.buildingID(named: exit.building) == building, exit.isByHand || reason == .noCard { continue }
+                let hours: [Range<Date>] = spans.map { date($0.lowerBound)..<date($0.upperBound) }
+                if !hours.isEmpty { people[building, default: [:]][person] = Entry(reason: reason, hours: hours) }
+            }
+        }
+    }
+
+    /// Returns the buildings whose gates do not know who is inside.
+    ///
+    /// Gates know that if one of them has reported a passage today, and none through which people enter is silent.
+    static func unwatchedBuildings(of school: SchoolRecord, at moment: Date, in tx: borrowing Transaction) throws -> [UUID: Reason] {
+        let gates: [(UUID?, Bool, Bool)] = try tx.rows(
+            """
+            select building_id,
+                id = any(array(
+                    select distinct device_id from passage where school_id = \(school.id) and day = \(school.zone.day(of: moment)))),
+                direction is distinct from 'left' and exists (
+                    select from device_silence s where s.device_id = device.id and not s.ended and s.since >= \(DeviceHealth.heard))
+            from device where school_id = \(school.id) and not ended
+            """, as: UUID?.self, Bool.self, Bool.self)
+        return Set(school.buildings.map(\.id) + [school.id]).reduce(into: [:]) { found, building in
+            let own: [(UUID?, Bool, Bool)] = gates.filter { school.buildingID(named: $0.0) == building }
+            if own.isEmpty {
+                found[building] = .noGate
+            } else if !own.contains(where: \.1) || own.contains(where: \.2) {
+                found[building] = .silentGate
+            }
+        }
+    }
+
+    /// Returns each pupil's minutes at school by his own lessons, his parents' notes, his trips and his teachers' marks.
+    private static func minutes(
+        of pupils: [ChildRecord], _ lessons: [UUID: [PupilsDay.Lesson]], at school: UUID, on day: Day, in tx: borrowing Transaction
+    ) throws -> [UUID: [Range<Int>]] {
+        guard !pupils.isEmpty else { return [:] }
+        let ids: [UUID] = pupils.map(\.id)
+        let isDivided: Bool = lessons.values.joined().contains { $0.groupID != nil }
+        let groups: [UUID: [UUID: String]] = try Directory.groups(beside: isDivided ? ids : [], on: day, in: tx)
+        var days: [UUID: PupilsDay] = [:]
+        for pupil in pupils {
+            let all: [PupilsDay.Lesson] = pupil.classID.flatMap { lessons[$0] } ?? []
+            days[pupil.id] = PupilsDay(lessons: all.filter { lesson in lesson.groupID.map { groups[pupil.id]?[$0] != nil } ?? true })
+        }
+        let notes: [(UUID, Int?, Int?)] = try tx.rows(
+            """
+            select person_id, first_lesson, last_lesson from noted_absence
+            where school_id = \(school) and until_on >= \(day) and from_on <= \(day) and not ended
+            """, as: UUID.self, Int?.self, Int?.self)
+        for (person, first, last) in notes { days[person]?.absences.append(PupilsDay.Absence(first: first, last: last)) }
+        for place in try TripPlace.of(school: school, on: day, in: tx) {
+            days[place.personID]?.trips.append(
+                PupilsDay.Trip(leaves: place.from == day ? place.leavesAt : nil, returns: place.until == day ? place.returnsAt : nil))
+        }
+        let noted: [(UUID, Int, Bool)] = try tx.rows(
+            """
+            select person_id, lesson_number, bool_and(is_absent) from noted_attendance
+            where person_id = any(\(ids)) and day = \(day) and is_absent is not null group by person_id, lesson_number
+            """, as: UUID.self, Int.self, Bool.self)
+        let marks: [UUID: [Int: Bool]] = noted.reduce(into: [:]) { $0[$1.0, default: [:]][$1.1] = $1.2 }
+        return days.reduce(into: [:]) { $0[$1.key] = $1.value.minutesAtSchool(marks: marks[$1.key] ?? [:]) }
+    }
+}
+
+extension RollCall {
+    /// How long after its start a roll call can still learn whom lessons placed in the building: copies of marks are kept no longer.
+    private static let lessonsKnown: TimeInterval = 2 * 86_400
+
+    /// Stores whom lessons placed in the building, once for each recent roll call of a school.
+    ///
+    /// The timetable, the cards and the state of the gates keep no history, so a result could not work this out later.
+    static func noteExpected(at school: SchoolRecord, now: Date, in tx: borrowing Transaction) throws {
+        for call in try all(at: school.id, in: tx) where call.beganAt > now - lessonsKnown {
+            let isNew: Bool =
+                try tx.execute(
+                    "update roll_call_start set has_expected = true where school_id = \(school.id) and id = \(call.id) and not has_expected"
+                ) > 0
+            guard isNew else { continue }
+            let all: [UUID: ExpectedByLessons.Entry] =
+                try ExpectedByLessons(at: school, call.beganAt, in: tx).people[school.buildingID(named: call.building)] ?? [:]
+            let due: [(key: UUID, value: ExpectedByLessons.Entry)] = all.filter { $0.value.hours.contains { $0.contains(call.beganAt) } }
+            try tx.execute(
+                """
+                insert into roll_call_expected (school_id, start_id, person_id, reason)
+                select \(school.id), \(call.id), * from unnest(\(due.map(\.key))::uuid[], \(due.map(\.value.reason.rawValue))::text[])
+                on conflict do nothing
+                """)
+        }
+    }
+
+    /// Returns whom lessons placed in the building at the start, each for the whole of the roll call.
+    func expected(at school: UUID, in tx: borrowing Transaction) throws -> [UUID: ExpectedByLessons.Entry] {
+        try tx.rows(
+            "select person_id, reason from roll_call_expected where school_id = \(school) and start_id = \(id)", as: UUID.self, String.self
+        ).reduce(into: [:]) { found, row in
+            found[row.0] = ExpectedByLessons.Reason(rawValue: row.1).map {
+                ExpectedByLessons.Entry(reason: $0, hours: [beganAt..<beganAt + Self.longest])
+            }
+        }
+    }
+}
