@@ -18,6 +18,7 @@ extension JournalService {
             "club-hours.csv": "club_hours",
             "bells.csv": "bell special_bell",
             "calendar.csv": "term unusual_day",
+            "home-periods.csv": "home_period",
             "owed-marks.csv": "owed_mark",
             "debts.csv": "debt_attempt debt_term",
             "earlier-marks.csv": "earlier_mark",

@@ -1,8 +1,10 @@
 import Directory
+import Events
 import Foundation
 import JournalCore
 import Kernel
 import Lists
+import Messaging
 import Postgres
 
 /// What Journal keeps about people (ID-38), and what stays when one is forgotten.
@@ -106,6 +108,9 @@ enum WhatIsKept {
         KeptTable(
             "load_handover", about: ["from_person_id", "to_person_id"], merely: ["made_by"],
             hides: ["are_offers_moved"], .kept(classJournal)),
+        KeptTable(
+            "home_period", about: ["pupil_id"], merely: ["made_by", "changed_by"],
+            hides: ["class_ids", "grades", "held_lesson_ids", "dropped_lesson_ids"], .deleted),
         KeptTable("timetable_file", about: [], merely: ["brought_by"], .deleted),
         KeptTable("quiz", about: [], merely: ["made_by"], .kept(ofTests)),
         KeptTable("assigned_quiz", about: [], merely: ["assigned_by"], .kept(ofTests)),
@@ -158,5 +163,13 @@ enum WhatIsKept {
         """
     }
 
-    static let hearing = book.hearing(queue: "journal.erasures")
+    /// Forgets a person, and takes his periods at home out of the published calendar.
+    static func forget(_ person: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try RepublishHomePeriods.forget(person, at: now, in: tx, outbox)
+        try book.forget(person, in: tx)
+    }
+
+    static let hearing: Hearing = Hearing(
+        queue: "journal.erasures",
+        [.each(PersonErased.self) { erased, tx, outbox in try forget(erased.event.personID, at: Date(), in: tx, outbox) }])
 }

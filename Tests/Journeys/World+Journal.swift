@@ -67,6 +67,13 @@ extension World {
                 insert into timetable_line (id, school_id, group_id, weekday, number, subject)
                 values (\(line), \(world.school), \(world.ownClass), 1, 1, 'Секретина')
                 """)
+            let homePeriod = UUID.v7()
+            try await database.execute(
+                """
+                insert into home_period (id, school_id, kind, first_on, last_on, pupil_id, made_by, made_at, changed_by, changed_at)
+                values (\(homePeriod), \(world.school), 'remote', current_date + 300, current_date + 300, \(world.child), \(colleague),
+                    now(), \(colleague), now())
+                """)
             let handover = UUID.v7()
             try await database.execute(
                 """
@@ -224,7 +231,7 @@ extension World {
                     "offer": offer, "copy": copy, "list": list, "achievement": achievement, "remark": remark, "task": task,
                     "person": world.child, "work": work, "note": note, "link": link, "volume": volume, "pupil": world.child,
                     "lesson": lesson, "absence": absence, "line": line, "handover": handover, "release": release,
-                    "file": attached, "result": debt,
+                    "file": attached, "result": debt, "period": homePeriod,
                 ]
             }
         }

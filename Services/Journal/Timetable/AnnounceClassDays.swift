@@ -22,8 +22,7 @@ package struct AnnounceClassDays {
     /// - Returns: how many days of classes were told.
     @discardableResult
     package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        // Two at once would give one version twice.
-        try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
+        try Self.lock(school, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: transaction)
         let timetable = snapshot.timetable()
@@ -70,6 +69,11 @@ package struct AnnounceClassDays {
         try PublishSchoolHours(school: school).run(timetable.ringing, timetable.calendar, on: today, in: transaction, outbox: outbox)
         try PublishSchoolDays(draft: snapshot.days).run(at: now, on: today, in: transaction, outbox: outbox)
         return changed.count
+    }
+
+    /// Makes others wait who publish a school's days, since two at once would give one version twice.
+    static func lock(_ school: UUID, in transaction: borrowing Transaction) throws {
+        try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
     }
 
     /// Stores days of classes or clubs as they are published.

@@ -28,6 +28,8 @@ package struct SchoolTimetable: Sendable, Equatable {
         package var change: LessonChange?
         /// Whether it is held here and now: neither cancelled nor moved to another hour.
         var isHeld = true
+        /// Whether it would be held here, if a period at home did not cancel it.
+        var isSuspended: Bool = false
 
         /// `214`, `214, 215`.
         var room: String? { rooms.isEmpty ? nil : rooms.joined(separator: ", ") }
@@ -48,7 +50,12 @@ package struct SchoolTimetable: Sendable, Equatable {
     let school: UUID
     package private(set) var calendar: SchoolCalendar
     /// What each day is for a class or a pupil: whether it is a school day, and where the lessons are.
-    package let schoolDays: SchoolDays
+    package private(set) var schoolDays: SchoolDays = SchoolDays()
+    /// The periods at home that the school has entered and not withdrawn.
+    private(set) var enteredPeriods: [EnteredPeriod] = []
+    private(set) var closedDays: ClosedDays = ClosedDays()
+    /// Whether a joint lesson counts as held for a class at home while another of its classes learns.
+    var isOfGradebooks: Bool = false
     /// The numbers of the lessons for which a bell rings in any shift, sorted; when, ``bell(_:of:on:)`` says.
     let numbers: [Int]
     let ringing: SchoolBells
@@ -88,7 +95,7 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// - Parameter parts: at least the groups of the lines and changes that are not a whole class.
     init(
         school: UUID, _ calendar: SchoolCalendar, _ ringing: SchoolBells, lines: [TimetableLine], changes: [LessonChange],
-        parts: [UUID: Part], schoolDays: SchoolDays = SchoolDays(), grades: [UUID: Int] = [:]
+        parts: [UUID: Part], grades: [UUID: Int] = [:]
     ) {
         var byClass: [UUID: [TimetableLine]] = [:]
         for line in lines {
@@ -101,7 +108,6 @@ package struct SchoolTimetable: Sendable, Equatable {
         let groups = Set(lines.map(\.group) + changes.map(\.group))
         self.school = school
         self.calendar = calendar
-        self.schoolDays = schoolDays
         self.ringing = ringing
         self.grades = grades
         numbers = Set(ringing.plans.values.flatMap(\.keys) + ringing.classHours.flatMap(\.bells.keys)).sorted()
@@ -109,6 +115,27 @@ package struct SchoolTimetable: Sendable, Equatable {
         self.lines = byClass
         self.parts = parts.filter { groups.contains($0.key) }
         self.changes = byDay
+    }
+
+    /// Returns the timetable with the school days and periods at home of a draft.
+    func following(_ draft: SchoolDaysDraft) -> SchoolTimetable {
+        var followed: SchoolTimetable = self
+        followed.calendar.breaks = draft.commonHolidays
+        followed.schoolDays = draft.schoolDays
+        followed.enteredPeriods = draft.entered
+        let present: [UUID] = draft.classes.filter { !$0.hasEnded }.map(\.id)
+        followed.closedDays = ClosedDays(followed.schoolDays, entered: draft.entered, classes: present)
+        return followed
+    }
+
+    /// Returns the timetable with the school days and periods at home of another one of its school.
+    func following(_ other: SchoolTimetable) -> SchoolTimetable {
+        var followed: SchoolTimetable = self
+        followed.calendar.breaks = other.calendar.breaks
+        followed.schoolDays = other.schoolDays
+        followed.enteredPeriods = other.enteredPeriods
+        followed.closedDays = other.closedDays
+        return followed
     }
 
     /// As one of the staff may read it (YR-3). Before the last change of year a class had other pupils, whose lessons and periods only
@@ -126,11 +153,16 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// them, `OwnGroups` says.
     package func slots(of schoolClass: UUID, on day: Day) -> [Slot] {
         let plan = plan(of: schoolClass, on: day)
-        return changes[day] == nil ? plan : plan.filter(\.isHeld)
+        return plan.allSatisfy(\.isHeld) ? plan : plan.filter(\.isHeld)
     }
 
     /// The same with the lessons that are cancelled or held at another hour.
     package func plan(of schoolClass: UUID, on day: Day) -> [Slot] {
+        applyingHomePeriods(to: planWithoutHomePeriods(of: schoolClass, on: day), of: schoolClass, on: day)
+    }
+
+    /// What ``plan(of:on:)`` would say if nobody stayed at home.
+    func planWithoutHomePeriods(of schoolClass: UUID, on day: Day) -> [Slot] {
         guard calendar.notBeforeHorizon(day) == day else { return [] }
         let usual = usual(of: schoolClass, on: day)
         guard let changes = changes[day], !changes.isEmpty else { return usual }
@@ -171,7 +203,7 @@ package struct SchoolTimetable: Sendable, Equatable {
         var places: [UsualDays.Key: Int] = [:]
         for day in days where calendar.notBeforeHorizon(day) == day {
             let isChanged: Bool = changes[day]?.contains { classes(of: $0.group).contains(schoolClass) } ?? false
-            if isChanged || ringing.variant(on: day) != nil {
+            if isChanged || closedDays.closure(of: schoolClass, on: day) != nil || ringing.variant(on: day) != nil {
                 found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
             } else if let weekday = calendar.weekday(followedOn: day) {
                 let holding: UsualDays.Key = UsualDays.Key(
@@ -247,6 +279,19 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// The lessons about which something is otherwise on a day.
     func changed(on day: Day) -> Set<UUID> { Set((changes[day] ?? []).map(\.lesson)) }
 
+    /// The days on which single changes have cancelled or moved away all of a class's lessons, by class and in the order of time.
+    var daysWithAllLessonsCancelled: [UUID: [Day]] {
+        var found: [UUID: [Day]] = [:]
+        for day in changes.keys.sorted() {
+            let gone: [LessonChange] = (changes[day] ?? []).filter { $0.isCancelled || $0.held.day != day }
+            for schoolClass in Set(gone.flatMap { classes(of: $0.group) }) {
+                let slots: [Slot] = planWithoutHomePeriods(of: schoolClass, on: day)
+                if !slots.isEmpty, !slots.contains(where: \.isHeld) { found[schoolClass, default: []].append(day) }
+            }
+        }
+        return found
+    }
+
     /// The changes whose lessons are held, or would have been, within some days.
     func changes(heldWithin days: ClosedRange<Day>) -> [LessonChange] {
         changes.keys.filter(days.contains).sorted().flatMap { day in (changes[day] ?? []).filter { $0.held.day == day } }
@@ -277,7 +322,8 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     func announced(_ slot: Slot, of schoolClass: UUID, on day: Day, _ names: TeacherNames) -> LessonSlot? {
         // A lesson that is held at another hour stands there alone.
-        guard slot.isHeld || slot.change?.isCancelled == true, let bell = bell(slot.number, of: schoolClass, on: day) else { return nil }
+        let isListed: Bool = slot.isHeld || slot.isSuspended || slot.change?.isCancelled == true
+        guard isListed, let bell = bell(slot.number, of: schoolClass, on: day) else { return nil }
         return LessonSlot(
             lessonID: slot.key(in: schoolClass, on: day).lessonID, number: slot.number, startsAt: bell.starts, endsAt: bell.ends,
             subject: slot.subject, room: slot.room, teacher: names.of(slot, on: day, at: school), isCancelled: !slot.isHeld, isClub: false,

@@ -16,6 +16,7 @@ package enum TimetableRoutes {
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
         addHandovers(to: &book, database, outbox)
+        HomePeriodForms(database: database, outbox: outbox).addRoutes(to: &book)
     }
 
     private static func addHandovers(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

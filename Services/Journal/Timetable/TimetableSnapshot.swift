@@ -1,15 +1,14 @@
-import Directory
 import Events
 import Foundation
 import Kernel
 import Postgres
 import Synchronization
 
-/// A school's timetable, calendar, bells and hours of clubs, cached in the process.
+/// A school's timetable, calendar, periods at home, bells and hours of clubs, cached in the process.
 ///
 /// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a
 /// source. So a snapshot is never stale, a transaction sees its own changes, and copies of the service agree. It holds
-/// no names and no pupils.
+/// no names, and of pupils only the identifiers in their periods at home.
 ///
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
@@ -47,10 +46,12 @@ final class TimetableSnapshot: Sendable {
         let parts = try Self.parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
         let bare: SchoolTimetable = SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
         let days: SchoolDaysDraft = try SchoolDaysDraft(bare, lines: lines, in: transaction)
-        let schoolDays: SchoolDays = days.schoolDays
+        let whole: SchoolTimetable = SchoolTimetable(
+            school: school, calendar, bells, lines: lines, changes: changes, parts: parts, grades: days.grades
+        ).following(days)
         func timetable(_ lines: [TimetableLine], _ changes: [LessonChange]) -> SchoolTimetable {
-            SchoolTimetable(
-                school: school, calendar, bells, lines: lines, changes: changes, parts: parts, schoolDays: schoolDays, grades: days.grades)
+            SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts, grades: days.grades)
+                .following(whole)
         }
         func concerned(by group: UUID) -> Set<UUID> { Set([group] + (parts[group]?.classIDs ?? [])) }
         var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
@@ -59,8 +60,8 @@ final class TimetableSnapshot: Sendable {
         self.lines = lines
         self.days = days
         storedLines = stored
-        clubs = try ClubTimetable.read(school: school, calendar, in: transaction)
-        whole = timetable(lines, changes)
+        clubs = try ClubTimetable.read(school: school, calendar, whole.closedDays, in: transaction)
+        self.whole = whole
         narrowed = own.mapValues { timetable($0.lines, $0.changes) }
         empty = timetable([], [])
     }

@@ -39,6 +39,7 @@ create or replace trigger stamps_timetable after insert or update or delete on u
 create or replace trigger stamps_timetable after insert or update or delete on week_count for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on timetable_line for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on lesson_change for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on home_period for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on club_hours for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_offer for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_period for each row execute function stamp_timetable();

@@ -41,7 +41,8 @@ extension TermLessons {
         let term = StudyPeriods(timetable.calendar, grade: learners.home.name.grade, today: visit.today).period(on: open.day)
         let written = try WrittenLesson.held(
             open.classID, group: open.groupID, subject: subject, from: timetable.calendar.notBeforeHorizon(term.starts), to: term.ends,
-            in: transaction)
+            in: transaction
+        ).filter { !timetable.isDropped($0.id, of: learners.id, on: $0.day) }
         var lessons = written.map { Lesson(id: $0.id, day: $0.day, number: $0.number, written: $0) }
         let known = Set(written.map(\.id))
         let last = min(term.ends, visit.today)

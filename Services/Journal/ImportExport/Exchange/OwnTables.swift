@@ -23,7 +23,7 @@ struct OwnTables {
     /// Writes the tables and a README into the ZIP, calling `progress` with the completed fraction, up to 1.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
         let archived = withMarks ? YearTable.allCases : [.absences]
-        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar]
+        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar, homePeriods]
         for (done, table) in archived.enumerated() {
             try YearTables.write(year: year.year, of: year.school.id, to: zip, tables: [table], only: year.ownPupils, in: tx)
             progress(Double(done + 1) / Double(archived.count + 1))
@@ -174,6 +174,22 @@ struct OwnTables {
                 ) as g
                 where g.from_on <= \(year.days.upperBound) and (g.until_on is null or g.until_on >= \(year.days.lowerBound))
                 order by g.position, g.from_on, 1
+                """)
+    }
+
+    private var homePeriods: OwnTable {
+        OwnTable(
+            name: "home-periods.csv", about: "каникулы, карантины и другие дни дома. Если не названо, кто остаётся дома, это вся школа.",
+            columns: ["Начало", "Конец", "Что это", "Классы", "Параллели", "Смена", "Ученик", "Причина", "Приказ", "Отменено"],
+            rows: """
+                select array[
+                    \(Self.text("first_on")), \(Self.text("last_on")),
+                    case kind when 'holidays' then 'каникулы' when 'suspended' then 'занятия приостановлены'
+                        when 'remote' then 'дистанционное обучение' when 'mayStayHome' then 'можно остаться дома'
+                        else 'обучение на дому' end,
+                    \(Self.classes), array_to_string(grades, ', '), coalesce(shift::text, ''), \(Self.names("array[g.pupil_id]")),
+                    coalesce(reason, ''), coalesce(order_text, ''), case when is_withdrawn then 'да' else '' end]
+                from home_period g where school_id = \(school) and (\(isInYear("first_on")) or \(isInYear("last_on"))) order by 1
                 """)
     }
 

@@ -24,7 +24,7 @@ struct LessonForMarks: Sendable {
         guard let group = try Directory.group(assigned.groupID, in: tx), let first = group.classIDs.first,
             let home = try Directory.schoolClass(first, in: tx), !ClubLessons.kinds.contains(group.kind)
         else { return nil }
-        let timetable = try SchoolTimetable.of(school: assigned.schoolID, only: home.id, in: tx)
+        let timetable = try SchoolTimetable.of(school: assigned.schoolID, only: home.id, in: tx).ofGradebooks
         let part = group.kind == .wholeClass ? nil : group.id
         let begin = max(visit.zone.day(of: assigned.opens), visit.today - 120) - Self.daysBefore
         var lessons: [LessonKey] = []

@@ -13,7 +13,7 @@ enum FormerLesson {
         let teacher: UUID = visit.viewer.personID
         for school in try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).sorted() {
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
-            let timetable: SchoolTimetable = snapshot.timetable().seen { false }
+            let timetable: SchoolTimetable = snapshot.timetable().ofGradebooks.seen { false }
             let begin: Day = timetable.calendar.firstDay(ofYearBegunBy: visit.today)
             for line in snapshot.lines where line.teachers.contains(teacher) {
                 let first: Day = max(begin, line.from ?? begin)

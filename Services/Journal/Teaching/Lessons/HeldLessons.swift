@@ -41,8 +41,15 @@ extension SchoolTimetable {
     ///
     /// - Parameter all: whether to include lessons that are cancelled or moved to another hour.
     func slots(of schoolClass: UUID, on day: Day, written: [WrittenLesson], all: Bool = false) -> [Slot] {
-        let plan = plan(of: schoolClass, on: day)
-        let slots = plan.filter { all || $0.isHeld }
+        let listed: [Slot] = self.plan(of: schoolClass, on: day)
+        let slots = listed.filter { all || $0.isHeld }
+        // A period at home hides no recorded lesson, unless it was only prepared or went on for other classes.
+        let isClosed: Bool = closedDays.closure(of: schoolClass, on: day) != nil
+        let plan: [Slot] = isClosed ? listed.filter { !$0.isSuspended } : listed
+        func isHidden(_ lesson: WrittenLesson) -> Bool {
+            guard isClosed, !closedDays.wasHeld(lesson.id) else { return false }
+            return closedDays.dropped(on: day).contains(lesson.id) || !self.isClosed(for: lesson.groupID ?? schoolClass, on: day)
+        }
         let changed = changed(on: day)
         // Nearly every lesson is as planned, and that spares deriving the identifiers.
         let isAsPlanned: Bool = written.allSatisfy { lesson in
@@ -55,6 +62,7 @@ extension SchoolTimetable {
             plan.map { ($0.key(in: schoolClass, on: day).lessonID, $0.subject) }, uniquingKeysWith: { first, _ in first })
         let others = written.filter { lesson in
             known[lesson.id] != lesson.subject && !changed.contains(lesson.id) && lesson.groupID.map { part($0) != nil } ?? true
+                && !isHidden(lesson)
         }
         guard !others.isEmpty else { return slots }
         // Two groups learn at one hour; a class as a whole has no other lesson then.

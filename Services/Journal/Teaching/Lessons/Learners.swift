@@ -53,7 +53,7 @@ package struct Learners: Sendable {
 
     /// Their class's timetable, as far back as the reader may look.
     func timetable(in transaction: borrowing Transaction) throws -> SchoolTimetable {
-        try SchoolTimetable.of(school: school, only: classID, in: transaction).seen { may.isHead }
+        try SchoolTimetable.of(school: school, only: classID, in: transaction).ofGradebooks.seen { may.isHead }
     }
 
     /// The same class or group with other pupils listed.
@@ -72,14 +72,23 @@ package struct Learners: Sendable {
         _ lesson: LessonKey, cells: [UUID: LessonCells]? = nil, in transaction: borrowing Transaction
     ) throws -> Learners {
         let written = try (cells ?? LessonCells.of(lesson.lessonID, in: transaction)).keys
-        let members: Set<UUID> = roll.pupils(from: lesson.day, to: lesson.day)
+        let members: Set<UUID> = try withoutClassesAtHome(roll.pupils(from: lesson.day, to: lesson.day), from: lesson, in: transaction)
         guard lesson.day > today else { return try listing(members.union(written), in: transaction) }
-        let expected: Set<UUID> = try Roll(of: group, today: today, includingComing: true, in: transaction)
-            .pupils(from: lesson.day, to: lesson.day)
+        let ahead: Roll = try Roll(of: group, today: today, includingComing: true, in: transaction)
+        let expected: Set<UUID> = try withoutClassesAtHome(ahead.pupils(from: lesson.day, to: lesson.day), from: lesson, in: transaction)
         var then: Learners = try listing(members.intersection(expected).union(written), in: transaction)
         let coming: [UUID] = expected.subtracting(members).subtracting(written).sorted()
         then.awaited = coming.isEmpty ? [] : try Directory.childrenBySurname(coming, in: transaction)
         return then
+    }
+
+    /// Leaves out the pupils whose class is on holidays or suspended while a joint lesson goes on for the others.
+    private func withoutClassesAtHome(_ pupils: Set<UUID>, from lesson: LessonKey, in tx: borrowing Transaction) throws -> Set<UUID> {
+        guard group.classIDs.count > 1 else { return pupils }
+        let closedDays: ClosedDays = try timetable(in: tx).closedDays
+        let away: [UUID] = group.classIDs.filter { closedDays.closure(of: $0, on: lesson.day) != nil }
+        guard !away.isEmpty, away.count < group.classIDs.count, !closedDays.wasHeld(lesson.lessonID) else { return pupils }
+        return pupils.subtracting(try Directory.pupils(ofClasses: away, on: lesson.day, in: tx).values.joined().map(\.id))
     }
 
     /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back.

@@ -58,14 +58,15 @@ enum HomeworkNorms {
     /// A weekend counts only if no school day lies between the day it is set and the day it is due.
     static func rest(given: Day, due: Day?, grade: Int, _ timetable: SchoolTimetable, of schoolClass: UUID) -> Rest? {
         let calendar = timetable.calendar
-        let holidays = calendar.holidays(inYearWith: given).filter {
+        let holidays = timetable.holidays(of: schoolClass, inYearWith: given).filter {
             $0.name == nil && given < $0.last && $0.first.days(until: $0.last) > 1
         }
         // Without a next lesson it is for the holidays that end the year.
         guard let due else { return holidays.contains { $0.first <= given + 14 } ? .holidays : nil }
         if holidays.contains(where: { $0.first <= due }) { return .holidays }
         func isSchoolDay(_ day: Day) -> Bool {
-            calendar.weekday(followedOn: day).map { $0 <= 5 } == true || !timetable.slots(of: schoolClass, on: day).isEmpty
+            guard timetable.closedDays.closure(of: schoolClass, on: day) != .holidays else { return false }
+            return calendar.weekday(followedOn: day).map { $0 <= 5 } == true || !timetable.slots(of: schoolClass, on: day).isEmpty
         }
         guard given < due, let next = (1...SchoolTimetable.farthest).map({ given + $0 }).first(where: isSchoolDay), given + 1 < next
         else { return nil }

@@ -82,9 +82,10 @@ struct PlanYear: Sendable {
         self.uses = uses
         self.firstTopics = firstTopics
         let wanted = Set(uses.keys.map(\.whole) + unplanned.map { Book(classID: $0, groupID: nil, subject: subject ?? "") })
+        let books: SchoolTimetable = timetable.ofGradebooks
         for schoolClass in Set(wanted.map(\.classID)) {
             for day in first...last {
-                for slot in timetable.slots(of: schoolClass, on: day) where subject == nil || slot.subject == subject {
+                for slot in books.slots(of: schoolClass, on: day) where subject == nil || slot.subject == subject {
                     let book = Book(classID: slot.part?.classIDs.first ?? schoolClass, groupID: slot.part?.id, subject: slot.subject)
                     guard book.classID == schoolClass, wanted.contains(book.whole) else { continue }
                     own[book, default: []].append(PlanLesson(day: day, number: slot.number))
@@ -102,10 +103,11 @@ struct PlanYear: Sendable {
         var lessons = Set(own[book] ?? [])
         for lesson in recorded.subtracting(lessons).sorted() where lesson.day <= today {
             let isOff = timetable.calendar.unusual[lesson.day].map { $0.worksAs == nil } ?? false
-            let isChanged = timetable.plan(of: book.classID, on: lesson.day).contains {
+            let isChanged = timetable.planWithoutHomePeriods(of: book.classID, on: lesson.day).contains {
                 $0.number == lesson.number && $0.part?.id == book.groupID && $0.change != nil
             }
-            guard !isOff, !isChanged else { continue }
+            let key: LessonKey = LessonKey(classID: book.classID, day: lesson.day, number: lesson.number, groupID: book.groupID)
+            guard !isOff, !isChanged, !timetable.isDropped(key.lessonID, of: book.id, on: lesson.day) else { continue }
             if let twin = lessons.filter({ $0.day == lesson.day && !recorded.contains($0) }).min() { lessons.remove(twin) }
             lessons.insert(lesson)
         }

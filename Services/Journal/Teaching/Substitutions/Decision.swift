@@ -80,6 +80,7 @@ extension SchoolDay {
     func lessons(of teacher: UUID) -> [SchoolTimetable.Meeting] {
         meetings.filter { meeting in
             let slot = meeting.slot
+            if slot.isSuspended { return false }
             // What has moved within the day stands where it is held now.
             if !slot.isHeld, let change = slot.change, !change.isCancelled, change.held.day == day { return false }
             if (slot.change?.was?.teachers ?? slot.teachers).contains(teacher) { return true }

@@ -148,6 +148,7 @@ struct SubstitutionForms {
         let held = try await database.transaction { tx -> Day in
             let (planner, day, meeting) = try Self.named(visit, in: tx)
             let edit = try LessonEdit(reader, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []))
+            if edit.place.day != day.day { try Self.checkOpen(edit.place.day, for: meeting.classes, planner, visit) }
             let target = edit.place.day == day.day ? day : try planner.day(edit.place.day, in: tx)
             let own = Set(meeting.lessons.map(\.key.lessonID))
             let here = LessonChange.Place(day: day.day, number: meeting.slot.number)
@@ -216,6 +217,7 @@ struct SubstitutionForms {
                 record.kind == .wholeClass
                 ? nil
                 : SchoolTimetable.Part(id: group, title: record.title, classIDs: record.classIDs, isWhole: record.kind.takesWholeClasses)
+            try Self.checkOpen(edit.place.day, for: record.classIDs, planner, visit)
             let asked = SchoolDay.Proposal(classes: record.classIDs, part: part, number: edit.place.number, content: edit.content)
             // Sent again it is the same lesson; for other pupils, chosen after Back, it is another one.
             let id = reader.form.newID("lesson of \(group.text)", of: planner.school, at: visit.now)
@@ -230,6 +232,12 @@ struct SubstitutionForms {
             return edit.place.day
         }
         return try Self.back(visit, day)
+    }
+
+    /// Refuses a day on which a period at home would take the lesson away from all its classes.
+    private static func checkOpen(_ day: Day, for classes: [UUID], _ planner: Planner, _ visit: Visit) throws {
+        guard planner.timetable.closedDays.closure(ofAll: classes, on: day) != nil else { return }
+        throw FieldErrors(LessonEdit.inputs.day, visit.tr("On this day the class has holidays, or its lessons are suspended."))
     }
 
     func keep(_ changes: [LessonChange], _ school: UUID, _ visit: Visit, in transaction: borrowing Transaction) throws {

@@ -33,6 +33,7 @@ struct SubstitutionMonth: Sendable {
         // A lesson counts in the month in which it was to be.
         let all: [LessonChange] = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
             .filter { (first..<next).contains($0.home?.day ?? $0.held.day) }
+            .filter { !planner.timetable.isClosed(for: $0.group, on: $0.held.day) || planner.timetable.closedDays.wasHeld($0.heldID) }
         let days: [Day] = all.map(\.held.day) + [first, next - 1]
         absences = try AbsentTeacher.of(
             school: school, from: days.min() ?? first, to: days.max() ?? next, in: transaction)

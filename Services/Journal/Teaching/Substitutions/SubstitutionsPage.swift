@@ -47,6 +47,9 @@ struct SubstitutionsPage: Page {
     /// The day's lessons whose teacher works here no more.
     let vacant: [Lesson]
     let handover: String
+    /// The periods that keep classes at home on the day.
+    let atHome: [Lesson]
+    let homePeriods: String
     let absence: [Field]
     let absenceAddress: String
     let hours: String
@@ -87,6 +90,8 @@ extension SubstitutionsPage {
         let present: SchoolDay
         let absences: [AbsentTeacher]
         let unstaffed: [UnstaffedLoad]
+        let periods: [EnteredPeriod]
+        let names: HomePeriodNames
 
         init(school: UUID, day: Day, today: Day, in tx: borrowing Transaction) throws {
             self.school = school
@@ -95,6 +100,8 @@ extension SubstitutionsPage {
             absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
             present = try planner.day(day, in: tx)
             unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)
+            periods = planner.timetable.enteredPeriods.filter { $0.whom.pupil == nil && $0.days.contains(day) }
+            names = try HomePeriodNames(for: periods.map(\.whom), in: tx)
         }
 
         func address(of meeting: SchoolTimetable.Meeting) -> String {
@@ -129,6 +136,8 @@ extension SubstitutionsPage {
         unstaffed = read.unstaffed
         vacant = day < visit.today ? [] : Self.vacantLessons(read, visit)
         handover = HandoverPage.address(school)
+        atHome = Self.periodsAtHome(read, visit)
+        homePeriods = HomePeriodsPage.address(school)
         let inputs = SubstitutionForms.absence
         let absent = form.ifSent(!isAdding)
         absence = [
@@ -199,6 +208,14 @@ extension SubstitutionsPage {
                 days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),
                 open: open == 0 ? nil : visit.trn(open, "%d lesson without a substitute", "%d lessons without a substitute"),
                 address: Routes.address("/journal/schools/{school}/absent-teachers/{absence}", read.school, absence.id))
+        }
+    }
+
+    private static func periodsAtHome(_ read: Reading, _ visit: Visit) -> [Lesson] {
+        read.periods.map { period in
+            Lesson(
+                title: read.names.text(of: period.whom, visit), detail: HomePeriodNames.title(of: period.kind, visit),
+                address: HomePeriodPage.address(read.school, period.id))
         }
     }
 

@@ -17,6 +17,10 @@ extension ChangeNote {
     ///
     /// - Parameter day: the day on which it is shown.
     init?(_ slot: SchoolTimetable.Slot, on day: Day, _ visit: Visit) {
+        if slot.isSuspended {
+            self.init(instead: nil, isOff: true, words: visit.tr("cancelled"))
+            return
+        }
         guard let change = slot.change else { return nil }
         func place(_ place: LessonChange.Place, _ sameDay: String, _ otherDay: String) -> String {
             place.day == day ? visit.tr(sameDay, place.number) : visit.tr(otherDay, visit.format.date(place.day), place.number)
@@ -37,8 +41,9 @@ extension ChangeNote {
             : slot.isHeld
                 ? change.home.map { place($0, "moved from lesson %@", "moved from %@, lesson %@") } ?? ""
                 : place(change.held, "moved to lesson %@", "moved to %@, lesson %@")
-        isOff = !slot.isHeld
-        instead = slot.isHeld && change.kind == .otherSubject ? change.was?.subject : nil
-        words = [slot.isHeld || change.isCancelled ? said : "", moved, change.remark ?? ""].filter { !$0.isEmpty }.joined(separator: ", ")
+        let parts: [String] = [slot.isHeld || change.isCancelled ? said : "", moved, change.remark ?? ""]
+        self.init(
+            instead: slot.isHeld && change.kind == .otherSubject ? change.was?.subject : nil, isOff: !slot.isHeld,
+            words: parts.filter { !$0.isEmpty }.joined(separator: ", "))
     }
 }

@@ -26,6 +26,8 @@ package struct ClubTimetable: Sendable, Equatable {
         let schoolID: UUID
         package let title: String
         let isClosed: Bool
+        /// The classes from which its pupils come; empty for all of the school.
+        let classIDs: [UUID]
     }
 
     package struct Meeting: Sendable {
@@ -54,6 +56,8 @@ package struct ClubTimetable: Sendable, Equatable {
     package let hours: [UUID: [Hours]]
     /// By school.
     private let calendars: [UUID: SchoolCalendar]
+    /// By school.
+    private let closedDays: [UUID: ClosedDays]
 
     /// All clubs, courses and groups of programmes of a school, closed ones included.
     package static func of(school: UUID, in transaction: borrowing Transaction) throws -> ClubTimetable {
@@ -61,21 +65,24 @@ package struct ClubTimetable: Sendable, Equatable {
     }
 
     /// Reads the tables, for `TimetableSnapshot` alone.
-    static func read(school: UUID, _ calendar: SchoolCalendar, in transaction: borrowing Transaction) throws -> ClubTimetable {
+    static func read(
+        school: UUID, _ calendar: SchoolCalendar, _ closedDays: ClosedDays, in transaction: borrowing Transaction
+    ) throws -> ClubTimetable {
         let groups = try transaction.records(
             """
-            select id, school_id, title, ended from study_group
+            select id, school_id, title, ended, class_ids from study_group
             where school_id = \(school) and kind = any(\(ClubLessons.kinds.map(\.rawValue))) order by title, id
             """
-        ) { try Group(id: $0["id"], schoolID: $0["school_id"], title: $0["title"], isClosed: $0["ended"]) }
+        ) { try Group(id: $0["id"], schoolID: $0["school_id"], title: $0["title"], isClosed: $0["ended"], classIDs: $0["class_ids"]) }
         let hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
-        return ClubTimetable(groups: groups, hours: hours, calendars: [school: calendar])
+        return ClubTimetable(groups: groups, hours: hours, calendars: [school: calendar], closedDays: [school: closedDays])
     }
 
-    private init(groups: [Group], hours: [UUID: [Hours]], calendars: [UUID: SchoolCalendar]) {
+    private init(groups: [Group], hours: [UUID: [Hours]], calendars: [UUID: SchoolCalendar], closedDays: [UUID: ClosedDays]) {
         self.groups = groups
         self.hours = hours
         self.calendars = calendars
+        self.closedDays = closedDays
     }
 
     /// Some groups in the given order, each once and from the timetable of its own school.
@@ -83,13 +90,15 @@ package struct ClubTimetable: Sendable, Equatable {
         var groups: [Group] = []
         var hours: [UUID: [Hours]] = [:]
         var calendars: [UUID: SchoolCalendar] = [:]
+        var closedDays: [UUID: ClosedDays] = [:]
         for (id, timetable) in picked where !groups.contains(where: { $0.id == id }) {
             guard let group = timetable.groups.first(where: { $0.id == id }) else { continue }
             groups.append(group)
             hours[id] = timetable.hours[id]
             calendars[group.schoolID] = timetable.calendars[group.schoolID]
+            closedDays[group.schoolID] = timetable.closedDays[group.schoolID]
         }
-        self.init(groups: groups, hours: hours, calendars: calendars)
+        self.init(groups: groups, hours: hours, calendars: calendars, closedDays: closedDays)
     }
 
     private static func hours(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Hours]] {
@@ -142,9 +151,12 @@ package struct ClubTimetable: Sendable, Equatable {
     /// The weekday whose hours a group keeps on a day; nil when it does not meet.
     ///
     /// Clubs and courses follow their school's terms and moved days. A programme meets in the holidays too, as does every group of an
-    /// organisation without terms. No group meets on a day off of its organisation.
+    /// organisation without terms. No group meets on a day off of its organisation, or while the lessons of all its classes are
+    /// suspended.
     private func weekday(followedOn day: Day, by group: Group, _ source: Source) -> Int? {
         guard let calendar = calendars[group.schoolID] else { return day.weekday }
+        let closure: ClosedDays.Closure? = closedDays[group.schoolID]?.closure(ofAll: group.classIDs, on: day)
+        if closure == .suspended || closure == .holidays && source != .programme { return nil }
         if source != .programme, !calendar.terms.isEmpty { return calendar.weekday(followedOn: day) }
         return calendar.unusual[day].map { $0.worksAs == nil } == true ? nil : day.weekday
     }

@@ -35,6 +35,8 @@ struct TimetablePage: Page {
         let hasLessons: Bool
         /// The name of the day off, if the day is one.
         let off: String?
+        /// What a period at home makes of the day for the class that is shown.
+        let atHome: String?
         /// The name of the shortened bell schedule, if the day has one.
         let short: String?
         let afterLessons: [Club]
@@ -133,7 +135,7 @@ extension TimetablePage {
         right = Array(days.dropFirst(half))
         isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
         whyEmpty = isEmpty ? Self.whyEmpty(read, from: monday, visit) : ""
-        holidays = (read.timetable?.calendar.holidays(inYearWith: monday) ?? []).map { holidays in
+        holidays = (read.timetable?.holidays(of: read.schoolClass(on: monday), inYearWith: monday) ?? []).map { holidays in
             let length = holidays.first.days(until: holidays.last) + 1
             return Holiday(
                 name: holidays.name ?? visit.tr(Self.season(of: holidays)),
@@ -147,8 +149,7 @@ extension TimetablePage {
 
     private static func whyEmpty(_ read: TimetableReading, from monday: Day, _ visit: Visit) -> String {
         (monday...(monday + 4)).compactMap { day -> String? in
-            let schoolClass: UUID? = if case .schoolClass(let id) = read.choice { id } else { nil }
-            return read.timetable(on: day)?.whyFree(schoolClass, on: day, visit)
+            read.timetable(on: day)?.whyFree(read.schoolClass(on: day), on: day, visit)
         }.withoutRepeats.joined(separator: ". ")
     }
 
@@ -199,7 +200,8 @@ extension TimetablePage {
             let special = timetable?.calendar.unusual[day]
             return DayPart(
                 title: format.weekdayTitle(day), date: format.date(day), isToday: day == today, lessons: rows, hasLessons: !rows.isEmpty,
-                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, short: rows.isEmpty ? nil : timetable?.shortDay(day),
+                off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, atHome: read.atHome(on: day, visit),
+                short: rows.isEmpty ? nil : timetable?.shortDay(day),
                 afterLessons: clubs(on: day))
         }
     }
@@ -215,6 +217,7 @@ extension TimetablePage {
                     visit.tr("Change the timetable"),
                     Routes.address("/journal/schools/{school}/timetable-lines", school, query: ["class": schoolClass])),
                 .init(visit.tr("Hand over a load"), HandoverPage.address(school, teacher: teacher)),
+                .init(visit.tr("Quarantine and days at home"), HomePeriodsPage.address(school)),
                 .init(visit.tr("Bring in a timetable"), Routes.address("/journal/schools/{school}/timetable-files", school)),
                 .init(visit.tr("Terms and bells"), Routes.address("/journal/schools/{school}/school-year", school)),
             ])

@@ -21,6 +21,8 @@ struct TimetableReading: Sendable {
     private(set) var clubs: ClubsOfWeek?
     /// The timetable of the other school, for each day on which the child attended one.
     private var elsewhere: [Day: SchoolTimetable] = [:]
+    /// The class of the child who is shown, by day.
+    private var classOfChild: [Day: UUID] = [:]
     /// The teachers' names for all timetables that are shown.
     private(set) var names = TeacherNames([:])
     /// The loads that need a teacher; empty unless the reader makes the timetable.
@@ -126,6 +128,7 @@ struct TimetableReading: Sendable {
                 people.merge(try Directory.people(there.teacherIDs, in: tx)) { $1 }
             }
             if place.schoolID != school { elsewhere[day] = there }
+            if place.classID != child { classOfChild[day] = place.classID }
             let plan = there.plan(of: place.classID, on: day)
             lessons[day] = groups.own(plan, of: child, in: place.classID, on: day, by: there).map {
                 SchoolTimetable.Meeting($0, of: place.classID, on: day)
@@ -135,6 +138,27 @@ struct TimetableReading: Sendable {
 
     /// Returns the timetable that applied on a day, with its bells and days off.
     func timetable(on day: Day) -> SchoolTimetable? { elsewhere[day] ?? timetable }
+
+    /// Returns the class whose lessons are shown on a day; nil for a teacher or a room.
+    func schoolClass(on day: Day) -> UUID? { if case .schoolClass(let id) = choice { id } else { classOfChild[day] } }
+
+    /// Returns what a period at home makes of a school day for the class that is shown; for a teacher or a room, only common holidays.
+    func atHome(on day: Day, _ visit: Visit) -> String? {
+        guard let timetable = timetable(on: day), timetable.calendar.weekday(followedOn: day) != nil else { return nil }
+        guard let schoolClass = schoolClass(on: day) else {
+            return timetable.calendar.breaks.contains { $0.contains(day) } ? HomePeriodNames.title(of: .holidays, visit) : nil
+        }
+        return timetable.schoolDays.learningDay(day, of: schoolClass).homePeriod.map { HomePeriodNames.title(of: $0.kind, visit) }
+    }
+
+    /// Returns «дистанционно» for a lesson that is held so, with the classes if others are at the school.
+    private func remote(_ lesson: SchoolTimetable.Meeting, on day: Day, _ visit: Visit) -> String? {
+        guard lesson.slot.isHeld, schoolClass(on: day) == nil, let days = timetable(on: day)?.schoolDays else { return nil }
+        let remote: [UUID] = lesson.classes.filter { days.learningDay(day, of: $0).lessons == .remote }
+        guard !remote.isEmpty else { return nil }
+        guard remote.count < lesson.classes.count else { return visit.tr("remotely") }
+        return (classes.filter { remote.contains($0.id) }.map(\.name.text) + [visit.tr("remotely")]).joined(separator: " ")
+    }
 
     private static func lessons(
         _ choice: TimetableChoice, on day: Day, _ timetable: SchoolTimetable, _ classes: [UUID]
@@ -179,6 +203,7 @@ struct TimetableReading: Sendable {
             case .room: [names, slot.part.flatMap { $0.isWhole ? nil : $0.title }, teacher]
             case .nobody: []
             }
-        return (parts + [isUnstaffed ? visit.tr("needs a teacher") : nil]).compactMap(\.self).joined(separator: " · ")
+        let notes: [String?] = [remote(lesson, on: day, visit), isUnstaffed ? visit.tr("needs a teacher") : nil]
+        return (parts + notes).compactMap(\.self).joined(separator: " · ")
     }
 }

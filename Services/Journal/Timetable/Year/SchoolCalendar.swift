@@ -58,6 +58,8 @@ package struct SchoolCalendar: Sendable, Equatable {
     /// The earliest visible day for a user who may see only a class's present pupils: the day they came.
     /// Nil for no limit.
     var horizon: Day?
+    /// The holidays that were entered as periods at home. Unlike those between terms, they leave ``weekday(followedOn:)`` as it is.
+    var breaks: [ClosedRange<Day>] = []
 
     /// Since when the classes have their present pupils; nil for a school that has never changed its year.
     package var lastTurn: Day? { turns.values.max() }
@@ -177,7 +179,7 @@ package struct SchoolCalendar: Sendable, Equatable {
         for (day, special) in unusual where special.worksAs == nil && term(on: day) != nil && begin <= day && day <= end {
             found.append(Holidays(first: day, last: day, name: special.name))
         }
-        return found.sorted { $0.first < $1.first }
+        return withBreaks(found, from: begin, through: end).sorted { $0.first < $1.first }
     }
 
     package static func of(school: UUID, in transaction: borrowing Transaction) throws -> SchoolCalendar {

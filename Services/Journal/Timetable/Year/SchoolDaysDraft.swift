@@ -10,20 +10,21 @@ import Postgres
 /// A Saturday or Sunday is one for the classes whose timetable has lessons on it. Clubs, courses and changes of single
 /// lessons neither make a school day nor end one.
 struct SchoolDaysDraft: Sendable {
-    /// A class that the school has or had.
-    struct KnownClass: Sendable {
-        let id: UUID
-        let grade: Int
-        let hasEnded: Bool
-    }
-
     let school: UUID
     let calendar: SchoolCalendar
-    /// The grade of each class that the school has or had, by its ID.
+    /// The school's present classes, and the ended ones that had a timetable.
+    let classes: [ClassRecord]
+    /// The grade of each of those classes, by its ID.
     let grades: [UUID: Int]
-    private(set) var homePeriods: [HomePeriod] = []
+    /// The periods at home that the school has entered and not withdrawn.
+    var entered: [EnteredPeriod]
+    /// The holidays that follow from the terms of single grades.
+    private(set) var termHolidays: [HomePeriod] = []
     private(set) var shifts: [ShiftOfClasses] = []
+    /// The last day with a timetable of each class that has ended.
+    private var lastDays: [UUID: Day] = [:]
     private var weekendDays: [UUID: [Day]] = [:]
+    private var cancelledDays: [UUID: [Day]] = [:]
 
     /// Reads the days of a school. Only `TimetableSnapshot` should call it.
     ///
@@ -33,29 +34,71 @@ struct SchoolDaysDraft: Sendable {
     init(_ timetable: SchoolTimetable, lines: [TimetableLine], in transaction: borrowing Transaction) throws {
         school = timetable.school
         calendar = timetable.calendar
-        let classes: [KnownClass] = try transaction.records(
-            "select id, grade, ended from directory_class where school_id = \(timetable.school) order by id"
-        ) { try KnownClass(id: $0["id"], grade: $0["grade"], hasEnded: $0["ended"]) }
-        grades = Dictionary(classes.map { ($0.id, $0.grade) }) { $1 }
-        shifts = timetable.ringing.publishedShifts(by: timetable.calendar)
+        let present: [ClassRecord] = try Directory.classes(ofSchool: timetable.school, in: transaction)
+        let ended: Set<UUID> = Set(Set(lines.map(\.group)).flatMap(timetable.classes(of:))).subtracting(present.map(\.id))
+        classes = try present + Directory.classes(ended.sorted(), in: transaction)
+        grades = Dictionary(classes.map { ($0.id, $0.name.grade) }) { $1 }
+        entered = try EnteredPeriod.standing(at: timetable.school, in: transaction)
+        for line in lines where ended.contains(line.group) {
+            if let last = line.until { lastDays[line.group] = max(last, lastDays[line.group] ?? last) }
+        }
         weekendDays = try Self.weekendDays(timetable, lines: lines, in: transaction)
-        homePeriods += calendar.ownHolidays(at: school, grades: grades, weekendDays: weekendDays)
+        shifts = timetable.ringing.publishedShifts(by: timetable.calendar)
+        termHolidays = calendar.ownHolidays(at: school, grades: grades, weekendDays: weekendDays)
+        cancelledDays = timetable.daysWithAllLessonsCancelled
+    }
+
+    /// All periods at home that concern somebody.
+    var homePeriods: [HomePeriod] { entered.map(published).filter { $0.pupilID != nil || !$0.classIDs.isEmpty } + termHolidays }
+
+    /// The entered holidays that all classes have.
+    var commonHolidays: [ClosedRange<Day>] {
+        let present: Set<UUID> = Set(classes.filter { !$0.hasEnded }.map(\.id))
+        return entered.filter { period in
+            guard period.kind == .holidays, period.whom.shift == nil else { return false }
+            return period.whom.hasAllClasses || !present.isEmpty && present.isSubset(of: published(period).classIDs)
+        }.map(\.days)
     }
 
     /// The days of all years.
     var schoolDays: SchoolDays { SchoolDays(event(version: 0, since: nil, at: nil)) }
 
+    /// Returns a period with the classes that its grades, or the whole school, stand for.
+    func published(_ period: EnteredPeriod) -> HomePeriod {
+        let whom: EnteredPeriod.Whom = period.whom
+        let found: [ClassRecord] = classes.filter { one in
+            guard whom.hasAllClasses || whom.grades.contains(one.name.grade) else { return false }
+            return !one.hasEnded || lastDays[one.id].map { period.first <= $0 } ?? false
+        }
+        // Whole seconds survive the event's encoding, so the stored event stays equal to this one.
+        let changed: Date = Date(timeIntervalSince1970: period.changed.moment.timeIntervalSince1970.rounded(.down))
+        return HomePeriod(
+            id: period.id, kind: period.kind, first: period.first, last: period.last,
+            classIDs: Set(whom.classes + found.map(\.id)).sorted(), shift: whom.shift, pupilID: whom.pupil, reason: period.reason,
+            order: period.order, changedAt: changed)
+    }
+
     /// Returns the event that says these days.
     ///
-    /// - Parameter first: the day before which the days of single classes are left out; nil for no limit.
+    /// - Parameter first: the day before which periods at home and the days of single classes are left out; nil for no limit.
     func event(version: Int64, since first: Day?, at now: Date?) -> SchoolDaysChanged {
-        let working: Set<Day> = Set(calendar.unusual.filter { $0.value.worksAs.map { $0 <= 5 } ?? false }.keys)
+        let holidays: Set<Day> = Set(commonHolidays.joined())
+        let working: Set<Day> = Set(calendar.unusual.filter { $0.value.worksAs.map { $0 <= 5 } ?? false }.keys).subtracting(holidays)
+        let daysOff: [Day] = holidays.union(calendar.unusual.keys).subtracting(working).sorted()
         let periods: [HomePeriod] = homePeriods.filter { (first ?? $0.last) <= $0.last }
-        return SchoolDaysChanged(
-            schoolID: school, version: version, terms: calendar.general.map { TermDays(first: $0.starts, last: $0.ends) },
-            daysOff: Set(calendar.unusual.keys).subtracting(working).sorted(), workingDays: working.sorted(),
-            classDays: Self.grouped(weekendDays, since: first), homePeriods: periods.isEmpty ? nil : periods,
-            shifts: shifts.isEmpty ? nil : shifts, at: now)
+        func made(classDays: [DaysOfClasses], cancelled: [DaysOfClasses]) -> SchoolDaysChanged {
+            SchoolDaysChanged(
+                schoolID: school, version: version, terms: calendar.general.map { TermDays(first: $0.starts, last: $0.ends) },
+                daysOff: daysOff, workingDays: working.sorted(), classDays: classDays, homePeriods: periods.isEmpty ? nil : periods,
+                cancelledDays: cancelled.isEmpty ? nil : cancelled, shifts: shifts.isEmpty ? nil : shifts, at: now)
+        }
+        let days: SchoolDays = SchoolDays(made(classDays: Self.grouped(weekendDays, since: first), cancelled: []))
+        func onSchoolDays(_ daysByClass: [UUID: [Day]]) -> [DaysOfClasses] {
+            var kept: [UUID: [Day]] = [:]
+            for (schoolClass, own) in daysByClass { kept[schoolClass] = own.filter { days.isSchoolDay($0, for: schoolClass) } }
+            return Self.grouped(kept, since: first)
+        }
+        return made(classDays: onSchoolDays(weekendDays), cancelled: onSchoolDays(cancelledDays))
     }
 
     /// Lists the classes that have the same days together.

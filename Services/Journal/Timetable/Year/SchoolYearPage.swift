@@ -42,6 +42,9 @@ struct SchoolYearPage: Page {
     let termList: String
     let dayList: String
     let bellList: String
+    /// Where holidays inside a term are entered as one range, and where they are listed.
+    let newHolidays: String
+    let homePeriods: String
     /// Where the coming year's terms are entered.
     let nextYear: String
     let saved: String?
@@ -118,6 +121,8 @@ extension SchoolYearPage {
         year = "\(entered.year)/\(entered.year + 1)"
         address = Routes.address("/journal/schools/{school}/school-year", school)
         termList = Routes.address("/journal/schools/{school}/term-lists", school)
+        newHolidays = Routes.address("/journal/schools/{school}/home-periods/new", school, query: ["kind": "holidays", "everyone": 1])
+        homePeriods = HomePeriodsPage.address(school)
         dayList = Routes.address("/journal/schools/{school}/day-lists", school)
         bellList = Routes.address("/journal/schools/{school}/bell-lists", school)
         nextYear = Routes.address("/journal/schools/{school}/school-year/next", school)

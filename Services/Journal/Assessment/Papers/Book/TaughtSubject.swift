@@ -104,7 +104,11 @@ extension TaughtSubject {
                 change(slot.subject, slot.part?.id) { $0.unwritten.append(slot.key(in: schoolClass, on: day)) }
             }
         }
-        let dropped = try empty(lessons.filter { !held.contains($0.id) && timetable.changed(on: $0.day).contains($0.id) }.map(\.id), in: tx)
+        let unheld: [WrittenLesson] = lessons.filter { lesson in
+            timetable.isDropped(lesson.id, of: lesson.groupID ?? schoolClass, on: lesson.day)
+                || !held.contains(lesson.id) && timetable.changed(on: lesson.day).contains(lesson.id)
+        }
+        let dropped = try empty(unheld.map(\.id), in: tx)
         for lesson in lessons where !dropped.contains(lesson.id) { change(lesson.subject, lesson.groupID) { $0.written.append(lesson) } }
         return found.values.sorted {
             ($0.subject, $0.group?.title ?? "", $0.group?.id.text ?? "") < ($1.subject, $1.group?.title ?? "", $1.group?.id.text ?? "")

@@ -36,10 +36,19 @@ extension ControlWork {
             ($0.day, $0.key.number, $0.subject, $0.id) < ($1.day, $1.key.number, $1.subject, $1.id)
         }) {
             for home in work.key.groupID.flatMap(timetable.part)?.classIDs ?? [work.key.classID] {
+                guard !work.isCalledOff(for: home, timetable) else { continue }
                 byClass[home, default: []].append(work)
             }
         }
         return byClass
+    }
+
+    /// Whether a period at home has taken the work's lesson away from a class. A withdrawal brings the work back.
+    private func isCalledOff(for schoolClass: UUID, _ timetable: SchoolTimetable) -> Bool {
+        guard timetable.closedDays.closure(of: schoolClass, on: day) != nil else { return false }
+        let group: UUID = key.groupID ?? key.classID
+        guard isRecorded else { return !timetable.closedDays.wasHeld(key.lessonID) }
+        return timetable.isDropped(key.lessonID, of: group, on: day)
     }
 
     /// Reads the works that teachers have typed or have written in lessons.

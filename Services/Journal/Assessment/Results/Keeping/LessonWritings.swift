@@ -98,7 +98,7 @@ struct LessonWritings: Sendable {
             else { continue }
             let days: [HeldDay] = held(span, of: gradebooks, subjects: subjects, timetable)
             let withoutHomework: Set<Place> = Self.withoutHomework(
-                days, grade: record.name.grade, timetable.calendar.holidays(inYearWith: span.days.firstDay))
+                days, grade: record.name.grade, timetable.holidays(of: record.id, inYearWith: span.days.firstDay))
             for (day, lessons) in days where day < today {
                 let absent: [UUID] = absences.filter { $0.from <= day && day <= $0.until }.map(\.person)
                 let isOpen: Bool = isOpen(record, day)
@@ -161,7 +161,7 @@ struct LessonWritings: Sendable {
         let parts: [UUID] = timetable.partIDs(of: id)
         var books: [Book: Int?] = [:]
         var found: [HeldDay] = []
-        for alike in timetable.alikeDays(of: id, within: span.days.firstDay...span.days.ends) {
+        for alike in timetable.ofGradebooks.alikeDays(of: id, within: span.days.firstDay...span.days.ends) {
             let lines: [Line] = alike.slots.compactMap { slot in
                 guard subjects?.contains(slot.subject) ?? true,
                     slot.part?.classIDs.first(where: { gradebooks.spans[$0] != nil }) ?? id == id

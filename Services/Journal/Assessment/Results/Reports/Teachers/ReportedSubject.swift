@@ -129,7 +129,7 @@ final class ReportedSubject: Sendable {
     private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: [LessonShares.Planned]] {
         var lessons: [Key: [LessonShares.Planned]] = [:]
         let days = one.days
-        for alike in scope.timetable.alikeDays(of: one.id, within: days.starts...days.ends) {
+        for alike in scope.timetable.ofGradebooks.alikeDays(of: one.id, within: days.starts...days.ends) {
             let past: [Day] = alike.days.filter { $0 <= scope.today }
             for slot in alike.slots {
                 lessons[Key(subject: slot.subject, group: slot.part?.id), default: []]
