@@ -89,6 +89,7 @@ struct JournalRoutes {
         HomeworkForms.add(to: &book, database, outbox)
         PlanRoutes.add(to: &book, database)
         RollCall.add(to: &book, database, outbox)
+        LessonLinkForm.add(to: &book, database)
         KeypadForm.add(to: &book, database, outbox)
         book.page("/journal/classes/{class}/register", .enterLessons, about: .schoolClass(parameter: "class"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)

@@ -31,7 +31,7 @@ extension JournalService {
             "study-contracts.csv": "study_contract",
         ],
         omitted: [
-            .secrets: "calendar_link application_data child_certificate typed_certificate presence_try",
+            .secrets: "calendar_link lesson_link application_data child_certificate typed_certificate presence_try",
             .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating",
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
@@ -54,6 +54,7 @@ extension JournalService {
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
             mark_sum stale_mark_sum school_letterhead
+            gate_card gate_silence home_reason
             """,
         ])
 }

@@ -27,11 +27,12 @@ import Web
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(
             queue: "journal.directory", placed: { try placed($0, at: Date(), in: $1, $2) },
+            daysChanged: { try WhenSchoolDaysChange.react(at: $0, Date(), in: $1, $2) },
             rightsChanged: { [outbox = parts.outbox] people, tx in try WhenWritersRightsChange.react(to: people, in: tx, outbox) }),
         arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
         WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
-        WhenTripPlaceChanges.hearing,
+        WhenTripPlaceChanges.hearing, WhenGatesChange.hearing,
     ] }
 
     static func placed(_ placed: DirectoryParts.Placed, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {

@@ -53,7 +53,7 @@ enum WhatIsKept {
         // Written by parents for the class teacher. Meals are another topic, and Canteen exports them.
         KeptTable(
             "absence_note", about: ["person_id"], merely: ["written_by", "confirmed_by"],
-            hides: ["meals_cancelled_on", "meals_cooked_on", "meals_version"], isForGuardians: true, .deleted),
+            hides: ["meals_cancelled_on", "meals_cooked_on", "meals_free_on", "meals_version"], isForGuardians: true, .deleted),
         KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("lesson_release", about: ["person_id"], merely: ["given_by"], .kept(classJournal)),
         // Certificates on notes: they go with the note, too.
@@ -66,6 +66,7 @@ enum WhatIsKept {
         KeptTable("term_standing", about: ["person_id"], hides: ["has_other_schools"], .deleted),
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
+        KeptTable("gate_card", about: ["person_id"], .deleted),
         KeptTable("discrepancy", about: ["person_id"], .deleted),
         KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash", "session_id"], owner: "person_id", .deleted),
         KeptTable("pupil_birthday", about: ["person_id"], .blanked("born_on = null")),

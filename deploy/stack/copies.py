@@ -67,6 +67,7 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
         "access.trip_place", f"id, from_on, {VERSION}", f"{PLACES} and until_on >= current_date",
         "not ended and until_on >= current_date"),
     Copy("journal.trip_place", f"id, from_on, {VERSION}", PLACES, "not ended"),
+    Copy("journal.gate_card", f"id, {VERSION}", "id, version from access.card where status = 'active'", "is_active"),
     Copy("journal.pupil_birthday", "person_id, born_on", "id, birth_on from identity.person where kind = 'pupil'"),
     Copy("journal.pupil_order", f"id, person_id, {VERSION}", "id, person_id, version from identity.order_line"),
     Copy("journal.meal_cut_off", f"menu_id, day, {VERSION}", "id, day, version from canteen.menu", "order_until is not null and not ended"),

@@ -191,6 +191,7 @@ private func day(_ text: String) -> Day { Day(text)! }
         async throws
     {
         try await school.story { [school] client in
+            try await school.tellCard(of: school.masha)
             let passage = PassageRecorded(
                 passageID: .v7(), personID: school.egor, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: .entered,
                 occurredAt: School.noon.addingTimeInterval(-3600 * 4), receivedAt: School.noon, day: day("2026-11-20"), repaired: false)

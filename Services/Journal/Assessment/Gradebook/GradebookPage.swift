@@ -55,7 +55,7 @@ package struct GradebookPage: Page {
         var explained: String?
         /// A mark with words behind it, which needs another type.
         let isLong: Bool
-        /// Why his parents say that he is away, or until when he is released.
+        /// Why his parents say that he is away, or until when he is at home or released.
         let away: String?
         /// What stands in the open cell while nothing is typed: «осв».
         let placeholder: String?
@@ -128,6 +128,8 @@ package struct GradebookPage: Page {
     let early: EarlyMarks
     let offer: PlanOffer.Shown
     let time: HomeworkTime
+    /// What a period at home means for the lesson; nil for an ordinary one.
+    let atHome: LessonAtHome.Shown?
 }
 
 extension GradebookPage {
@@ -144,8 +146,9 @@ extension GradebookPage {
     package init(
         for visit: Visit, _ database: Database, at given: (day: Day, number: Int)? = nil, typed: Form? = nil,
         errors: FieldErrors = FieldErrors(),
-        undecided: Set<String> = []
+        undecided: Set<String> = [], linkErrors: FieldErrors? = nil
     ) async throws {
+        let linkForm: FormRenderer = try await FormRenderer(for: visit, errors: linkErrors)
         let (inputs, reader) = (GradebookForm.inputs, typed.map { FormReader($0, for: visit) })
         let day = given?.day ?? visit.query(Self.query.day) ?? visit.today
         let asked = given?.number ?? visit.query(Self.query.number)
@@ -174,7 +177,7 @@ extension GradebookPage {
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term,
                 open: open, notes: try NotesOfLesson(key, learners.pupils, timetable, in: tx),
-                cells: cells,
+                home: try LessonAtHome(key, slot, learners.pupils, timetable, in: tx), cells: cells,
                 isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
                 standing: try LessonStanding(
@@ -189,6 +192,7 @@ extension GradebookPage {
         subject = read.slot.subject
         openDay = visit.format.longDate(read.key.day)
         openNumber = read.slot.number
+        atHome = read.home.shown(linkAt: LessonLinkForm.address(of: read.key, read.learners), isKeypad: false, linkForm)
         func address(_ day: Day, _ number: Int) -> String {
             TeacherAddress.gradebook(read.key.classID, read.slot.subject, day, number, group: read.key.groupID)
         }
@@ -237,7 +241,7 @@ extension GradebookPage {
                 average: read.standing.averages.average(of: pupil.id).text(visit.language) ?? "",
                 explained: read.standing.averages.explanation(of: pupil.id, visit.language),
                 isLong: value.count > 3,
-                away: note.map { AbsenceWords.reason(of: $0, visit) }
+                away: note.map { AbsenceWords.reason(of: $0, visit) } ?? read.home.words(about: pupil.id, visit)
                     ?? release.map { visit.tr("released until %@", visit.format.date($0.until)) },
                 placeholder: release.map { _ in Release.sign },
                 further: further.isEmpty ? nil : .init(cells: further), gone: read.learners.roll.departure(of: pupil, visit),
@@ -353,6 +357,7 @@ extension GradebookPage {
         let term: TermLessons
         let open: WrittenLesson?
         let notes: NotesOfLesson
+        let home: LessonAtHome
         let cells: [UUID: [UUID: LessonCells]]
         let isRollDue: Bool
         /// Read only where he has to decide between himself and another.

@@ -189,7 +189,9 @@ extension AbsenceForms {
             guard let first = days.first, let last = days.last else { continue }
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
             let own: AbsenceTerm = AbsenceTerm(from: first, until: last, firstLesson: term.firstLesson, lastLesson: term.lastLesson)
-            // Of a class without a timetable nobody knows when it has lessons.
+            let learning: [LearningDay] = days.map { timetable.schoolDays.learningDay($0, of: place.classID) }
+            if learning.allSatisfy({ $0.homePeriod != nil && !$0.hasLessons }) { continue }
+            // Of a class without a timetable nothing else says when it has lessons.
             if !timetable.hasLessons(place.classID) || own.firstSchoolDay(timetable, place.classID) != nil { return true }
         }
         return false

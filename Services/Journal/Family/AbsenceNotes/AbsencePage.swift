@@ -80,13 +80,13 @@ extension AbsencePage {
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let notes = try AbsenceNote.of(child, since: visit.today - Self.shown, in: tx)
             let seesFiles = powers.may(.seeAbsenceFiles, child)
-            let seesMeals = powers.may(.seeMeals, child)
+            let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx)
+            let days: ChildDays? = powers.may(.seeMeals, child) ? try ChildDays(of: record, timetable, in: tx) : nil
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
-                sent: sent, meals: seesMeals ? try NoteMeals(of: record, today: visit.today, in: tx) : nil,
+                sent: sent, meals: try days.map { try NoteMeals(of: record, $0, today: visit.today, in: tx) },
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
-                timetable: try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx),
-                maySend: powers.may(.sendAbsenceNotes, child),
+                timetable: timetable, maySend: powers.may(.sendAbsenceNotes, child),
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
         title = visit.tr("Absence note")
@@ -241,6 +241,8 @@ extension AbsenceFields {
             timetable.bell($0.number, of: schoolClass, on: visit.today)?.ends
         }.max()
         if let ends, visit.zone.timeOfDay(of: visit.now) < ends { return visit.today }
-        return timetable.schoolDay(of: schoolClass, after: visit.today) ?? visit.today
+        // A class without a timetable has only the calendar.
+        return timetable.schoolDay(of: schoolClass, after: visit.today)
+            ?? (visit.today...visit.today + 14).first { timetable.schoolDays.learningDay($0, of: schoolClass).hasLessons } ?? visit.today
     }
 }

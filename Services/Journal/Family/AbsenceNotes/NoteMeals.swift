@@ -11,6 +11,7 @@ import Web
 package struct NoteMeals: Sendable {
     /// The deadlines for ordering meals from today on, sorted by day.
     private let cutOffs: [MealCutOff]
+    private let days: ChildDays
 
     /// For how many days ahead the ordering deadlines are read.
     private static let ahead = 14
@@ -22,15 +23,19 @@ package struct NoteMeals: Sendable {
     /// An equal version is applied too: it is published again when the note takes over the days of another note.
     static func remember(_ heard: Received<MealsCancelled>, in transaction: borrowing Transaction) throws {
         let meals = heard.event
+        let paid: [Day] = meals.late.filter { $0.price != Money(kopecks: 0) }.map(\.day)
         try transaction.execute(
             """
             update absence_note set meals_cancelled_on = \(Set(meals.saved.map(\.day)).sorted()),
-                meals_cooked_on = \(Set(meals.late.map(\.day)).sorted()), meals_version = \(heard.version)
+                meals_cooked_on = \(Set(meals.late.map(\.day)).sorted()),
+                meals_free_on = \(Set(meals.late.map(\.day)).subtracting(paid).sorted()),
+                meals_version = \(heard.version)
             where id = \(meals.noteID) and coalesce(meals_version, 0) <= \(heard.version)
             """)
     }
 
-    init(of child: ChildRecord, today: Day, in transaction: borrowing Transaction) throws {
+    init(of child: ChildRecord, _ days: ChildDays, today: Day, in transaction: borrowing Transaction) throws {
+        self.days = days
         cutOffs = try MealCutOff.of(child.schoolID, from: today, through: today + Self.ahead, in: transaction)
     }
 
@@ -43,10 +48,14 @@ package struct NoteMeals: Sendable {
             guard let first = days.first, let last = days.last else { return nil }
             return first == last ? visit.format.date(first) : visit.format.days(first, last)
         }
-        let lost = listed(note.mealsCancelledOn) { !isAway($0) && isClosed($0, at: note.lapsesAfter == nil ? note.writtenAt : visit.now) }
-        let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && cutOffs.contains { $0.day == note.term.from }
+        let lost = listed(note.mealsCancelledOn) {
+            !isAway($0) && !days.areMealsOff(on: $0) && isClosed($0, at: note.lapsesAfter == nil ? note.writtenAt : visit.now)
+        }
+        let hasMeals: Bool = cutOffs.contains { $0.day == note.term.from } && !days.areMealsOff(on: note.term.from)
+        let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && hasMeals
         return [
-            listed(note.mealsCookedOn, where: isAway).map {
+            listed(note.mealsFreeOn, where: isAway).map { visit.tr("The kitchen was cooking for %@ already; these meals are free.", $0) },
+            listed(note.mealsCookedOn.filter { !note.mealsFreeOn.contains($0) }, where: isAway).map {
                 visit.tr("The kitchen was cooking for %@ already, but you pay only for what the child eats.", $0)
             },
             listed(note.mealsCancelledOn, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
@@ -57,7 +66,7 @@ package struct NoteMeals: Sendable {
 
     /// Returns a sentence on what withdrawing the note would do to meals; nil if it has cancelled no coming meals.
     func ifWithdrawn(_ note: AbsenceNote, _ visit: Visit) -> String? {
-        let cancelled = note.mealsCancelledOn.filter { $0 >= visit.today }
+        let cancelled = note.mealsCancelledOn.filter { $0 >= visit.today && !days.areMealsOff(on: $0) }
         guard !cancelled.isEmpty else { return nil }
         guard let closed = cancelled.last(where: { isClosed($0, at: visit.now) }) else { return visit.tr("The meals are ordered again.") }
         return visit.tr("Up to %@ the meals stay cancelled: ordering has closed.", visit.format.date(closed))
@@ -65,7 +74,7 @@ package struct NoteMeals: Sendable {
 
     /// Returns a sentence with the next deadline by which a note cancels meals; nil if none is known.
     func hint(_ visit: Visit) -> String? {
-        cutOffs.first { visit.now < $0.until }.map { next in
+        cutOffs.first { visit.now < $0.until && days.learningDay($0.day)?.isExpectedAtSchool != false }.map { next in
             let moment = "\(visit.format.date(visit.zone.day(of: next.until))), \(visit.format.time(next.until))"
             return visit.tr(
                 "A note for whole days cancels ordered meals; for those of %@ send it by %@.", visit.format.date(next.day), moment)

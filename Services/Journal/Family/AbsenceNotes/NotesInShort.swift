@@ -35,11 +35,17 @@ struct NotesInShort: Sendable {
     init() {}
 
     /// Reads the notes if the user may see attendance, and their effect on meals if he may see meals too.
-    init(of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, today: Day, in tx: borrowing Transaction) throws {
+    ///
+    /// - Parameter known: the child's days, from a caller that has read them.
+    init(
+        of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, known: ChildDays? = nil, today: Day, in tx: borrowing Transaction
+    ) throws {
         guard powers.may(.seeAbsenceNotes, child.id) else { return }
         notes = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
             .sorted { $0.term.from < $1.term.from }
-        if !notes.isEmpty, powers.may(.seeMeals, child.id) { meals = try NoteMeals(of: child, today: today, in: tx) }
+        guard !notes.isEmpty, powers.may(.seeMeals, child.id) else { return }
+        let own: ChildDays = try known ?? ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
+        meals = try NoteMeals(of: child, own, today: today, in: tx)
     }
 
     func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {

@@ -42,10 +42,11 @@ package enum CalendarRoutes {
             let today = zone.day(of: visit.now)
             let school = try SchoolEvents.of(
                 child, on: today, zone, holidays: visit.tr("Holidays"), cancelled: { visit.tr("Cancelled: %@", $0) },
-                in: tx)
+                remote: visit.tr("Remotely"), atHome: { HomeEvents.of($0, from: today - SchoolEvents.back, visit) }, in: tx)
             guard let school, let places = try PupilPlaces(of: child, in: tx) else { return nil }
+            let days: ChildDays = try ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
-                .filter { places.school(on: $0.day) == child.schoolID }
+                .filter { places.school(on: $0.day) == child.schoolID && !days.areMealsOff(on: $0.day) }
             let events = school + meals.map { $0.event(visit, in: zone) }
             return ICalendar(
                 name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),

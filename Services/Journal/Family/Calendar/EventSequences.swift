@@ -19,6 +19,9 @@ enum EventSequences {
         let ids = events.map(\.id)
         try transaction.execute(
             "delete from calendar_event where link_id = \(link) and changed_on < \(today - memory) and uid <> all(\(ids))")
+        // An event that comes back, as a lesson does when holidays are withdrawn, has changed too.
+        try transaction.execute(
+            "update calendar_event set content_hash = '' where link_id = \(link) and content_hash <> '' and uid <> all(\(ids))")
         try transaction.execute(
             """
             insert into calendar_event as known (link_id, uid, content_hash, changed_on)

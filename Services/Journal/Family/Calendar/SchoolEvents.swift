@@ -6,7 +6,7 @@ import Postgres
 import Web
 
 /// The events of a child's calendar: lessons with their changes, rooms, homework and control works;
-/// clubs; trips; days off.
+/// clubs; trips; days off; periods at home.
 enum SchoolEvents {
     /// How many days back and ahead.
     static let back = 7
@@ -15,10 +15,12 @@ enum SchoolEvents {
     /// - Parameters:
     ///   - holidays: what the days between two terms are called.
     ///   - cancelled: the title of a cancelled lesson from its usual one. Not every calendar program shows `STATUS`.
+    ///   - remote: what stands in place of a remote lesson's room.
+    ///   - atHome: the events of the child's periods at home.
     /// - Returns: nil for a child who has no class, had none and is given none.
     static func of(
-        _ child: ChildRecord, on today: Day, _ zone: SchoolZone, holidays: String, cancelled: (String) -> String,
-        in transaction: borrowing Transaction
+        _ child: ChildRecord, on today: Day, _ zone: SchoolZone, holidays: String, cancelled: (String) -> String, remote: String? = nil,
+        atHome: (ChildDays) -> [ICalendar.Event] = { _ in [] }, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event]? {
         let snapshot = try TimetableSnapshot.of(school: child.schoolID, in: transaction)
         // Before the change of year the class had other pupils.
@@ -29,6 +31,7 @@ enum SchoolEvents {
         let others: Set<UUID> = Set(homes.map(\.schoolID)).subtracting([child.schoolID])
         var snapshots: [UUID: TimetableSnapshot] = others.isEmpty ? [:] : try TimetableSnapshot.of(schools: others, in: transaction)
         snapshots[child.schoolID] = snapshot
+        let childDays: ChildDays = ChildDays(child: child.id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays })
         var lessons: [ICalendar.Event] = []
         for place in homes {
             let days: [Day] = (from...to).filter { places.place(on: $0) == place }
@@ -37,7 +40,7 @@ enum SchoolEvents {
                 of: child, in: place.classID, on: days, there.timetable(only: place.classID), today: today,
                 isOpen: places.sight(of: place.classID, from: first, to: last) != .timetable,
                 place.schoolID == child.schoolID ? zone : Directory.zone(of: place.schoolID, in: transaction), cancelled: cancelled,
-                in: transaction)
+                childDays, remote: remote, in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
         let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting in
@@ -55,13 +58,14 @@ enum SchoolEvents {
         for (school, there) in snapshots.sorted(by: { $0.key < $1.key }) {
             free.merge(daysOff(there.calendar, from: from, holidays: holidays) { places.school(on: $0) == school }) { first, _ in first }
         }
-        return lessons + clubs + trips + free.sorted { $0.key < $1.key }.map(\.value)
+        let daysAway: [ICalendar.Event] = free.sorted { $0.key < $1.key }.map(\.value) + atHome(childDays)
+        return lessons + clubs + trips + daysAway
     }
 
     /// - Parameter isOpen: whether works and homework are named; if not, the events say only what the timetable does.
     private static func lessons(
         of child: ChildRecord, in schoolClass: UUID, on days: [Day], _ timetable: SchoolTimetable, today: Day, isOpen: Bool,
-        _ zone: SchoolZone, cancelled: (String) -> String, in transaction: borrowing Transaction
+        _ zone: SchoolZone, cancelled: (String) -> String, _ childDays: ChildDays, remote: String?, in transaction: borrowing Transaction
     ) throws -> [ICalendar.Event] {
         guard let from = days.first, let to = days.last else { return [] }
         let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
@@ -70,7 +74,9 @@ enum SchoolEvents {
         let due = isOpen ? try DueHomework.of(child.id, in: schoolClass, from: from, to: to, timetable, groups, in: transaction) : nil
         let planned = (isOpen ? try ControlWork.of(schoolClass, timetable, from: from, to: to, today: today, in: transaction) : [])
             .filter { !$0.isOfLessonPlan || $0.day >= today }
+        let links: [UUID: String] = try childDays.links(on: from...to, [schoolClass: timetable], groups, in: transaction)
         return days.flatMap { day -> [ICalendar.Event] in
+            let isRemote: Bool = childDays.learningDay(day)?.lessons == .remote
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in
                 guard let lesson = timetable.announced(slot, of: schoolClass, on: day, names) else { return nil }
@@ -80,8 +86,9 @@ enum SchoolEvents {
                 let title = works.isEmpty ? lesson.subject : "\(lesson.subject): \(works.joined(separator: ", "))"
                 return ICalendar.Event(
                     id: lesson.lessonID.text, time: .from(zone.date(day, lesson.startsAt), to: zone.date(day, lesson.endsAt)),
-                    title: lesson.isCancelled ? cancelled(title) : title, place: lesson.room,
-                    words: [lesson.teacher, homework.isEmpty ? nil : homework].compactMap(\.self).joined(separator: "\n"),
+                    title: lesson.isCancelled ? cancelled(title) : title, place: isRemote ? remote : lesson.room,
+                    words: [links[lesson.lessonID], lesson.teacher, homework.isEmpty ? nil : homework].compactMap(\.self)
+                        .joined(separator: "\n"),
                     isCancelled: lesson.isCancelled)
             }
         }

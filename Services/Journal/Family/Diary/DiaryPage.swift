@@ -42,6 +42,8 @@ package struct DiaryPage: Page {
         let rowID: String
         /// What is otherwise on this day than usual.
         let change: ChangeNote?
+        /// Where the pupil joins a remote lesson.
+        var link: String?
         /// Whether a telephone folds it away: it is not today's, and has no mark, absence or change, nor homework that is still to do.
         var isQuiet = false
     }
@@ -66,6 +68,8 @@ package struct DiaryPage: Page {
         let free: String?
         /// What unfolds its quiet lessons; nil where it has none.
         let fold: String?
+        /// Why and until when the pupil or his class is at home.
+        let atHome: String?
         /// Whether the page leaves it out: the whole week has no lessons, and nothing is written under this day.
         var isLeftOut = false
     }
@@ -97,6 +101,8 @@ package struct DiaryPage: Page {
     let isEmpty: Bool
     /// The holidays and days off of a week without lessons, each named once.
     let whyEmpty: String
+    /// The week's periods at home, each with its days, reason and order.
+    var homePeriods: [String]?
     /// What the week's signs of absence mean; empty where it has none.
     let signs: String
     /// In the present week alone.
@@ -138,19 +144,23 @@ extension DiaryPage {
                 let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
                 row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
+                if row.link != nil, day >= today { row.isQuiet = false }
                 return row
             }
             rows += read.rowsOfFormerClasses(on: day, visit)
             func said(_ isForParentsOnly: Bool) -> [Said] {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }
+            // The caption of a free day names holidays itself.
+            let period: HomePeriod? = read.childDays.learningDay(day)?.namedPeriod
+            let atHome: String? = period.flatMap { $0.kind == .holidays && rows.isEmpty ? nil : AtHomeWords.sentence($0, visit) }
             return DayPart(
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
                 hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
                 comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
                 absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
-                afterLessons: clubs[offset], free: rows.isEmpty ? read.whyFree(day, in: classID, visit) : nil,
-                fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil)
+                afterLessons: clubs[offset], free: rows.isEmpty && atHome == nil ? read.whyFree(day, in: classID, visit) : nil,
+                fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil, atHome: atHome)
         }
         isEmpty = days.allSatisfy { !$0.hasLessons && $0.afterLessons.isEmpty }
         var reasons: [String] = []
@@ -162,6 +172,8 @@ extension DiaryPage {
             }
         }
         whyEmpty = reasons.joined(separator: ". ")
+        let periods: [HomePeriod] = read.childDays.periods(on: monday...monday + (days.count - 1))
+        if !periods.isEmpty { homePeriods = periods.map { AtHomeWords.inFull($0, visit) } }
         let half = (days.count + 1) / 2
         title = visit.tr("Diary")
         name = read.child.name?.given ?? read.child.pupilCode

@@ -16,6 +16,9 @@ struct DiaryReading: Sendable {
     let moves: DiaryMoves
     /// The timetables of the pupil's classes in that week, by class ID.
     let timetables: [UUID: SchoolTimetable]
+    let childDays: ChildDays
+    /// The links of the pupil's remote lessons, by lesson; only he and his family get them.
+    private var links: [UUID: String] = [:]
     private(set) var remarks: [Remark] = []
     private(set) var siblings: [ChildRecord] = []
     /// The homework due in the week, by class ID.
@@ -55,6 +58,7 @@ struct DiaryReading: Sendable {
         let ownClubs = stays.clubs(from: monday, to: sunday, snapshots)
         groups = stays.groups
         timetables = needed.reduce(into: [:]) { $0[$1.classID] = snapshots[$1.schoolID]?.timetable(only: $1.classID) }
+        childDays = ChildDays(child: id, places: places, calendars: snapshots.mapValues { $0.timetable().schoolDays })
         let former: Set<UUID> = places?.formerClasses(from: monday, to: sunday) ?? []
         let open: [UUID: SchoolTimetable] = timetables.filter { places?.sight(of: $0.key, from: monday, to: sunday) != .timetable }
         written = try WrittenLesson.of(open, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
@@ -68,7 +72,8 @@ struct DiaryReading: Sendable {
         let away = try ReleasesAndTrips(of: [id], from: monday, to: sunday, in: tx)
         trips = away.trips
         if seesAbsence { releases = away.releases }
-        notes = try NotesInShort(of: child, monday...sunday, powers, today: today, in: tx)
+        notes = try NotesInShort(of: child, monday...sunday, powers, known: childDays, today: today, in: tx)
+        if !child.hasLeft, powers.may(.readCalendar, id) { links = try childDays.links(on: monday...sunday, timetables, groups, in: tx) }
     }
 
     private mutating func readHomework(of week: ClosedRange<Day>, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -173,6 +178,7 @@ struct DiaryReading: Sendable {
             number: slot.number, subject: lesson?.subject ?? slot.subject, homework: lesson?.homework ?? "",
             due: homework.shown(due[classID]?.tasks(for: slot, on: key.day) ?? [], for: key.day), topic: lesson?.topic,
             mark: marks.first, others: Array(marks.dropFirst()), absence: absence,
-            absenceSign: sign, isNow: isNow, rowID: id, change: ChangeNote(slot, on: key.day, visit))
+            absenceSign: sign, isNow: isNow, rowID: id, change: ChangeNote(slot, on: key.day, visit),
+            link: slot.isHeld ? links[lessonID] : nil)
     }
 }

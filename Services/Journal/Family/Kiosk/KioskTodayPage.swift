@@ -20,6 +20,8 @@ package struct KioskTodayPage: Page {
     let day: String
     /// What rings today alone.
     let short: String?
+    /// Why and until when the class is at home. A pupil's own period is not for a screen in the hall.
+    let atHome: String?
     let lessons: [Row]
     /// Clubs, courses and programmes.
     let afterLessons: [Row]
@@ -40,6 +42,9 @@ package struct KioskTodayPage: Page {
         title = visit.tr("Today")
         day = visit.format.longDate(today)
         short = found?.0.shortDay(today)
+        atHome = found.flatMap { timetable, _, classID in
+            timetable.schoolDays.learningDay(today, of: classID).namedPeriod.map { AtHomeWords.sentence($0, visit) }
+        }
         lessons = (found?.1 ?? []).map { slot in
             let bell = found.flatMap { timetable, _, classID in timetable.bell(slot.number, of: classID, on: today) }
             return Row(

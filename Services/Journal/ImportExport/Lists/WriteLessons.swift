@@ -254,9 +254,11 @@ struct WriteLessons {
             on conflict (id) do update set state = excluded.state, late_minutes = excluded.late_minutes, reason = excluded.reason,
                 noted_at = excluded.noted_at, version = known.version + 1
             where (known.state, known.late_minutes, known.reason) is distinct from (excluded.state, excluded.late_minutes, excluded.reason)
+                and not (excluded.state = 'absent' and excluded.reason is null and exists (
+                    select from home_reason given where given.attendance_id = known.id and given.version = known.version))
                 and not \(onlyAdds)
             """, in: transaction)
-        let events: [(day: Day, event: AttendanceChanged)] = told.compactMap { noted in
+        let events: [(day: Day, event: AttendanceChanged)] = try HomeReasons.explain(told, in: transaction).compactMap { noted in
             guard let facts = lessonOf[noted.id].flatMap({ saved.facts[$0] }) else { return nil }
             return (facts.key.day, facts.changed(noted))
         }

@@ -47,7 +47,8 @@ struct ClassForms {
             let pupils = try Directory.pupils(of: schoolClass, in: tx).map(\.id)
             let notes = try AbsenceNote.rows(
                 """
-                person_id = any(\(pupils)) and (\(id)::uuid is null and confirmed_by is null and until_on >= \(visit.today) or id = \(id))
+                person_id = any(\(pupils))
+                    and (\(id)::uuid is null and confirmed_by is null and until_on >= \(visit.today - ClassToday.back) or id = \(id))
                     and not ended order by id for update
                 """, in: tx)
             guard isAll || !notes.isEmpty else { throw Problem.notFound }

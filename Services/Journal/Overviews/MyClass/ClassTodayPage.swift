@@ -58,6 +58,8 @@ struct ClassTodayPage: Page {
     let all: String
     /// A sentence with the number of absent pupils, the same as in the list of classes; nil for none.
     let absent: String?
+    /// Why and until when the class is at home; nil on an ordinary day.
+    let atHome: String?
     let notes: [Note]
     let hasNotes: Bool
     /// The address that confirms all pending notes at once; nil unless there are several and the user may confirm.
@@ -120,7 +122,8 @@ extension ClassTodayPage {
             let pupils = placed.filter { fits($0.place) && !above.contains($0.child.id) }.map { pupil in
                 Pupil(
                     name: pupil.child.listedName,
-                    detail: sight == .presence && pupil.place == .excused ? "" : Self.detail(pupil.day, pupil.place, at: time, visit),
+                    detail: sight == .presence && [.excused, .atHome].contains(pupil.place)
+                        ? "" : Self.detail(pupil.day, pupil.place, at: time, visit),
                     address: sight == .presence || names[pupil.child.id] == nil
                         ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id))
             }
@@ -132,14 +135,16 @@ extension ClassTodayPage {
             part("excused", visit.tr("Away with a reason"), isOpen: true) { $0 == .excused },
             part("left", visit.tr("Went out"), isOpen: true) { if case .left = $0 { true } else { false } },
             part("here", visit.tr("Here"), isOpen: false) { if case .here = $0 { true } else { false } },
+            part("home", visit.tr("At home"), isOpen: false) { $0 == .atHome },
             part("unknown", visit.tr("Not noted yet"), isOpen: false) { $0 == .unknown },
         ].compactMap(\.self)
         meals = hasMeals ? Routes.address("/canteen/classes/{class}/today", schoolClass) : nil
         self.risks = sight == .everything ? Self.part(risks, today.members, visit) : nil
         let present = placed.count { if case .here = $0.place { true } else { false } }
-        here = placed.allSatisfy { $0.place == .unknown || $0.place == .excused } ? nil : "\(present)"
+        here = placed.allSatisfy { [.unknown, .excused, .atHome].contains($0.place) } ? nil : "\(present)"
         all = visit.trn(placed.count, "of %d pupil", "of %d pupils")
         absent = AbsenceWords.count(today, visit)
+        atHome = today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
         reason =
             mayReason
             ? ReasonFields(address: Routes.address("/journal/classes/{class}/reasons", schoolClass), today.members, form) : nil
@@ -197,6 +202,11 @@ extension ClassTodayPage {
         case .here(let since): return since.map { visit.tr("since %@", $0.text) } ?? ""
         case .left(let at): return visit.tr("at %@", at.text)
         case .unknown: return ""
+        case .atHome:
+            if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
+            if let note = day.notes.first { return AbsenceWords.reason(note.reason, visit) }
+            let missed: [String] = day.lessons.filter { $0.isMissed == true }.map { "\($0.number)" }
+            return missed.isEmpty ? "" : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
         case .missing:
             let missed = day.lessons.filter { $0.isMissed == true }.map { "\($0.number)" }
             return missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))

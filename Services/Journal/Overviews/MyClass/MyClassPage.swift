@@ -45,7 +45,8 @@ extension MyClassPage {
                 classes: zip(classes, days).map { schoolClass, today in
                     Row(
                         name: schoolClass.name.description,
-                        detail: AbsenceWords.count(today, visit) ?? "",
+                        detail: today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
+                            ?? AbsenceWords.count(today, visit) ?? "",
                         waiting: today.waiting.isEmpty ? nil : visit.trn(today.waiting.count, "%d note to confirm", "%d notes to confirm"),
                         address: address(schoolClass))
                 }, isEmpty: classes.isEmpty))

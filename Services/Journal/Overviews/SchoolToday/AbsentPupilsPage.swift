@@ -12,6 +12,8 @@ struct AbsentPupilsPage: Page {
         let alarm: String?
         let missing: String
         let excused: String
+        /// The pupils at home; empty where the whole class is.
+        let atHome: String
         let address: String
         let isOpen: Bool
     }
@@ -51,10 +53,11 @@ extension AbsentPupilsPage {
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }
         classes = ordered.enumerated().map { place, one in
             Row(
-                name: one.record.name.text, share: visit.tr("%@ of %@", one.here, one.all),
+                name: one.record.name.text, share: ClassPresence.share(of: [one], visit),
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: one.missing.map(\.listedName).joined(separator: ", "),
                 excused: one.excused.map(\.listedName).joined(separator: ", "),
+                atHome: one.atHome.count == one.size ? "" : one.atHome.map(\.listedName).joined(separator: ", "),
                 address: one.address, isOpen: grade != nil || place < Self.maximumOpen && !one.missing.isEmpty)
         }
     }

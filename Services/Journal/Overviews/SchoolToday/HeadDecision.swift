@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Web
@@ -12,6 +13,8 @@ struct HeadDecision: Encodable, Sendable, Equatable {
     let address: String
     /// Whether this line's action is the page's one main button.
     var isMain = false
+    /// The page that shows what the line is about, where the action leads elsewhere.
+    var about: String?
 
     /// The maximum number of lines shown, those of Notifier included.
     static let maximumShown = 4
@@ -56,14 +59,18 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: UnplacedPupils.address(school))
     }
 
-    /// Returns a line for the class with the largest share of ill pupils; nil unless a class has many ill.
+    /// Returns a line for the class with the largest share of ill pupils.
+    /// It is nil unless a class has many ill and has not been sent home.
     static func illness(_ classes: [ClassPresence], _ visit: Visit) -> HeadDecision? {
-        let ill = classes.filter(\.isMuchIll).sorted { $0.ill * $1.all > $1.ill * $0.all }
+        let ill = classes.filter { $0.isMuchIll && !$0.isSentHome }.sorted { $0.ill * $1.size > $1.ill * $0.size }
         guard let first = ill.first else { return nil }
         let others = ill.dropFirst().map(\.record.name.text).joined(separator: ", ")
         return HeadDecision(
-            text: visit.tr("Ill in %@: %@ of %@", first.record.name.text, first.ill, first.all),
+            text: visit.tr("Ill in %@: %@ of %@", first.record.name.text, first.ill, first.size),
             detail: others.isEmpty ? visit.tr("a fifth of the class or more") : visit.tr("many are ill also in %@", others),
-            action: visit.tr("Open the class"), address: first.address)
+            action: visit.tr("Suspend lessons"),
+            address: Routes.address(
+                "/journal/schools/{school}/home-periods/new", first.record.schoolID,
+                query: ["class": first.record.id, "kind": HomePeriodKind.suspended.rawValue]), about: first.address)
     }
 }

@@ -13,27 +13,41 @@ struct ClassPresence: Sendable {
     private(set) var others = 0
     private(set) var excused: [ChildRecord] = []
     private(set) var missing: [ChildRecord] = []
+    /// The pupils who are not expected at school and have not come. They are not among ``all``.
+    private(set) var atHome: [ChildRecord] = []
+    /// The number of pupils who are not there because their shift is over or still to come. They are not among ``all``.
+    private(set) var ofOtherShift: Int = 0
     private(set) var ill = 0
+    /// The number of the class's pupils, wherever they are.
+    let size: Int
+    /// Whether the class is at home today, or has been sent there from its next school day.
+    var isSentHome: Bool = false
     let isTaught: Bool
     let isDayOver: Bool
 
     var all: Int { here + others + excused.count + missing.count }
     var address: String { Routes.address("/journal/classes/{class}/today", record.id) }
     /// Whether at least three pupils and a fifth of the class are ill; a head then considers suspending its lessons.
-    var isMuchIll: Bool { ill >= 3 && ill * 5 >= all }
+    var isMuchIll: Bool { ill >= 3 && ill * 5 >= size }
 
-    init(_ record: ClassRecord, _ pupils: [(child: ChildRecord, day: PupilDay)], at time: TimeOfDay, isDayOver: Bool = false) {
+    init(
+        _ record: ClassRecord, _ pupils: [(child: ChildRecord, day: PupilDay)], at time: TimeOfDay, isDayOver: Bool = false,
+        isOtherShift: Bool = false
+    ) {
+        size = pupils.count
         self.record = record
         self.isDayOver = isDayOver
         isTaught = pupils.contains { !$0.day.lessons.isEmpty }
         for (child, day) in pupils {
             switch day.place(at: time) {
+            case .atHome: atHome.append(child)
+            case .here(since: nil) where isOtherShift, .left where isOtherShift, .unknown where isOtherShift: ofOtherShift += 1
             case .here: here += 1
             case .left where isDayOver: here += 1
             case .left, .unknown: others += 1
             case .missing: missing.append(child)
             case .excused:
-                excused.append(child)
+                if isOtherShift { ofOtherShift += 1 } else { excused.append(child) }
                 if day.notes.contains(where: { $0.reason == .illness }) || day.lessons.contains(where: { $0.reason == .illness }) {
                     ill += 1
                 }
@@ -41,12 +55,46 @@ struct ClassPresence: Sendable {
         }
     }
 
-    /// Returns the presence of each class that has lessons today. The day is over when the last class's lessons are.
+    /// Returns the presence of each class that has lessons today or stays at home. The day is over when the last class's lessons are.
     static func of(_ classes: [ClassRecord], _ days: [ClassToday], _ visit: Visit) -> [ClassPresence] {
         let time = visit.zone.timeOfDay(of: visit.now)
-        let pupils = Dictionary(days.map { ($0.classID, $0.pupils) }) { $1 }
+        let byClass: [UUID: ClassToday] = Dictionary(days.map { ($0.classID, $0) }) { $1 }
         let isDayOver = days.allSatisfy { $0.pupils.allSatisfy { $0.day.lessons.allSatisfy { $0.ends <= time } } }
-        return classes.map { ClassPresence($0, pupils[$0.id] ?? [], at: time, isDayOver: isDayOver) }.filter(\.isTaught)
+        let away: Set<UUID> = isDayOver ? [] : classesOfOtherShifts(days, on: visit.today, at: time)
+        return classes.compactMap { record in
+            guard let today = byClass[record.id] else { return nil }
+            var presence: ClassPresence = ClassPresence(
+                record, today.pupils, at: time, isDayOver: isDayOver, isOtherShift: away.contains(record.id))
+            presence.isSentHome = isSentHome(record.id, on: visit.today, today.timetable.schoolDays)
+            return presence.isTaught || !presence.atHome.isEmpty ? presence : nil
+        }
+    }
+
+    /// Returns the classes whose shift is over, and those whose shift has not begun while an earlier one is still to end.
+    private static func classesOfOtherShifts(_ days: [ClassToday], on day: Day, at time: TimeOfDay) -> Set<UUID> {
+        let shifts: [Int: [ClassToday]] = Dictionary(grouping: days) { $0.timetable.schoolDays.shift(of: $0.classID, on: day) }
+        let hours: [(starts: TimeOfDay, ends: TimeOfDay, classes: [UUID])] = shifts.values.compactMap { classes in
+            let lessons: [PupilDay.Lesson] = classes.flatMap(\.pupils).flatMap(\.day.lessons)
+            guard let starts = lessons.map(\.starts).min(), let ends = lessons.map(\.ends).max() else { return nil }
+            return (starts, ends, classes.map(\.classID))
+        }
+        let next: TimeOfDay = hours.filter { time < $0.ends }.map(\.starts).min() ?? time
+        return Set(hours.filter { $0.ends <= time || max(time, next) < $0.starts }.flatMap(\.classes))
+    }
+
+    private static func isSentHome(_ schoolClass: UUID, on today: Day, _ calendar: SchoolDays) -> Bool {
+        let next: Day = (today + 1...today + 7).first { calendar.isSchoolDay($0, for: schoolClass) } ?? today + 7
+        return (today...next).contains { day in
+            calendar.learningDay(day, of: schoolClass).homePeriod.map { $0.kind != .mayStayHome } ?? false
+        }
+    }
+
+    /// Returns «24 из 26» for some classes, or where their pupils are if none of them is counted.
+    static func share(of classes: [ClassPresence], _ visit: Visit) -> String {
+        let all: Int = classes.map(\.all).reduce(0, +)
+        if all == 0, classes.contains(where: { $0.ofOtherShift > 0 }) { return visit.tr("another shift") }
+        if all == 0, classes.contains(where: { !$0.atHome.isEmpty }) { return visit.tr("at home") }
+        return visit.tr("%@ of %@", classes.map(\.here).reduce(0, +), all)
     }
 }
 
@@ -70,6 +118,10 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     let missing: Int
     /// The number of pupils who have gone home or whose whereabouts are unknown; nil for none.
     let others: Int?
+    /// The number of pupils who are not expected at school today; nil for none.
+    let atHome: Int?
+    /// The number of pupils whose shift is over or still to come; nil for none.
+    let ofOtherShift: Int?
     let alarm: String?
     /// Names the class with the most unexplained absences; nil if there is a tie, or no class has more than one.
     let worst: String?
@@ -85,7 +137,11 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         let unheard = sum(classes, \.others)
         others = unheard == 0 ? nil : unheard
         isDayOver = classes[0].isDayOver
-        heading = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
+        let (home, shifted) = (sum(classes, \.atHome.count), sum(classes, \.ofOtherShift))
+        atHome = home == 0 ? nil : home
+        ofOtherShift = shifted == 0 ? nil : shifted
+        let count: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
+        heading = all == 0 && shifted == 0 ? visit.tr("Everybody is at home") : count
         alarm = missing == 0 ? nil : visit.trn(missing, "%d has not come, without a reason", "%d have not come, without a reason")
         let most = classes.map(\.missing.count).max() ?? 0
         let first = classes.filter { $0.missing.count == most }
@@ -93,7 +149,7 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         address = AbsentPupilsPage.address(school)
         let largest = classes.map(\.all).max() ?? 0
         grades = Dictionary(grouping: classes, by: \.record.name.grade).sorted { $0.key < $1.key }.map { grade, some in
-            let share = visit.tr("%@ of %@", sum(some, \.here), sum(some, \.all))
+            let share = ClassPresence.share(of: some, visit)
             return Grade(
                 title: visit.tr("Gr. %@", grade), share: share,
                 label: visit.tr(

@@ -84,7 +84,8 @@ package struct RecordLesson {
             key: slot, id: id, subject: subject, topic: topic,
             works: (before?.works ?? [:]).merging(works.mapValues(\.work)) { $1 })
         try outbox.publish(told.map { facts.changed($0) }, in: transaction)
-        try outbox.publish(try saveAttendances(attendances, at: now, in: transaction).map { facts.changed($0) }, in: transaction)
+        let noted: [NotedAttendance] = try saveAttendances(attendances, at: now, in: transaction)
+        try outbox.publish(try HomeReasons.explain(noted, in: transaction).map { facts.changed($0) }, in: transaction)
         outcome.marks = told.count
         outcome.attendances = attendances.count
         return outcome

@@ -127,6 +127,7 @@ import Web
     @Test("«н?» is only the turnstile's hint, until one press records it for all whom it names") func hints() async throws {
         try await school.story { client in
             let teacher = try await school.reader(school.biologist, client)
+            try await school.tellCard(of: school.egor)
             let quiet = try await teacher.get(keypad).body
             #expect(quiet.contains("Все были") && !quiet.contains("н?"), "nobody has used the gate")
             try await school.database.execute(

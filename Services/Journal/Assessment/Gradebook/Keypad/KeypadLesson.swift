@@ -18,6 +18,7 @@ struct KeypadLesson: Sendable {
     let written: WrittenLesson?
     let cells: [UUID: LessonCells]
     let notes: NotesOfLesson
+    let home: LessonAtHome
     /// The reader's own presses.
     let presses: [LessonPress]
     /// The lesson's graded works, by position.
@@ -46,6 +47,7 @@ struct KeypadLesson: Sendable {
         written = try WrittenLesson.find(key.lessonID, in: tx)
         cells = try LessonCells.of(key.lessonID, in: tx)
         notes = try NotesOfLesson(key, learners.pupils, timetable, in: tx)
+        home = try LessonAtHome(key, slot, learners.pupils, timetable, in: tx)
         presses = try LessonPress.of(key.lessonID, by: visit.viewer.personID, in: tx)
         var works = written?.works ?? [LessonWork.first: LessonWork()]
         if written?.work.title == nil, let planned = try ControlWork.planned(for: key, slot.subject, in: tx) {

@@ -104,6 +104,8 @@ struct KeypadPage: Page {
     let offersRoll: Bool
     let hasRemarks: Bool
     let plan: KeypadPlan
+    /// What a period at home means for the lesson; nil for an ordinary one.
+    let atHome: LessonAtHome.Shown?
 }
 
 extension KeypadPage {
@@ -127,7 +129,8 @@ extension KeypadPage {
         let lesson = read.lesson
         title = "\(lesson.learners.title) \(lesson.slot.subject)"
         let number = visit.tr("%@, lesson %@", visit.format.date(lesson.key.day), lesson.slot.number)
-        when = lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
+        let time: String = lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
+        when = lesson.home.commonPeriod?.kind == .remote ? visit.tr("%@, remotely", time) : time
         address = lesson.address()
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
         strip = read.strip(visit)
@@ -146,6 +149,8 @@ extension KeypadPage {
         offersRoll = read.isRollDue && !read.hints.pupils.isEmpty
         hasRemarks = lesson.learners.only == nil
         plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, visit)
+        atHome = lesson.home.shown(
+            linkAt: LessonLinkForm.address(of: lesson.key, lesson.learners), isKeypad: true, FormRenderer(for: visit, typed: nil))
     }
 
     /// Returns the choices of what a mark is for: the lesson's works, then the usual kinds that can still be added.
@@ -236,7 +241,7 @@ extension KeypadPage {
             if lesson.begins > visit.now { return Strip(text: visit.tr("This lesson has not begun yet")) }
             if isRollDue, lesson.lock.mayWrite {
                 return Strip(
-                    text: hints.isGateInUse ? visit.tr("Everybody has entered the school") : visit.tr("Who is absent?"), key: "present",
+                    text: hints.haveAllEntered ? visit.tr("Everybody has entered the school") : visit.tr("Who is absent?"), key: "present",
                     button: visit.tr("Everybody was there"))
             }
             let absent = all.count { [.absent, .excused].contains(lesson.cell(of: $0.id, place: LessonWork.first).attendance) }
@@ -265,12 +270,14 @@ extension KeypadPage {
             ].compactMap(\.self)
         }
 
-        /// Returns the hint beside a pupil who has no entry in the lesson: a release, or a probable absence.
+        /// Returns the hint beside a pupil who has no entry in the lesson: a release, a period at home, or a probable absence.
         private func unwritten(_ pupil: UUID, isAway: Bool, _ visit: Visit) -> [Sign] {
             if releases.release(of: pupil, from: lesson.slot.subject, on: lesson.key.day) != nil {
                 return [Sign(text: Release.sign, isWord: true, meaning: visit.tr("released"))]
             }
-            guard isAway else { return [] }
+            guard isAway else {
+                return lesson.home.words(about: pupil, visit).map { [Sign(text: visit.tr("at home"), isWord: true, meaning: $0)] } ?? []
+            }
             let note = lesson.notes.byPupil[pupil]
             let meaning = note.map { AbsenceWords.reason(of: $0, visit) } ?? visit.tr("no entry at the turnstile")
             return [Sign(text: (note?.registerSign ?? "н") + "?", isWord: true, meaning: meaning)]

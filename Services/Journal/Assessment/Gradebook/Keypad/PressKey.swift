@@ -43,11 +43,13 @@ struct PressKey {
                 throw Refusal(text: Learners.onlyErased(visit))
             }
             try write([pupil: entry], place: place, work: work, in: tx)
-            try LessonPress.add(name, [pupil: entry], place: place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
+            let stored: [UUID: CellEntry] = lesson.home.asStored([pupil: entry])
+            try LessonPress.add(name, stored, place: place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
         case .absent:
             let cells = absences()
             try write(cells, place: LessonWork.first, in: tx)
-            try LessonPress.add(name, cells, place: LessonWork.first, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
+            let stored: [UUID: CellEntry] = lesson.home.asStored(cells)
+            try LessonPress.add(name, stored, place: LessonWork.first, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
         case .present:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
             try write([:], place: LessonWork.first, in: tx)

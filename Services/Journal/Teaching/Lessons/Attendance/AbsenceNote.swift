@@ -28,6 +28,8 @@ package struct AbsenceNote: Sendable, Equatable {
     /// `mealsCookedOn` has the days for which the note came too late.
     var mealsCancelledOn: [Day] = []
     var mealsCookedOn: [Day] = []
+    /// The days among ``mealsCookedOn`` on which all those meals are free.
+    var mealsFreeOn: [Day] = []
     /// The title of the trip that this note stands for in a lesson; such a note is never stored.
     package var trip: String?
     /// The last day on which the note holds, where its writer's rights end before its own last day.
@@ -89,13 +91,14 @@ extension AbsenceNote: Record {
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
-            mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], lapsesAfter: row["lapses_after"],
-            recordedUntil: row["recorded_until"])
+            mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
+            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"])
     }
 
     private static let columns: SQL = """
         select id, school_id, class_id, person_id, from_on, until_on, first_lesson, last_lesson, reason, words, written_by, written_at,
-            confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, lapses_after, recorded_until
+            confirmed_by, confirmed_at, ended, version, sent_at, meals_cancelled_on, meals_cooked_on, meals_free_on, lapses_after,
+            recorded_until
         from absence_note
         """
 

@@ -11,12 +11,17 @@ package struct ClassToday: Sendable {
     package let pupils: [(child: ChildRecord, day: PupilDay)]
     /// The class's own pupils, wherever they began the day.
     package let members: [ChildRecord]
-    /// The absence notes for this day and later that are not yet confirmed.
+    /// The absence notes that are not yet confirmed, those for recent days included.
     package let waiting: [AbsenceNote]
     package let timetable: SchoolTimetable
 
     /// How far notes of coming days are shown, in days.
     private static let ahead = 180
+    /// For how many days after its last day a note still waits to be confirmed.
+    package static let back: Int = 60
+
+    /// Returns the period that keeps the whole class at home on a day.
+    package func period(on day: Day) -> HomePeriod? { timetable.schoolDays.learningDay(day, of: classID).namedPeriod }
 
     /// How many pupils are not at school at a time by gate, register and notes, and of how many of them nobody has said
     /// why.
@@ -58,8 +63,7 @@ package struct ClassToday: Sendable {
         var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
         /// The pupils who began the day in one of the classes and are in none of them now.
         var gone: [ChildRecord] = []
-        /// The schools whose gate somebody has passed.
-        let gatesInUse: Set<UUID>
+        let gates: WatchingGates
         let groups: OwnGroups
         let releases: Releases
         let trips: [UUID: [TripPlace]]
@@ -72,19 +76,14 @@ package struct ClassToday: Sendable {
             children = try Directory.pupils(ofClasses: Array(timetables.keys), in: transaction)
             let ids = children.values.joined().map(\.id)
             written = try WrittenLesson.of(timetables, from: day, to: day, in: transaction)
-            notes = try AbsenceNote.standing(of: ids, from: day, to: day + ClassToday.ahead, in: transaction)
+            notes = try AbsenceNote.standing(of: ids, from: day - ClassToday.back, to: day + ClassToday.ahead, in: transaction)
             let parts = Set(timetables.flatMap { $0.value.partIDs(of: $0.key) })
             groups = OwnGroups(try GroupPeople.learners(of: parts.sorted(), in: transaction))
             let away = try ReleasesAndTrips(of: ids, from: day, to: day, in: transaction)
             releases = away.releases
             trips = Dictionary(grouping: away.trips, by: \.personID)
-            // The latest day is one step in the index; asked for any passage of this day, the server searches the table from its start.
-            gatesInUse = Set(
-                try transaction.rows(
-                    """
-                    select school from unnest(\(Array(Set(timetables.values.map(\.school))))) as school
-                    where (select max(day) from gate_passage where school_id = school and day <= \(day) and not ended) = \(day)
-                    """, as: UUID.self))
+            let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
+            gates = try WatchingGates(of: schools, over: ids, on: day, in: transaction)
             for (lesson, person, text, reason) in try transaction.rows(
                 "select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(written.values.flatMap(\.keys)))",
                 as: UUID.self, UUID.self, String.self, String?.self)
@@ -94,18 +93,17 @@ package struct ClassToday: Sendable {
             }
             var passed: [UUID: [UUID: [PupilDay.Passage]]] = [:]
             var moved: [UUID: [PupilPlaces.Place]] = [:]
-            let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
             let classes: [UUID] = timetables.keys.sorted()
             // One statement for three questions, because every class teacher's page asks them.
             _ = try transaction.records(
                 """
-                select person_id, is_entering, passed_at, id, school_id, null::uuid as class_id from gate_passage
+                select person_id, is_entering, passed_at, id, school_id, null::uuid as class_id, building_id, is_by_hand from gate_passage
                 where person_id = any(\(ids)) and day = \(day) and not ended
                 union all
-                select person_id, null, null, null, school_id, class_id from \(Directory.begunDays) b
+                select person_id, null, null, null, school_id, class_id, null, null from \(Directory.begunDays) b
                 where person_id = any(\(ids)) and day = \(day)
                 union all
-                select person_id, null, null, null, school_id, class_id from \(Directory.begunDays) b
+                select person_id, null, null, null, school_id, class_id, null, null from \(Directory.begunDays) b
                 where school_id = any(\(schools)) and day = \(day) and class_id = any(\(classes)) and person_id <> all(\(ids))
                 order by passed_at, id
                 """
@@ -113,7 +111,9 @@ package struct ClassToday: Sendable {
                 let person: UUID = try row["person_id"]
                 if let at = try row["passed_at", as: Date?.self] {
                     let school: UUID = try row["school_id"]
-                    let passage = try PupilDay.Passage(time: zone.timeOfDay(of: at), isEntering: row["is_entering"])
+                    let passage = try PupilDay.Passage(
+                        time: zone.timeOfDay(of: at), isEntering: row["is_entering"], building: row["building_id"],
+                        isByHand: row["is_by_hand"])
                     passed[person, default: [:]][school, default: []].append(passage)
                 } else {
                     try moved[person, default: []].append(.init(schoolID: row["school_id"], classID: row["class_id"]))
@@ -170,10 +170,11 @@ package struct ClassToday: Sendable {
                     lessons.compactMap { trip.note(forLesson: $0.number, of: schoolClass, on: day, timetable) }
                 }
                 let own = PupilDay(
-                    passages: passed, lessons: lessons,
+                    passages: gates.telling(passed, of: schoolClass, at: timetable.school), lessons: lessons,
                     notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) } + excuses,
-                    day: day, isGateInUse: gatesInUse.contains(timetable.school),
-                    trips: going.compactMap { $0.hours(on: day) })
+                    day: day, isGateInUse: gates.watch(child.id, of: schoolClass, at: timetable.school),
+                    trips: going.compactMap { $0.hours(on: day) },
+                    learning: timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child.id))
                 return (child, own)
             }
             // Who came in before an order took him from the school still counts today, but no lesson waits for him.

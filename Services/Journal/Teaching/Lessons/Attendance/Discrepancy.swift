@@ -18,7 +18,7 @@ extension PupilDay {
     /// How long before a trip its pupils may go out, and after it come in, in minutes.
     private static let aroundTrip = 15
 
-    /// Returns the pupil's discrepancy at a time of day, or nil.
+    /// Returns the pupil's discrepancy at a time of day, or nil. A pupil who is not expected at school has none.
     ///
     /// | Gate | Register, parents | Kind |
     /// |---|---|---|
@@ -27,6 +27,7 @@ extension PupilDay {
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
     /// | nobody came in with his card | nothing is written, no note, the first lesson runs | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? {
+        guard isExpected else { return nil }
         let passages = passages.filter { $0.time <= time }
         let begun = lessons.filter { $0.starts <= time }
         // Who is at an olympiad in the school's own hall is absent for a good reason.

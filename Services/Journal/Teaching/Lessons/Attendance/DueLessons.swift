@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -13,6 +14,8 @@ struct DueLessons {
     /// A cache of the lessons by class and day, filled on demand.
     private var held: [UUID: [Day: DayLessons]] = [:]
     private let days: ClosedRange<Day>
+    /// The periods at home of single pupils, by pupil.
+    private let ownPeriods: [UUID?: [HomePeriod]]
 
     /// The recorded lessons that a class or group had in one subject under one number.
     private struct Series {
@@ -42,6 +45,7 @@ struct DueLessons {
         let timetable = snapshot.timetable()
         self.snapshot = snapshot
         self.days = days
+        ownPeriods = Dictionary(grouping: timetable.schoolDays.homePeriods.filter { $0.pupilID != nil }, by: \.pupilID)
         groups = try OwnGroups.of(pupils, in: transaction)
         // What several classes have together stands in the journal of the first.
         let journals: [UUID] = Set(classes).union(classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
@@ -103,10 +107,19 @@ struct DueLessons {
     /// Returns the lessons that pupils had in a class on the days of their stays in it.
     mutating func alike(among pupils: [UUID], in schoolClass: UUID, _ stays: SchoolStays, days: ClosedRange<Day>) -> [Alike] {
         Dictionary(grouping: pupils) { places(of: $0, stays) }.values.map { alike in
-            let own: [Day] = days.filter { stays.stay(of: alike[0], on: $0)?.classID == schoolClass }
+            let own: [Day] = days.filter {
+                stays.stay(of: alike[0], on: $0)?.classID == schoolClass && !isFree(alike[0], in: schoolClass, on: $0)
+            }
             let counts = own.map { ($0, numbers(of: alike[0], in: schoolClass, on: $0).count) }
             return Alike(pupils: alike, lessons: Dictionary(uniqueKeysWithValues: counts.filter { $0.1 > 0 }))
         }
+    }
+
+    /// Whether a pupil's own period at home frees him from his class's lessons on a day.
+    func isFree(_ pupil: UUID, in schoolClass: UUID, on day: Day) -> Bool {
+        guard ownPeriods[pupil] != nil else { return false }
+        let learning: LearningDay = snapshot.timetable().schoolDays.learningDay(day, of: schoolClass, pupil: pupil)
+        return learning.homePeriod?.pupilID == pupil && learning.lessons != .atSchool && learning.lessons != .remote
     }
 
     private struct Place: Hashable {
@@ -115,12 +128,13 @@ struct DueLessons {
         let until: Day?
     }
 
-    /// A pupil's classes, and those of his groups that have lessons in the timetable.
+    /// A pupil's classes, his own periods at home, and those of his groups that have lessons in the timetable.
     private func places(of pupil: UUID, _ stays: SchoolStays) -> Set<Place> {
         let timetable = snapshot.timetable()
         let classes = (stays.byPupil[pupil] ?? []).map { Place(id: $0.classID, from: $0.from, until: $0.until) }
         let parts = groups.stays(of: pupil).filter { timetable.part($0.groupID) != nil }
-        return Set(classes + parts.map { Place(id: $0.groupID, from: $0.from, until: $0.until) })
+        let periods: [Place] = (ownPeriods[pupil] ?? []).map { Place(id: $0.id, from: $0.first, until: $0.last) }
+        return Set(classes + periods + parts.map { Place(id: $0.groupID, from: $0.from, until: $0.until) })
     }
 
     /// Returns a class's lessons by day: the timetable's, replaced by the recorded ones where those differ.

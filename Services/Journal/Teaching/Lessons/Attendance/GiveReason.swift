@@ -11,7 +11,7 @@ package struct GiveReason {
     let person: UUID
     let term: AbsenceTerm
     let reason: AbsenceReason
-    /// Whether to overwrite a reason that is already recorded.
+    /// Whether to overwrite a reason that is already recorded. One that a period at home has given is always overwritten.
     let replaces: Bool
     /// The confirmed note from which the reason comes.
     var note: UUID?
@@ -33,13 +33,13 @@ package struct GiveReason {
     @discardableResult
     package func run(in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         let lessons: SQL = """
-            lesson.day between \(term.from) and \(term.until)
+            person_id = \(person) and lesson.day between \(term.from) and \(term.until)
                 and (\(term.firstLesson)::bigint is null or lesson.number >= \(term.firstLesson))
                 and (\(term.lastLesson)::bigint is null or lesson.number <= \(term.lastLesson))
                 and (state = 'absent' and reason is null or \(replaces) and state in ('absent', 'excused')
-                    and reason is distinct from \(reason.rawValue))
+                    and reason is distinct from \(reason.rawValue) or \(HomeReasons.isGiven))
             """
-        return try Self.set(reason, from: note, of: person, where: lessons, in: transaction, outbox: outbox)
+        return try Self.set(reason, from: note, where: lessons, in: transaction, outbox: outbox).count
     }
 
     /// Removes the reason of a corrected or withdrawn note from the lessons for which no note or trip gives it now.
@@ -67,34 +67,36 @@ package struct GiveReason {
         ).filter { _, day, number in term.takesIn(number, on: day) && !standing.contains { $0.term.takesIn(number, on: day) } }
         guard !stale.isEmpty else { return }
         let lessons: SQL = "attendance.id = any(\(stale.map { id, _, _ in id })) and reason = \(reason.rawValue)"
-        _ = try set(nil, from: nil, of: person, where: lessons, in: transaction, outbox: outbox)
+        try set(nil, from: nil, where: lessons, in: transaction, outbox: outbox)
         // Of an illness and a trip in one lesson, the one that remains gives its reason.
         for note in all where note.state == .confirmed && (note.trip != nil || old.trip != nil) {
             try GiveReason(of: note).run(in: transaction, outbox: outbox)
         }
     }
 
-    /// Writes a reason, or none, into a pupil's absences and publishes them.
-    private static func set(
-        _ reason: AbsenceReason?, from note: UUID?, of person: UUID, where condition: SQL, in transaction: borrowing Transaction,
-        outbox: Outbox
-    ) throws -> Int {
+    /// Writes a reason, or none, into absences and publishes them. Returns their identifiers.
+    @discardableResult
+    static func set(
+        _ reason: AbsenceReason?, from note: UUID?, where condition: SQL, in transaction: borrowing Transaction, outbox: Outbox
+    ) throws -> [UUID] {
         let state = reason.map { RegisterSign.state(for: $0) } ?? .absent
-        let events = try transaction.records(
+        let changed: [(facts: LessonFacts, attendance: NotedAttendance)] = try transaction.records(
             """
             update attendance set state = \(state.rawValue), reason = \(reason?.rawValue), note_id = \(note),
                 version = attendance.version + 1
             from lesson
-            where lesson.id = lesson_id and person_id = \(person) and \(condition)
-            returning attendance.id, attendance.version, noted_at, lesson.id as lesson_id, class_id, day, number, subject, topic
+            where lesson.id = lesson_id and \(condition)
+            returning attendance.id, attendance.version, person_id, noted_at, lesson.id as lesson_id, class_id, day, number, subject, topic
             """
         ) { row in
             let key = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"])
             let attendance = try NotedAttendance(
-                id: row["id"], version: row["version"], person: person, state: state, lateMinutes: nil, reason: reason, at: row["noted_at"])
-            return try LessonFacts(key: key, id: row["lesson_id"], subject: row["subject"], topic: row["topic"]).changed(attendance)
+                id: row["id"], version: row["version"], person: row["person_id"], state: state, lateMinutes: nil, reason: reason,
+                at: row["noted_at"])
+            return try (LessonFacts(key: key, id: row["lesson_id"], subject: row["subject"], topic: row["topic"]), attendance)
         }
-        try outbox.publish(events, in: transaction)
-        return events.count
+        let standing: [NotedAttendance] = try HomeReasons.explain(changed.map(\.attendance), in: transaction)
+        try outbox.publish(zip(changed, standing).map { $0.facts.changed($1) }, in: transaction)
+        return standing.map(\.id)
     }
 }

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -7,6 +8,10 @@ package struct PupilDay: Sendable {
     struct Passage: Sendable, Equatable {
         let time: TimeOfDay
         let isEntering: Bool
+        /// The building that the gate names; nil for the main one.
+        var building: UUID?
+        /// Whether a guard has written it down.
+        var isByHand: Bool = false
     }
 
     package struct Lesson: Sendable, Equatable {
@@ -31,6 +36,8 @@ package struct PupilDay: Sendable {
         case excused
         /// Not there, and nobody has said why.
         case missing
+        /// Not expected at school, and not seen there.
+        case atHome
         /// Too early to tell.
         case unknown
     }
@@ -42,9 +49,19 @@ package struct PupilDay: Sendable {
     /// The notes for this day that are not withdrawn, and those that trips stand for.
     package let notes: [AbsenceNote]
     let day: Day
-    /// Whether anybody has passed the school's gate today: only then does it mean something that somebody has not.
+    /// Whether the gates would have seen him: only then does it mean something that he has not passed.
     let isGateInUse: Bool
     var trips: [TripPlace.Hours] = []
+    /// What the day is for him; nil stands for an ordinary school day.
+    package var learning: LearningDay?
+
+    var isExpected: Bool { learning?.isExpectedAtSchool ?? true }
+
+    /// Whether a period at home, or the cancelling of all lessons, frees him from coming on a day that would be a school day.
+    var staysHome: Bool {
+        guard let learning, learning.areMealsOff else { return false }
+        return learning.isSchoolDay || learning.homePeriod?.kind == .holidays && day.weekday <= 5
+    }
 
     /// Returns the title of the trip that is on at a time.
     package func trip(at time: TimeOfDay) -> String? { trips.first { $0.takeIn(time) }?.title }
@@ -55,8 +72,20 @@ package struct PupilDay: Sendable {
     /// Whether the register or a note gives a reason for missing the lesson.
     func isExplained(_ lesson: Lesson) -> Bool { lesson.state == .excused || lesson.reason != nil || note(for: lesson.number) != nil }
 
-    /// Returns the pupil's whereabouts at a time, by the latest gate passage or recorded lesson, or else by a note.
+    /// Returns the pupil's whereabouts at a time. Nobody who is not expected at school is missing.
     package func place(at time: TimeOfDay) -> Place {
+        let told: Place = toldPlace(at: time)
+        guard staysHome else { return told == .missing && !isExpected ? .unknown : told }
+        if told == .excused, trip(at: time) != nil { return .excused }
+        // The register of a lesson that is not held at the school does not say who is there.
+        guard learning?.lessons == .atSchool else {
+            return passages.last { $0.time <= time }.map { $0.isEntering ? .here(since: $0.time) : .left($0.time) } ?? .atHome
+        }
+        return [.missing, .excused, .unknown].contains(told) ? .atHome : told
+    }
+
+    /// Returns the whereabouts by the latest gate passage or recorded lesson, or else by a note.
+    private func toldPlace(at time: TimeOfDay) -> Place {
         let passage = passages.last { $0.time <= time }
         let written = lessons.last { $0.starts <= time && $0.state != nil }
         if let trip = trips.first(where: { $0.takeIn(time) }) {

@@ -27,9 +27,7 @@ struct WatchDiscrepancies {
     /// - Returns: how many events were published.
     @discardableResult
     func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
-        // A round and a button at once would give one version twice. In one order, so that two rounds wait instead of deadlocking.
-        try transaction.execute(
-            "select pg_advisory_xact_lock(hashtextextended(id, 3)) from unnest(\(classes.map(\.id.text).sorted())) as id")
+        try Self.lock(classes.map(\.id), in: transaction)
         let day = zone.day(of: now)
         let known = try known(on: day, in: transaction)
         var told: [DiscrepancyChanged] = []
@@ -38,6 +36,13 @@ struct WatchDiscrepancies {
         }
         try outbox.publish(told, in: transaction)
         return told.count
+    }
+
+    /// Locks the discrepancies of some classes, because a round and a button at once would give one version twice.
+    static func lock(_ classes: [UUID], in transaction: borrowing Transaction) throws {
+        // In one order, so that two rounds wait instead of deadlocking.
+        try transaction.execute(
+            "select pg_advisory_xact_lock(hashtextextended(id, 3)) from unnest(\(classes.map(\.text).sorted())) as id")
     }
 
     /// Stores what has changed in one class, and gives the events to publish.

@@ -44,6 +44,7 @@ package enum WhenSomebodyPasses {
             """)
     }
 
+    /// Stores passages. One that is known only from its correction gets its gate and building here.
     static func remember(_ passages: [PassageRecorded], in transaction: borrowing Transaction) throws {
         let pupils = Set(try Directory.children(Array(Set(passages.compactMap(\.personID))), in: transaction).map(\.id))
         let known = passages.compactMap { passage -> (passage: PassageRecorded, person: UUID)? in
@@ -53,10 +54,16 @@ package enum WhenSomebodyPasses {
         guard !known.isEmpty else { return }
         try transaction.execute(
             """
-            insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
-            select * from unnest(\(known.map(\.passage.passageID)), \(known.map(\.passage.schoolID)), \(known.map(\.person)),
-                \(known.map(\.passage.day)), \(known.map { $0.passage.direction == .entered }), \(known.map(\.passage.occurredAt)))
-            on conflict (id) do nothing
+            insert into gate_passage as stored
+                (id, school_id, person_id, day, is_entering, passed_at, device_id, building_id, is_by_hand)
+            select distinct on (id) * from unnest(\(known.map(\.passage.passageID)), \(known.map(\.passage.schoolID)), \(known.map(\.person)),
+                \(known.map(\.passage.day)), \(known.map { $0.passage.direction == .entered }), \(known.map(\.passage.occurredAt)),
+                \(known.map(\.passage.deviceID)), \(known.map(\.passage.buildingID)), \(known.map { $0.passage.byHand == true }))
+                as told (id)
+            order by id
+            on conflict (id) do update
+                set device_id = excluded.device_id, building_id = excluded.building_id, is_by_hand = excluded.is_by_hand
+            where stored.device_id is null
             """)
     }
 }

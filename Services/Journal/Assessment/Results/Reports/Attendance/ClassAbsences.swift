@@ -63,8 +63,10 @@ struct ClassAbsences: Sendable {
                     count.illDays = count.illLessons == count.lessons ? 1 : 0
                 }
                 missed[one.classID, default: [:]][one.pupil, default: [:]][one.day] = count
-                // A lesson that he missed is his, also when a move was dated back over it.
-                if let stays, count.lessons > 0, stays.stay(of: one.pupil, on: one.day)?.classID != one.classID {
+                // A lesson that he missed is his, also when a move or his own period at home was dated back over it.
+                if let stays, count.lessons > 0,
+                    stays.stay(of: one.pupil, on: one.day)?.classID != one.classID || due.isFree(one.pupil, in: one.classID, on: one.day)
+                {
                     alike[one.classID, default: []].append(DueLessons.Alike(pupils: [one.pupil], lessons: [one.day: count.lessons]))
                 }
             }

@@ -1,0 +1,55 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// What each day is for one child, in the class that he has on that day.
+struct ChildDays: Sendable {
+    let child: UUID
+    /// Nil for a child without a class.
+    let places: PupilPlaces?
+    /// The calendars that have been read, by school.
+    let calendars: [UUID: SchoolDays]
+
+    /// Returns what a day is for the child; nil if he has no class then, or its school's calendar has not been read.
+    func learningDay(_ day: Day) -> LearningDay? {
+        guard let place = places?.place(on: day), place.classID != child else { return nil }
+        return calendars[place.schoolID]?.learningDay(day, of: place.classID, pupil: child)
+    }
+
+    /// Whether the child gets no meals on a day anyway, because he or his class stays at home.
+    func areMealsOff(on day: Day) -> Bool { learningDay(day)?.areMealsOff ?? false }
+
+    /// Returns the periods that pages name on some days, each once.
+    func periods(on days: ClosedRange<Day>) -> [HomePeriod] { days.compactMap { learningDay($0)?.namedPeriod }.withoutRepeats }
+
+    /// Returns the links of the child's remote lessons, by lesson.
+    ///
+    /// A pupil who is in no subgroup yet sees the lessons of all of them, but gets none of their links. Neither does he get those of a
+    /// class that he has yet to enter.
+    func links(
+        on days: ClosedRange<Day>, _ timetables: [UUID: SchoolTimetable], _ groups: OwnGroups, in tx: borrowing Transaction
+    ) throws -> [UUID: String] {
+        guard let places else { return [:] }
+        var slots: [UUID: SchoolTimetable.Slot] = [:]
+        for day in days where learningDay(day)?.lessons == .remote {
+            let schoolClass: UUID = places.place(on: day).classID
+            guard places.sight(of: schoolClass, from: day, to: day) == .everything else { continue }
+            for slot in timetables[schoolClass]?.slots(of: schoolClass, on: day) ?? [] {
+                let isMember: Bool = groups.stays(of: child).contains { $0.groupID == slot.part?.id && $0.isThere(on: day) }
+                if isMember || slot.part?.isWhole != false { slots[slot.key(in: schoolClass, on: day).lessonID] = slot }
+            }
+        }
+        return try LessonLink.of(slots.keys.sorted(), in: tx).reduce(into: [:]) { found, link in
+            found[link.key] = slots[link.key].flatMap(link.value.address(for:))
+        }
+    }
+}
+
+extension ChildDays {
+    /// Reads the child's places, and takes the calendar of his present school from its timetable.
+    init(of child: ChildRecord, _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
+        self.init(child: child.id, places: try PupilPlaces(of: child, in: tx), calendars: [timetable.school: timetable.schoolDays])
+    }
+}

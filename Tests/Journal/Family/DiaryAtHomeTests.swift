@@ -1,0 +1,128 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+@Suite("What a family reads about days at home", .serialized, .database(JournalService.migrations)) struct DiaryAtHomeTests {
+    private let divided = DividedClass()
+    private var school: School { divided.school }
+    private var nextWeek: String { school.diary + "?week=2026-11-23" }
+
+    private func feed(for reader: Browser) async throws -> String {
+        let made = try await reader.post("/journal/children/\(school.masha.text)/calendar")
+        return String(try #require(made.body.firstMatch(of: /\/journal\/calendars\/\w+/)?.output))
+    }
+
+    /// The unfolded text of the feed's first event that has some words; empty if there is none.
+    private func event(with words: String, in feed: String, _ reader: Browser) async throws -> String {
+        let text: String = try await reader.get(feed, accept: "text/calendar").body.replacing("\r\n ", with: "")
+        return text.components(separatedBy: "BEGIN:VEVENT").first { $0.contains(words) } ?? ""
+    }
+
+    @Test("HM-5: diary and feed say why and until when, and the feed's sequence grows with each change") func told() async throws {
+        try await school.story { [self] client in
+            let head = try await school.reader(school.director, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let feed = try await feed(for: mother)
+            let lesson = "DTSTART:20261125T062500Z"
+            try await expect(event(with: lesson, in: feed, mother).contains("LOCATION:12"))
+            let period = try await school.keepAtHome(.remote, "2026-11-24", "2026-11-26", by: head)
+            let diary = try await mother.plainPage(nextWeek)
+            #expect(diary.contains("Уроки идут дистанционно: 24–26 ноября. Мороз. Приказ: № 112"))
+            #expect(diary.components(separatedBy: "Уроки идут дистанционно по 26 ноября. Мороз").count == 4)
+            let remote = try await event(with: lesson, in: feed, mother)
+            #expect(remote.contains("LOCATION:Дистанционно") && remote.contains("SEQUENCE:1"))
+
+            try await expectEqual(head.post(period + "/last-day", ["last": "2026-11-27", "sure": "1"]).status, .seeOther)
+            let longer = try await event(with: "UID:home-", in: feed, mother)
+            #expect(longer.contains("DTEND;VALUE=DATE:20261128") && longer.contains("SEQUENCE:1") && longer.contains("Мороз"))
+            try await school.withdrawPeriod(at: period, by: head)
+            try await expectEqual(event(with: "UID:home-", in: feed, mother), "")
+            try await expect(event(with: lesson, in: feed, mother).contains("SEQUENCE:2"))
+
+            let holidays = try await school.keepAtHome(.holidays, "2026-11-23", "2026-11-29", by: head)
+            try await expectEqual(event(with: lesson, in: feed, mother), "")
+            try await school.withdrawPeriod(at: holidays, by: head)
+            try await expect(event(with: lesson, in: feed, mother).contains("SEQUENCE:3"))
+
+            try await school.keepAtHome(.taughtAtHome, "2026-11-23", "2026-12-28", pupil: school.egor, by: head)
+            try await expectEqual(event(with: "UID:home-", in: feed, mother), "")
+            try await expect(!mother.plainPage(nextWeek).contains("на дому"))
+        }
+    }
+
+    @Test("HM-6: a remote lesson's link reaches only the families of its own pupils, and only while it is remote")
+    func link() async throws {
+        try await divided.open()
+        let groups = try await divided.groups()
+        let first = try #require(groups["1 группа"])
+        let second = try #require(groups["2 группа"])
+        try await school.serve { [self] client in
+            let head = try await school.reader(school.director, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let ivanova = try await school.reader(divided.ivanova, client)
+            let petrova = try await school.reader(divided.petrova, client)
+            func form(_ group: UUID) -> String { "/journal/groups/\(group.text)/lessons/2026-11-24/3/link" }
+            try await expectEqual(petrova.post(form(second), ["link": "https://meet.example/two"]).status, .conflict)
+            let period = try await school.keepAtHome(.remote, "2026-11-24", "2026-11-26", by: head)
+            for wrong in [
+                "http://meet.example/a", "javascript:alert(1)", "https://bank.example@evil.example", "https://", "https://a.b/ c",
+            ] {
+                let refused = try await petrova.post(form(second), ["link": wrong])
+                #expect(refused.status == .unprocessableContent && refused.body.contains("aria-invalid"), "\(wrong)")
+            }
+            try await expectEqual(ivanova.post(form(second), ["link": "https://meet.example/one"]).status, .notFound)
+            try await expectEqual(ivanova.post(form(first), ["link": "https://meet.example/one"]).status, .seeOther)
+            let saved = try await petrova.post(form(second), ["link": "https://meet.example/two"])
+            try await expect(petrova.plainPage(saved.location ?? "").contains("href=\"https://meet.example/two\""))
+            try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
+
+            // By surname, Masha is in the second group.
+            let diary = try await mother.plainPage(nextWeek)
+            #expect(diary.contains("meet.example/two") && !diary.contains("meet.example/one"))
+            try await expect(!petrova.plainPage(nextWeek).contains("meet.example"))
+            let feed = try await feed(for: mother)
+            try await expect(event(with: "meet.example", in: feed, mother).contains("meet.example/two"))
+            try await expectEqual(event(with: "meet.example/one", in: feed, mother), "")
+            try await school.withdrawPeriod(at: period, by: head)
+            try await expect(!mother.plainPage(nextWeek).contains("meet.example"))
+        }
+    }
+
+    @Test("a note is not needed for days at home, its deadline skips them, and a free meal is not said to cost anything")
+    func note() async throws {
+        try await school.story { [self] client in
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let page = "/journal/children/\(school.masha.text)/absence"
+            let friday: Day = SchoolZone.moscow.day(of: School.noon)
+            try await school.keepAtHome(.suspended, "2026-11-23", "2026-11-25", by: school.reader(school.director, client))
+            try await expectEqual(mother.post(page, ["from": "2026-11-25"]).status, .unprocessableContent)
+            try await expectEqual(mother.post(page, ["from": "2026-11-20"]).status, .seeOther)
+            let id = try #require(try await school.database.rows("select id from absence_note", as: UUID.self).first)
+            try await school.database.transaction { [school] tx in
+                for day in [friday + 3, friday + 6] {
+                    let menu = MenuPublished(
+                        menuID: .v7(), version: 1, schoolID: school.school, day: day, meals: [],
+                        orderUntil: SchoolZone.moscow.date(day, .midnight))
+                    try MealCutOff.remember(Received(menu), in: tx)
+                }
+                let meals = MealsCancelled(
+                    noteID: id, version: 1, personID: school.masha, schoolID: school.school, at: School.noon, day: friday, saved: [],
+                    late: [CancelledMeal(day: friday, meal: "lunch", price: Money(kopecks: 0))])
+                try NoteMeals.remember(Received(meals), in: tx)
+            }
+            let seen = try await mother.plainPage(page)
+            #expect(seen.contains("это питание бесплатное") && !seen.contains("платить нужно"))
+            #expect(seen.contains("26 ноября") && !seen.contains("23 ноября"))
+        }
+    }
+}
