@@ -22,7 +22,7 @@ enum HomeEvents {
                     runs.append(day...day)
                 }
             }
-            let title: String = [AtHomeWords.title(period.kind, visit), period.reason].compactMap(\.self).joined(separator: ": ")
+            let title: String = [HomePeriodNames.title(of: period.kind, visit), period.reason].compactMap(\.self).joined(separator: ": ")
             return runs.enumerated().map { place, run in
                 ICalendar.Event(
                     id: place == 0 ? "home-\(period.id.text)" : "home-\(period.id.text)-\(run.lowerBound)",

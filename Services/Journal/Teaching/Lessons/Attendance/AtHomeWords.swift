@@ -6,31 +6,19 @@ import Web
 
 /// The sentences that tell families and teachers that a class or a pupil is at home, why and until when (HM-5).
 package enum AtHomeWords {
-    /// Returns what the period is, without its days: «Уроки идут дистанционно».
-    package static func title(_ kind: HomePeriodKind, _ visit: Visit) -> String {
-        switch kind {
-        case .holidays: visit.tr("Holidays")
-        case .suspended: visit.tr("Lessons are suspended")
-        case .remote: visit.tr("Lessons are held remotely")
-        case .mayStayHome: visit.tr("Pupils may stay at home")
-        case .taughtAtHome: visit.tr("Lessons are held at home")
-        }
-    }
-
     /// Returns the sentence for one of the period's days: «Уроки идут дистанционно по 27 ноября. Карантин».
     package static func sentence(_ period: HomePeriod, _ visit: Visit) -> String {
-        let title: String = title(period.kind, visit)
+        let title: String = HomePeriodNames.title(of: period.kind, visit)
         let last: String = visit.format.date(period.last, thisYear: visit.today.year)
         return joined([period.first == period.last ? title : visit.tr("%@ through %@", title, last), period.reason])
     }
 
     /// Returns the sentence with all of the period's days, its reason and its order.
     static func inFull(_ period: HomePeriod, _ visit: Visit) -> String {
-        let days: String = period.first == period.last ? visit.format.date(period.first) : visit.format.days(period.first, period.last)
-        return joined(["\(title(period.kind, visit)): \(days)", period.reason, order(of: period, visit)])
+        let days: String = HomePeriodNames.text(of: period.first...period.last, visit)
+        let order: String? = period.order.map { visit.tr("The school's order: %@", $0) }
+        return joined(["\(HomePeriodNames.title(of: period.kind, visit)): \(days)", period.reason, order])
     }
-
-    static func order(of period: HomePeriod, _ visit: Visit) -> String? { period.order.map { visit.tr("The school's order: %@", $0) } }
 
     private static func joined(_ parts: [String?]) -> String {
         parts.compactMap(\.self).reduce("") { text, part in
