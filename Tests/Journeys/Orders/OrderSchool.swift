@@ -144,6 +144,8 @@ struct OrderSchool: Sendable {
             let lunches = Set(pupils.map { OrderMeals.Choice(child: $0, meal: .lunch, isWanted: true) })
             try OrderMeals(school: school, day: today, isStanding: true, side: .family, choices: lunches, by: id("HEAD"))
                 .run(in: tx, at: zone.start(of: today))
+            // All have come in this morning, so even a backdated order leaves them today's lunch.
+            try tx.execute("insert into gate_day (school_id, day, person_id) select \(school), \(today), unnest(\(pupils))")
         }
         try await carry()
     }
