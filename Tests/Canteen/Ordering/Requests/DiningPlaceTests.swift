@@ -109,10 +109,11 @@ import Testing
         try await Counter.story(canteen) { counter in
             try await prepare()
             try await hear(2, moved: move, since: today - daysBack)
+            let till = try await counter.till()
             if daysBack > 0, move != .otherClass {
                 // She has been gone for days, until the gate says that she came.
                 try await expectEqual(classes(on: today), move == .leaving ? [] : [newClass])
-                try await expect(counter.till().get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body.contains("арахис"))
+                try await expect(till.get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body.contains("арахис"))
                 try await canteen.database.execute(
                     "insert into gate_day (school_id, day, person_id) values (\(canteen.school), \(today), \(canteen.masha))")
             }
@@ -129,7 +130,7 @@ import Testing
             let page: String = try await family.get("/canteen/children/\(canteen.masha.text)/menu?day=\(tomorrow)").body
             #expect(page.contains("/canteen/children/\(canteen.masha.text)/purchases") && page.contains("Уха") == (move == .otherSchool))
 
-            let buyer: String = try await counter.till().get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body
+            let buyer: String = try await till.get("/canteen/tills/self/buyers?card=\(CanteenOfTests.mashasCard)").body
             let lunch: UUID = try await canteen.item(.lunch)
             #expect(buyer.contains("арахис") && buyer.lowercased().contains(lunch.text))
             let copy: String = try await counter.reader(canteen.cashier).get("/canteen/till/supply", accept: "application/json").body
