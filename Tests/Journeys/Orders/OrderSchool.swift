@@ -1,37 +1,29 @@
 import Directory
 import Events
 import Foundation
-import Hummingbird
-import JWTKit
 import Kernel
 import Messaging
 import Postgres
-import Service
 import Support
 import Tables
 import Testing
-import Web
 
 @testable import Access
 @testable import Canteen
 @testable import Identity
-@testable import Journal
 @testable import JournalCore
-@testable import Ledger
-@testable import Notifier
 
 /// The school of an `OrderModel` in all six services, with a second school to move to. People act through the pages.
 ///
 /// The services read the real clock, so the schools lie in the zone where it is about three in the afternoon.
 struct OrderSchool: Sendable {
-    let six: SixServices
+    let portal: SixPortal
     let zone: SchoolZone
     let today: Day
     /// People by their numbers in the roster, and schools and classes by their names.
     private(set) var ids: [String: UUID] = [:]
-    private let client: TestClient
-    private let world: World = World()
 
+    var six: SixServices { portal.six }
     var school: UUID { id("demo") }
     var pupils: [UUID] { OrderModel.pupils.map { id("P\($0)") } }
 
@@ -40,49 +32,23 @@ struct OrderSchool: Sendable {
     func classID(_ home: OrderModel.Home) -> UUID { id(home == .first ? "А" : home == .second ? "Б" : "В") }
 
     static func with(_ story: @escaping @Sendable (OrderSchool) async throws -> Void) async throws {
-        try await SixServices.with(hears: { _ in false }) { six in
-            for name in OrderModel.services { await six.stop(name) }
-            let router: Router<BasicRequestContext> = Router()
-            func serve<S: SchoolService>(_ service: S.Type) {
-                let parts: Parts = six.member(S.name).parts
-                WebHost(pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: parts.logger) { Date() }
-                    .register(S.routes(parts), on: router)
-            }
-            serve(IdentityService.self)
-            serve(LedgerService.self)
-            serve(CanteenService.self)
-            serve(AccessService.self)
-            serve(JournalService.self)
-            serve(NotifierService.self)
-            try await Application(router: router).test(.router) { try await story(OrderSchool(six, $0)) }
-        }
+        try await SixPortal.with { try await story(OrderSchool($0)) }
     }
 
-    private init(_ six: SixServices, _ client: TestClient) async throws {
+    private init(_ portal: SixPortal) async throws {
         let hoursAhead: Int = (27 - Int(Date().timeIntervalSince1970) / 3600 % 24) % 24 - 12
         let zoneName: String = hoursAhead > 0 ? "Etc/GMT-\(hoursAhead)" : "Etc/GMT+\(-hoursAhead)"
-        self.six = six
-        self.client = client
+        self.portal = portal
         zone = try #require(SchoolZone(zoneName))
         today = zone.day(of: Date())
-        let identity: SixServices.Member = six.member("identity")
-        _ = try await ImportRoster(roster: try Roster(files: Self.roster(in: zoneName))).run(identity.database, identity.outbox)
-        let named: [(String, UUID)] = try await identity.database.rows(
-            "select roster_number, id from person union all select code, id from school union all select letter, id from class",
-            as: String.self, UUID.self)
-        ids = Dictionary(uniqueKeysWithValues: named)
-        let key = SigningKeyChanged(
-            keyID: world.keyID, version: 1, algorithm: "ES256", publicKey: world.key.publicKey.pemRepresentation,
-            validFrom: Date(timeIntervalSince1970: 0), validUntil: .distantFuture, ended: false)
-        for name in OrderModel.services { try await at(name) { tx, _ in try Directory.apply([Told(key)], in: tx) } }
-        try await carry()
+        ids = try await portal.enrol(Self.roster(in: zoneName))
         try await openLessons()
         try await openGateAndKitchen()
     }
 
-    private static func roster(in zone: String) -> [(name: String, text: String)] {
+    private static func roster(in zone: String) -> KeyValuePairs<String, [String]> {
         let offices: [String] = ["curator", "deputyHead", "kitchen", "accountant"].map { "demo,HEAD,Зуева,Вера,f,\($0),," }
-        let files: KeyValuePairs<String, [String]> = [
+        return [
             "school.csv": ["school,name,time_zone,modules", "demo,Школа № 1,\(zone),", "other,Школа № 2,\(zone),"],
             "classes.csv": ["school,class", "demo,5А", "demo,5Б", "other,5В"],
             "pupils.csv": [
@@ -98,14 +64,13 @@ struct OrderSchool: Sendable {
                 "demo,SUCCESSOR,Ершова,Анна,f,subjectTeacher,,Математика", "other,FAR,Горная,Вера,f,curator,,",
             ],
         ]
-        return files.map { ($0.key, $0.value.joined(separator: "\n") + "\n") }
     }
 
     /// Both classes have a lesson on every day of the week, and all pupils are in one subgroup and one club.
     private func openLessons() async throws {
-        let bells: NamedRows = try table("number,starts,ends", ["1,08:30,09:15", "2,09:25,10:10"])
-        let terms: NamedRows = try table("name,starts,ends", ["1-я четверть,\(today - 20),\(today + 30)"])
-        let lessons: NamedRows = try table(
+        let bells: NamedRows = try NamedRows("number,starts,ends", ["1,08:30,09:15", "2,09:25,10:10"])
+        let terms: NamedRows = try NamedRows("name,starts,ends", ["1-я четверть,\(today - 20),\(today + 30)"])
+        let lessons: NamedRows = try NamedRows(
             "class,day,number,subject,teacher,room",
             ["mon", "tue", "wed", "thu", "fri", "sat", "sun"].flatMap {
                 ["5А,\($0),1,Математика,TEACHER,12", "5Б,\($0),2,История,LEADER,14"]
@@ -136,7 +101,7 @@ struct OrderSchool: Sendable {
                 try AssignCard(person: pupil, number: CardNumber(written), written: written, kind: .serviceCard).run(in: tx, outbox: outbox)
             }
         }
-        let menu: NamedRows = try table(
+        let menu: NamedRows = try NamedRows(
             "ration,shift,date,meal,dish,yield_g,price_rub",
             (0...OrderModel.days.upperBound).map { "5-11 классы,,\(today + $0),Обед,Плов,200,80" })
         try await at("canteen") { tx, outbox in
@@ -158,34 +123,22 @@ struct OrderSchool: Sendable {
     /// Sends a form that must be accepted, and returns the address to which it leads.
     @discardableResult
     func post(as person: String, _ address: String, _ form: [String: String] = [:]) async throws -> String {
-        let seen: Browser.Seen = try await browser(person).post(address, form, accept: "text/html")
-        let errors: [Substring] = seen.body.matches(of: /class="[^"]*(?:error|wrong)[^"]*"[^>]*>[^<]*/).map(\.output)
-        return String(try #require(seen.location, "\(address): \(seen.status) \(errors)").prefix { $0 != "?" && $0 != "#" })
+        try await browser(person).submit(address, form)
     }
 
     func json(as person: String, _ address: String) async throws -> [String: Any] {
-        let seen: Browser.Seen = try await browser(person).get(address, accept: "application/json")
-        try #require(seen.status == .ok, "\(address)")
-        return try #require(try JSONSerialization.jsonObject(with: Data(seen.body.utf8)) as? [String: Any])
+        try await browser(person).json(address)
     }
 
     func at(_ service: String, _ work: @escaping @Sendable (borrowing Transaction, Outbox) throws -> Void) async throws {
-        let member: SixServices.Member = six.member(service)
-        try await member.database.transaction { try work($0, member.outbox) }
+        try await portal.at(service, work)
     }
 
     /// Delivers what has been said, where the order of the queues does not matter to the test.
-    func carry() async throws {
-        var dice = SeededGenerator(seed: 0)
-        try await six.carry(using: &dice)
-    }
+    func carry() async throws { try await portal.carry() }
 
     private func browser(_ person: String) async throws -> Browser {
         let kids: [UUID] = ["MOTHER", "FATHER"].contains(person) ? [pupils[0]] : []
-        return Browser(client, cookies: [SessionToken.cookie: try await world.token(id(person), kids: kids, rights: 0)])
-    }
-
-    private func table(_ head: String, _ lines: [String]) throws -> NamedRows {
-        try NamedRows(text: ([head] + lines).joined(separator: "\n"))
+        return try await portal.browser(of: id(person), kids: kids)
     }
 }

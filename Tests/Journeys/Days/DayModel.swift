@@ -1,0 +1,173 @@
+/// What diary, letter, kitchen, gate and report must say of a `DayPlan`. It knows nothing of the services.
+struct DayModel: Sendable {
+    typealias Moment = DayPlan.Moment
+
+    enum Lesson: Hashable {
+        case cancelled
+        case held(Presence, bySubstitute: Bool)
+    }
+
+    enum Presence: Hashable {
+        case present, absent, excused
+    }
+
+    /// What the daily letter says beside a child's name.
+    enum Status: Hashable {
+        case passedGate
+        case atHome(DayPlan.Kind)
+        case lessons(Int)
+        case unknown(String)
+    }
+
+    enum Fact: Hashable {
+        /// A day with lessons or a period at home, as the diary shows it after the week.
+        case diary(pupil: Int, day: Int, [Lesson], atHome: DayPlan.Kind?)
+        case letter(pupil: Int, day: Int, Status, topics: Int)
+        /// The letter of this day names a period that is still to keep the pupil at home.
+        case letterWarns(pupil: Int, day: Int, of: DayPlan.Shape)
+        case portions(schoolClass: Int, day: Int, askedOn: Int, Int)
+        /// The parents have an open alarm eighty minutes after a shift has begun.
+        case alarm(pupil: Int, day: Int, inShift: Int)
+        case alarmAfterWeek(pupil: Int, day: Int)
+        case missed(pupil: Int, day: Int, lessons: Int, excused: Int)
+        /// The share of his lessons that a pupil has attended, in hundredths of a per cent.
+        case attended(pupil: Int, share: Int)
+    }
+
+    /// What has been entered about a class's day.
+    private struct Known {
+        /// The period that counts, with its name.
+        var period: (name: DayPlan.Shape, kind: DayPlan.Kind)?
+        /// The lessons of the weekly timetable that are not cancelled one by one.
+        var planned: [Int] = []
+        var hasSubstitute: Bool = false
+
+        var kind: DayPlan.Kind? { period?.kind }
+        var held: [Int] { kind == .holidays || kind == .suspended ? [] : planned }
+        var isOrdinary: Bool { period == nil && !planned.isEmpty }
+    }
+
+    static let afterWeek: Moment = Moment(DayPlan.days.upperBound, 21)
+
+    let plan: DayPlan
+
+    static func firstBell(of shift: Int, on day: Int) -> Moment { Moment(day, shift == 1 ? 8 : 13, 30) }
+    static func deadline(of shift: Int, on day: Int) -> Moment { Moment(day, shift == 1 ? 8 : 12) }
+    static func evening(of day: Int) -> Moment { Moment(day, 20) }
+
+    /// The shapes without which every page would say the same, so that the week would prove nothing about them.
+    var idleShapes: [DayPlan.Shape] {
+        let own: Set<Fact> = facts
+        return DayPlan.Shape.allCases.filter { DayModel(plan: plan.without($0)).facts == own }
+    }
+
+    // MARK: - What people do
+
+    /// Pupils know of a quarantine before it is entered.
+    func takesPart(_ pupil: Int, on day: Int) -> Bool {
+        plan.takesPart[pupil][day] && !known(DayPlan.schoolClass(of: pupil), on: day, at: Self.afterWeek).held.isEmpty
+    }
+
+    func passesGate(_ pupil: Int, on day: Int) -> Bool {
+        isWatched(pupil) && takesPart(pupil, on: day) && known(DayPlan.schoolClass(of: pupil), on: day, at: Self.afterWeek).kind != .remote
+    }
+
+    /// Returns the lessons that are written into a class's gradebook in the evening.
+    func recorded(_ schoolClass: Int, on day: Int) -> [Int] {
+        known(schoolClass, on: day, at: plan.recordsEmptyLessons ? Self.evening(of: day) : Self.afterWeek).held
+    }
+
+    private func isWatched(_ pupil: Int) -> Bool {
+        pupil != plan.pupilWithoutCard && !plan.classesWithoutGate.contains(DayPlan.schoolClass(of: pupil))
+    }
+
+    private func known(_ schoolClass: Int, on day: Int, at moment: Moment) -> Known {
+        var known = Known(planned: plan.isInTimetable(schoolClass, on: day) ? DayPlan.lessons : [])
+        var periods: [DayPlan.Shape: DayPlan.Period] = [:]
+        for step in plan.steps where step.at <= moment {
+            switch step.act {
+            case .enter(let name, let period): periods[name] = period
+            case .endEarly(let name, let last): periods[name]?.last = last
+            case .withdraw(let name): periods[name] = nil
+            case .cancel(schoolClass, day, let lesson): known.planned.removeAll { $0 == lesson }
+            case .substitute(day): known.hasSubstitute = DayPlan.combined.contains(schoolClass)
+            default: break
+            }
+        }
+        let names: [DayPlan.Who] = [
+            .everyone, .grade(DayPlan.grades[schoolClass]), .schoolClass(schoolClass), .shift(plan.shift(of: schoolClass, on: day)),
+        ]
+        known.period = periods.filter { names.contains($1.who) && $1.first <= day && day <= $1.last }
+            .map { (name: $0, kind: $1.kind) }.min { $0.kind < $1.kind }
+        return known
+    }
+
+    // MARK: - What the pages say
+
+    var facts: Set<Fact> {
+        var facts: [Fact] = []
+        for day in DayPlan.days {
+            for schoolClass in DayPlan.classes { facts += portions(of: schoolClass, on: day) }
+            for pupil in DayPlan.pupils { facts += alarms(of: pupil, on: day) + letter(of: pupil, on: day) }
+        }
+        return Set(facts + DayPlan.pupils.flatMap(register))
+    }
+
+    /// The kitchen looks on the evening before, and again after the week. It cooks by what was entered when ordering closed.
+    private func portions(of schoolClass: Int, on day: Int) -> [Fact] {
+        let deadline: Moment = Self.deadline(of: plan.shift(of: schoolClass, on: day), on: day)
+        return [Self.evening(of: day - 1), Self.afterWeek].filter { known(schoolClass, on: day, at: min($0, deadline)).isOrdinary }.map {
+            .portions(schoolClass: schoolClass, day: day, askedOn: $0.day, 2)
+        }
+    }
+
+    private func alarms(of pupil: Int, on day: Int) -> [Fact] {
+        guard isWatched(pupil), !passesGate(pupil, on: day) else { return [] }
+        let schoolClass: Int = DayPlan.schoolClass(of: pupil)
+        let shifts: [Int] = (plan.shift(of: schoolClass, on: day)...2).filter { shift in
+            let isGateWorking: Bool = DayPlan.pupils.contains {
+                passesGate($0, on: day) && plan.shift(of: DayPlan.schoolClass(of: $0), on: day) <= shift
+            }
+            return isGateWorking && known(schoolClass, on: day, at: Self.firstBell(of: shift, on: day)).isOrdinary
+        }
+        let stays: Bool = shifts.contains(2) && known(schoolClass, on: day, at: Self.afterWeek).isOrdinary
+        return shifts.map { .alarm(pupil: pupil, day: day, inShift: $0) } + (stays ? [.alarmAfterWeek(pupil: pupil, day: day)] : [])
+    }
+
+    private func letter(of pupil: Int, on day: Int) -> [Fact] {
+        let schoolClass: Int = DayPlan.schoolClass(of: pupil)
+        let today: Known = known(schoolClass, on: day, at: Self.evening(of: day))
+        // Nobody is told that he may stay away from lessons that are all cancelled.
+        let home: DayPlan.Kind? = today.kind == .mayStayHome && today.held.isEmpty ? nil : today.kind
+        let status: Status = passesGate(pupil, on: day) ? .passedGate : home.map { .atHome($0) } ?? .lessons(today.held.count)
+        let warnings: [Fact] = DayPlan.days.filter { $0 > day }.compactMap { later in
+            guard let period = known(schoolClass, on: later, at: Self.evening(of: day)).period, period.kind != .holidays else { return nil }
+            return .letterWarns(pupil: pupil, day: day, of: period.name)
+        }
+        return warnings + [.letter(pupil: pupil, day: day, status, topics: recorded(schoolClass, on: day).count)]
+    }
+
+    /// Returns a pupil's diary and his lines of the attendance report. A recorded lesson stays held under a period that is entered late.
+    private func register(of pupil: Int) -> [Fact] {
+        let schoolClass: Int = DayPlan.schoolClass(of: pupil)
+        var facts: [Fact] = []
+        var due: Int = 0
+        var attended: Int = 0
+        for day in DayPlan.days where plan.isInTimetable(schoolClass, on: day) {
+            let last: Known = known(schoolClass, on: day, at: Self.afterWeek)
+            let held: [Int] = recorded(schoolClass, on: day)
+            let presence: Presence = takesPart(pupil, on: day) ? .present : last.kind == nil || last.kind == .remote ? .absent : .excused
+            let lessons: [Lesson] = DayPlan.lessons.map {
+                held.contains($0) ? .held(presence, bySubstitute: last.hasSubstitute) : .cancelled
+            }
+            facts.append(.diary(pupil: pupil, day: day, last.kind == .holidays ? [] : lessons, atHome: last.kind))
+            due += held.count
+            if presence == .present {
+                attended += held.count
+            } else if !held.isEmpty {
+                facts.append(.missed(pupil: pupil, day: day, lessons: held.count, excused: presence == .excused ? held.count : 0))
+            }
+        }
+        return facts + (due == 0 ? [] : [.attended(pupil: pupil, share: Int((Double(attended) * 10000 / Double(due)).rounded()))])
+    }
+}
