@@ -51,7 +51,7 @@ def classes_of(demo: Demo, grade: int) -> list[list[str]]:
 
 
 def second_shift(demo: Demo) -> str:
-    """The deputy head puts one grade's classes into the second shift, again after each change of year."""
+    """The deputy head puts one grade's classes into the second shift; repeating it changes nothing."""
     demo.run("journal", "import-bells", LISTS / "late-bells.csv", "--school", SCHOOL)
     late = classes_of(demo, LATE_GRADE)
     if late:
