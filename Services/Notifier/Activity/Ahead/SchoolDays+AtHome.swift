@@ -15,8 +15,10 @@ extension HomePeriod {
 }
 
 extension LearningDay {
-    /// The kind of the period that keeps the pupil at home, or lets him stay there; nil on a day that is free anyway.
-    var homeKind: HomePeriodKind? { homePeriod.flatMap { isSchoolDay || $0.kind == .holidays ? $0.kind : nil } }
+    /// The kind of the period that keeps the pupil at home, or lets him stay there; nil on a day that has no lessons anyway.
+    var homeKind: HomePeriodKind? {
+        homePeriod.flatMap { hasLessons || $0.kind == .holidays || $0.kind == .suspended && isSchoolDay ? $0.kind : nil }
+    }
 
     /// Whether a period leaves the pupil none of his class's lessons, whatever the published timetable still says.
     var isWithoutClassLessons: Bool { homePeriod != nil && lessons != .atSchool && lessons != .remote }
