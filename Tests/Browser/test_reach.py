@@ -88,9 +88,9 @@ UNLINKED = [
     ("/ledger/children/_/transfers", {MOTHER}, "there is no other child"),
     ("/(access|canteen)/.*|/ledger/my-account|/identity/terminals", {"organiser"}, "of modules that are off"),
     ("/identity/(consents|transfers)|/notifier/(arrivals|letters(/next)?)"
-     "|/identity/schools/_/(alphabetical-book|book-lists|invitations|leavers|letterhead|orders(/new)?"
+     "|/identity/schools/_/(alphabetical-book|book-lists|buildings|invitations|leavers|letterhead|orders(/new)?"
      "|study-certificates|waiting-lines)"
-     "|/journal/schools/_/(movement|new-year(/clubs)?|placement|substitution-hours|substitutions)"
+     "|/journal/schools/_/(home-periods(/new)?|movement|new-year(/clubs)?|placement|substitution-hours|substitutions)"
      "|/journal/groups/_/next-year",
      {"organiser"}, "of classes, which an organisation does not have"),
 ]
