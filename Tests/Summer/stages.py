@@ -27,7 +27,7 @@ import first_morning  # noqa: E402
 import manual  # noqa: E402
 import preparing  # noqa: E402
 from census import expect, expect_same  # noqa: E402
-from curriculum import grade  # noqa: E402
+from curriculum import LATE_GRADE, grade  # noqa: E402
 from forms import Browser  # noqa: E402
 from school import LISTS, SCHOOL, Demo, rows, write  # noqa: E402
 from seasons import first_school_day  # noqa: E402
@@ -406,9 +406,9 @@ def archive() -> None:
 def expect_free_meals_unpaid() -> None:
     """Classes confirm breakfast as the form has ticked it. Whose free one has ended has ordered none, and pays none."""
     spring, homes = noted()["spring"]["places"], classes()
-    formerly_free = {pupil for pupil, name in spring.items() if grade(name) <= 4} | {people()[demo.facts["family"][1]]}
+    formerly_free = {pupil for pupil, name in spring.items() if grade(name) < LATE_GRADE} | {people()[demo.facts["family"][1]]}
     tutor = Browser(demo, "tutor")
-    for name in ("4А", "5А", "6Б"):
+    for name in ("3А", "4А", "6Б"):
         if form := tutor.form(f"/canteen/classes/{homes[name]}/eaten?day={demo.today}&meal=breakfast"):
             tutor.open(form.action, form.values)
     census.rest(demo)
@@ -419,7 +419,7 @@ def expect_free_meals_unpaid() -> None:
     expect(not payers & formerly_free, "nobody pays for a breakfast that was free", payers & formerly_free)
     told = dict(demo.ask("select child_id, news->'noLongerFree' ? 'breakfast' from notifier.new_year_letter"))
     places = noted()["after"]["places"]
-    ended = {pupil: "t" for pupil in formerly_free & set(told) if grade(places[pupil]) > 4}
+    ended = {pupil: "t" for pupil in formerly_free & set(told) if grade(places[pupil]) >= LATE_GRADE}
     expect(len(ended) > 40, f"the free breakfast of {len(ended)} pupils whose families get letters has ended")
     expect_same({pupil: told[pupil] for pupil in formerly_free if told.get(pupil) == "t"}, ended, "their letters say so")
 
