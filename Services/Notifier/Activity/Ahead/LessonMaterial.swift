@@ -161,7 +161,12 @@ struct LessonMaterial: Sendable {
 
     /// A child's lessons that are held on a day, in the order in which they begin.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        guard learningDay(day, of: child)?.isWithoutClassLessons != true else { return [] }
+        learningDay(day, of: child)?.lessons == .atHome ? [] : classLessons(of: child, on: day)
+    }
+
+    /// The same with the lessons that his class has while he is taught at home, whose homework is still his.
+    func classLessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        guard learningDay(day, of: child)?.areClassLessonsOff != true else { return [] }
         return own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day).filter { !$0.isCancelled }
             .sorted { $0.startsAt < $1.startsAt }
     }
@@ -174,7 +179,7 @@ struct LessonMaterial: Sendable {
     }
 
     func nextSchoolDay(of child: ChildRecord) -> Day? {
-        days(of: child).map(\.day).first { $0 > day && hours(of: child, on: $0) != nil }
+        days(of: child).map(\.day).first { $0 > day && classLessons(of: child, on: $0).contains { !$0.isClub } }
     }
 
     /// What a child writes in the next seven days.

@@ -22,7 +22,7 @@ struct WhatComes: Sendable {
         var menu: [MenuMeal] = []
         /// Whether the parents' notes cover all its lessons.
         var isExcused = false
-        /// Set where the child is not expected at school: the lessons are remote, or he may stay at home.
+        /// Set where the child is not expected at school: the lessons are remote, he may stay at home, or he is taught there.
         var homeKind: HomePeriodKind?
     }
 
@@ -84,18 +84,20 @@ extension WhatComes {
     private static func schoolDay(
         _ day: Day, of child: ChildRecord, _ sharing: Sharing, _ material: LessonMaterial
     ) -> SchoolDay? {
-        guard let hours = material.hours(of: child, on: day) else { return nil }
-        let lessons: [LessonSlot] = material.lessons(of: child, on: day)
+        let lessons: [LessonSlot] = material.classLessons(of: child, on: day)
+        let common: [LessonSlot] = lessons.filter { !$0.isClub }
+        guard let begins = common.first?.startsAt, let ends = common.map(\.endsAt).max() else { return nil }
+        let attended: [LessonSlot] = material.lessons(of: child, on: day)
         let clubs: [LessonSlot] = sharing.diary ? material.clubs(of: child, on: day) : []
         var next = SchoolDay(
-            day: day, begins: hours.begins, ends: hours.ends,
-            timetable: (lessons + clubs).sorted { $0.startsAt < $1.startsAt })
+            day: day, begins: begins, ends: ends,
+            timetable: (attended + clubs).sorted { $0.startsAt < $1.startsAt })
         next.homeKind = material.learningDay(day, of: child)?.homeKind
-        next.isExcused = sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
+        next.isExcused = !attended.isEmpty && sharing.attendance && !sharing.isPupil && material.isExcused(child, on: day)
         guard sharing.diary else { return next }
-        next.works = lessons.filter { $0.work != nil }
+        next.works = attended.filter { $0.work != nil }
         let due: [LessonMaterial.Task] = material.tasks(of: child, on: day)
-        let taughtToday: Set<String> = Set(material.lessons(of: child, on: material.day).map(\.subject))
+        let taughtToday: Set<String> = Set(material.classLessons(of: child, on: material.day).map(\.subject))
         // A teacher may name a day on which his subject is not taught.
         for subject in (lessons.map(\.subject) + due.map(\.subject)).withoutRepeats {
             let tasks: [LessonMaterial.Task] = due.filter { $0.subject == subject }

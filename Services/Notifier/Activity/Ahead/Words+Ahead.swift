@@ -18,6 +18,7 @@ extension Words {
             switch next.homeKind {
             case .remote?: tr("remote lessons, %@", span)
             case .mayStayHome?: tr("staying at home is allowed; for those who come, lessons are at %@", span)
+            case .taughtAtHome?: status(atHome: .taughtAtHome)
             default: tr("lessons from %@ to %@", next.begins.text, next.ends.text)
             }
         return ([lessons] + clubs).joined(separator: "; ")

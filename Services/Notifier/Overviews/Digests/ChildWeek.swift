@@ -165,7 +165,9 @@ struct ChildWeek: Sendable {
         of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
     ) -> [Coming] {
         let planned = ((material.week.lowerBound - 7)...material.ahead.upperBound).flatMap { day in
-            material.lessons(of: child, on: day).map { (day: day, number: $0.number, subject: $0.subject, work: $0.work) }
+            material.lessons(of: child, on: day, forHomework: true).map {
+                (day: day, number: $0.number, subject: $0.subject, work: $0.work)
+            }
         }
         // A lesson that is written down was held, whatever the timetable says.
         let held = planned + records.filter { $0.day <= material.week.upperBound }.map { ($0.day, $0.number, $0.subject, nil) }

@@ -206,17 +206,22 @@ struct WeekMaterial: Sendable {
     func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }
 
     /// Returns a child's lessons and clubs on a day, in time order, without cancelled ones.
-    func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { planned(for: child, on: day).filter { !$0.isCancelled } }
+    ///
+    /// - Parameter forHomework: whether the lessons count that his class has while he is taught at home.
+    func lessons(of child: ChildRecord, on day: Day, forHomework: Bool = false) -> [LessonSlot] {
+        planned(for: child, on: day, forHomework: forHomework).filter { !$0.isCancelled }
+    }
 
     func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         planned(for: child, on: day).filter { $0.isCancelled && !$0.isClub }
     }
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.
-    private func planned(for child: ChildRecord, on day: Day) -> [LessonSlot] {
+    private func planned(for child: ChildRecord, on day: Day, forHomework: Bool = false) -> [LessonSlot] {
         let others: [UUID: String]? = itinerary(of: child).groups(on: day)
         let own: [UUID: String] = others ?? groups[child.id] ?? [:]
-        let isAway: Bool = published.learningDay(day, of: child, in: child.classID)?.isWithoutClassLessons == true
+        let learning: LearningDay? = published.learningDay(day, of: child, in: child.classID)
+        let isAway: Bool = (forHomework ? learning?.areClassLessonsOff : learning?.isWithoutClassLessons) == true
         let held: [LessonSlot] = isAway ? [] : published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
         let ofClass = held.filter { lesson in
             lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)

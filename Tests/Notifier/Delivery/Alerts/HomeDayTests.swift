@@ -163,7 +163,13 @@ import Web
     func pages(kind: HomePeriodKind, line: String, status: String) async throws {
         try await open()
         try await hear([period(kind, (monday - 2)...(monday + 6), changedAt: school.at(14))], at: school.at(14))
+        try await school.database.execute(
+            """
+            insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+            values (\(UUID.v7()), \(school.schoolClass), \(school.day), 1, 'Алгебра', '№ 231', 1)
+            """)
         let eve: String = try await page(at: school.at(19))
+        #expect(eve.contains("№ 231") == (kind != .holidays && kind != .suspended))
         #expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
         for rhythm in ["daily", "weekly"] {
             try await school.database.execute("update notice set changed_at = \(school.at(14))")
