@@ -19,6 +19,8 @@ import Web
         let made: [Made]
     }
 
+    private struct Start: Decodable { let coming: [String] }
+
     private let divided: DividedClass = DividedClass()
     private let club: UUID = .v7()
     private var school: School { divided.school }
@@ -46,6 +48,10 @@ import Web
 
     private func undoAddresses(_ deputy: Browser) async throws -> [String] {
         try JSONDecoder().decode(Shown.self, from: try await deputy.bytes(form + ".json")).made.map(\.undo)
+    }
+
+    private func coming(for teacher: Browser) async throws -> [String] {
+        try JSONDecoder().decode(Start.self, from: try await teacher.bytes("/journal/gradebook.json")).coming
     }
 
     private func stored() async throws -> [String] {
@@ -94,23 +100,19 @@ import Web
     }
 
     @Test("a successor reads from which day which gradebooks are hers") func successorAhead() async throws {
-        struct Start: Decodable { let coming: [String] }
         try await open()
         try await school.serve { [self] client in
             let deputy: Browser = try await school.reader(school.director, client)
             let successor: Browser = try await school.reader(school.stranger, client)
-            func coming() async throws -> [String] {
-                try JSONDecoder().decode(Start.self, from: try await successor.bytes("/journal/gradebook.json")).coming
-            }
             try await expectEqual(deputy.post(form, fields(from: "2026-12-01")).status, .seeOther)
-            let told: [String] = try await coming()
+            let told: [String] = try await coming(for: successor)
             #expect(
                 told.count == 1 && ["С 1", "декабря", "Биология", "1 группа", "Шахматы"].allSatisfy { told.joined().contains($0) },
                 "\(told)")
             let page: String = try await successor.get("/journal/gradebook").body
             #expect(page.contains("вы ведёте") && !page.contains("Ваши журналы появятся"))
             for undo in try await undoAddresses(deputy) { _ = try await deputy.post(undo) }
-            try await expectEqual(coming(), [])
+            try await expectEqual(coming(for: successor), [])
         }
     }
 

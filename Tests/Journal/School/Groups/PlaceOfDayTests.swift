@@ -16,12 +16,20 @@ import Testing
 /// Today is Friday, 20 November 2026. 7 «Б» has biology on Wednesdays and Fridays; 7 «А» and a lyceum's 7 «В» have
 /// chemistry on Mondays, Wednesdays and Fridays.
 @Suite("The place of a day", .serialized, .database(JournalService.migrations)) struct PlaceOfDayTests {
+    private struct Diary: Decodable {
+        let className: String
+        let moves: [String]
+        let whyEmpty: String
+    }
+
     private let school: School = School()
     private let otherClass: UUID = .v7()
     private let lyceum: UUID = .v7()
     private let theirClass: UUID = .v7()
 
     private func day(_ date: Int) throws -> Day { try #require(Day(year: 2026, month: 11, day: date)) }
+
+    private func plain(_ text: String) -> String { text.replacing("\u{A0}", with: " ") }
 
     private func open() async throws {
         try await school.open()
@@ -168,12 +176,6 @@ import Testing
             #expect(week.contains("§ 77") == isOwnSchool && !week.contains("name=\"done\""))
             let present: String = try await pupil.get(school.diary).body
             #expect(present.contains("Биология") && present.contains("§ 77") == isOwnSchool)
-            struct Diary: Decodable {
-                let className: String
-                let moves: [String]
-                let whyEmpty: String
-            }
-            func plain(_ text: String) -> String { text.replacing("\u{A0}", with: " ") }
             let told: String = "С 23 ноября " + ["учится в 7 «А»", "учится в другой школе, в 7 «В»", "в этой школе не учится"][kind]
             let before: Diary = try await json(pupil, school.diary)
             let after: Diary = try await json(pupil, school.diary + "?week=2026-11-30")
