@@ -51,7 +51,7 @@ import Web
             }
             for form in atOnce ? [forms[0].merging(forms[1]) { $1 }] : forms {
                 try await expectEqual(deputy.post(address, form).status, .seeOther)
-                try await expectEqual(deputy.get(address).body.ranges(of: "value=\"\(choice)\"").count, 2)
+                try await expectEqual(deputy.get(address).body.ranges(of: "<option value=\"\(choice)\"").count, 2)
             }
             let timetable = try await school.database.read { [school] in try SchoolTimetable.of(school: school.school, in: $0) }
             let hours = SubstitutionHours(timetable.changes(heldWithin: monday...monday), in: timetable) { _ in true }
