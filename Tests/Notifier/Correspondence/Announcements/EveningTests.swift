@@ -178,7 +178,7 @@ import Testing
             try await expectEqual(SettleEvenings(school.parts()).round(at: Date()), 1)
             let letters: [String] = try await school.database.rows("select body_text from letter", as: String.self)
             #expect(letters.count { $0.contains("в другом классе") } == 1)
-            try await expectEqual(mother.get(page).status, .notFound)
+            try await expect(mother.get(page).body.contains("запись к учителям не действует"))
             #expect(!letters.contains { $0.contains("в другом классе") && $0.contains(page) })
             try await expectEqual(subjects(school, to: school.mother(0)), ["Ваша запись к учителю приостановлена"])
         }

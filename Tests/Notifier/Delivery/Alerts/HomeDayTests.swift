@@ -172,7 +172,7 @@ import Web
         #expect(eve.contains("№ 231") == (kind != .holidays && kind != .suspended))
         #expect(eve.contains(line) && !eve.contains("роки с 8:30") && !eve.contains("meals-in-short"))
         for rhythm in ["daily", "weekly"] {
-            try await school.database.execute("update notice set changed_at = \(school.at(14))")
+            try await school.database.execute("update notice set changed_at = \(max(Date(), school.at(19)) - 60)")
             let letter: String = try await page("/notifier/letters/next?rhythm=\(rhythm)", at: school.at(19))
             #expect(letter.contains(line) && !letter.contains("роки с 8:30"), "\(rhythm)")
         }
