@@ -111,9 +111,12 @@ import Web
             let deputy: Browser = try await school.reader(school.director, client)
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             let lessons: String = "/journal/classes/\(school.schoolClass.text)/lessons"
-            let marked: [String: String] = ["topic": "Листья", "weight": "1", "cell-\(school.masha.text)": "4 за доску"]
+            let marked: [String: String] = [
+                "topic": "Листья", "homework": "Гербарий", "weight": "1", "cell-\(school.masha.text)": "4 за доску",
+            ]
             try await expectEqual(deputy.post(lessons + "/2026-11-18/2", marked).status, .seeOther)
-            try await expectEqual(deputy.post(lessons + "/2026-11-25/2", ["topic": "Корни", "weight": "1"]).status, .seeOther)
+            let prepared: [String: String] = ["topic": "Корни", "homework": "Корни зарисовать", "weight": "1"]
+            try await expectEqual(deputy.post(lessons + "/2026-11-25/2", prepared).status, .seeOther)
             let asked: [String: String] = fields(isHolidays ? .holidays : .suspended, "2026-11-16", "2026-11-25")
             try await expect(counts(deputy.post(form, asked)).contains("Записанных уроков остаётся, с оценками 1"))
             let period: String = try await save(deputy, asked)
@@ -121,7 +124,8 @@ import Web
             try await expectEqual(held(on: "2026-11-18"), [true])
             try await expectEqual(held(on: "2026-11-20"), isHolidays ? [] : [false, false])
             try await expect(mother.get(school.diary).body.contains("за доску"))
-            try await expect(!mother.get(school.diary + "?week=2026-11-23").body.contains("Корни"))
+            let next: String = try await mother.get(school.diary + "?week=2026-11-23").body
+            #expect(next.contains("Гербарий") && !next.contains("Корни"), "the last real homework is due after the period")
             try await expectEqual(deputy.post(lessons + "/2026-11-18/2", marked).status, .seeOther)
             try await expectEqual(deputy.post(school.lesson, marked).status, isHolidays ? .notFound : .conflict)
             try await save(deputy, at: period + "/withdrawal")

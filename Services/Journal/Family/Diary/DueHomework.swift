@@ -189,7 +189,10 @@ struct DueHomework: Sendable {
         in transaction: borrowing Transaction
     ) throws -> (held: [Held], extra: [(id: UUID, given: Given)]) {
         let isOwn: SQL = "(class_id = \(schoolClass) or group_id = any(\(timetable.partIDs(of: schoolClass))))"
-        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from lesson"
+        // A lesson that a period at home has taken away sets no homework, and that of the lesson before it still holds.
+        let dropped: [UUID] = timetable.droppedLessons(of: schoolClass)
+        let source: SQL = dropped.isEmpty ? "lesson" : "(select * from lesson where id <> all(\(dropped))) lesson"
+        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from \(source)"
         var held: [Held] = []
         var extra: [(id: UUID, given: Given)] = []
         _ = try transaction.records(

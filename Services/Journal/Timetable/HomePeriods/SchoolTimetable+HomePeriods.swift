@@ -36,6 +36,12 @@ extension SchoolTimetable {
         closedDays.dropped(on: day).contains(lesson) && isClosed(for: group, on: day)
     }
 
+    /// Returns the prepared lessons that periods at home have taken away from a class, on any day.
+    func droppedLessons(of schoolClass: UUID) -> [UUID] {
+        let own: Set<UUID> = Set(schoolDays.homePeriods.filter { $0.classIDs.contains(schoolClass) }.map(\.id))
+        return enteredPeriods.filter { own.contains($0.id) }.flatMap(\.droppedLessons).sorted()
+    }
+
     /// Returns the holidays of a day's school year as a class has them, or for nil as all classes do.
     func holidays(of schoolClass: UUID?, inYearWith day: Day) -> [SchoolCalendar.Holidays] {
         calendar.adding(holidays: ownHolidays(of: schoolClass)).holidays(inYearWith: day)
