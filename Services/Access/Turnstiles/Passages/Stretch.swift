@@ -80,8 +80,8 @@ struct Stretch {
     private static func readTouches(within windows: SQL, into all: inout [UUID: Stretch], in tx: borrowing Transaction) throws {
         let rows = try tx.records(
             """
-            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired, r.outcome,
-                d.building_id
+            select r.person_id, r.device_id, d.school_id, d.place, r.key, r.occurred_at, r.received_at, r.direction, r.is_time_repaired,
+                r.outcome, d.building_id
             from \(windows) cross join lateral (
                 select * from reading where person_id = w.person and occurred_at between w.from_at and w.until_at offset 0) r
             join device d on d.id = r.device_id
