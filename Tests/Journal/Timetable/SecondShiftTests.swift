@@ -32,6 +32,23 @@ import Testing
         }
     }
 
+    @Test("the head's page counts the shift that is at school, and the other one apart") func presence() async throws {
+        try await open()
+        try await school.database.transaction { [school, early] tx in
+            let pupil = PupilChanged(
+                personID: .v7(), version: 1, schoolID: school.school, classID: early, accountNumber: "0270000003", pupilCode: "I44F2EUE3")
+            try Directory.apply([Told(pupil)], in: tx)
+            let week = try NamedRows(text: School.timetable + "\n5А,fri,4,Музыка,S3,3")
+            try expectEqual(ImportTimetable(table: week).run(school: school.school, at: School.noon, in: tx).bad, [])
+        }
+        for (hours, here, apart) in [(0.0, "0 из 1", 2), (1, "0 из 2", 1)] {
+            try await school.serve(at: School.noon + hours * 3600) { [school] client in
+                let page = try await school.reader(school.director, client).plainPage("/journal/schools/\(school.school.text)/today")
+                #expect(page.contains("В школе \(here)") && page.contains("в другую смену: \(apart)"), "\(hours)")
+            }
+        }
+    }
+
     @Test("LS-8, LS-12: imported records, clashes and a day's lesson numbers go by the class's own bells") func bells() async throws {
         try await open()
         try await school.database.read { [school, early, friday] tx in
