@@ -123,7 +123,28 @@ extension ClassMealsPage {
                 eaten: read.mayConfirm && read.day <= visit.today
                     ? Routes.address("/canteen/classes/{class}/eaten", schoolClass, query: ["day": read.day, "meal": meal.rawValue]) : nil)
         }
-        rows = places.pupils.enumerated().map { index, pupil in
+        rows = Self.rows(read, ofClass, isOpen: isOpen, visit)
+        isEmpty = places.all.isEmpty
+        nothing = Self.nothing(read, visit)
+        let closes = rules.closing(of: read.day, in: read.zone, visit)
+        deadline =
+            ofClass?.atDeadline == .forNobody
+            ? "" : isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
+        rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
+        let ofMonth: KeyValuePairs<String, (any AddressValue)?> = ["month": SheetMonth(of: visit.today).iso, "class": schoolClass]
+        sheet = read.seesSheet ? Routes.address("/canteen/schools/{school}/meal-sheet", read.record.schoolID, query: ofMonth) : nil
+        unserved =
+            places.unserved.isEmpty || places.all.isEmpty
+            ? nil : places.unserved.map { $0.listedName }.joined(separator: ", ")
+        saved = visit.query(Self.query.savedForAll).map {
+            $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
+        }
+        alarm = errors.line
+    }
+
+    private static func rows(_ read: Reading, _ ofClass: StayingHome?, isOpen: Bool, _ visit: Visit) -> [Row] {
+        let places: Places = read.places
+        return places.pupils.enumerated().map { index, pupil in
             let name = pupil.listedName
             let own = places.all.filter { $0.child.id == pupil.id }
             // A row without a tag would read as that of a pupil without allergies.
@@ -148,22 +169,6 @@ extension ClassMealsPage {
                         reason: place.flatMap { Self.familyWord($0, visit) })
                 })
         }
-        isEmpty = places.all.isEmpty
-        nothing = Self.nothing(read, visit)
-        let closes = rules.closing(of: read.day, in: read.zone, visit)
-        deadline =
-            ofClass?.atDeadline == .forNobody
-            ? "" : isOpen ? visit.tr("Can be changed until %@", closes) : visit.tr("Closed since %@: the kitchen cooks", closes)
-        rations = Routes.address("/canteen/classes/{class}/rations", schoolClass)
-        let ofMonth: KeyValuePairs<String, (any AddressValue)?> = ["month": SheetMonth(of: visit.today).iso, "class": schoolClass]
-        sheet = read.seesSheet ? Routes.address("/canteen/schools/{school}/meal-sheet", read.record.schoolID, query: ofMonth) : nil
-        unserved =
-            places.unserved.isEmpty || places.all.isEmpty
-            ? nil : places.unserved.map { $0.listedName }.joined(separator: ", ")
-        saved = visit.query(Self.query.savedForAll).map {
-            $0 ? visit.tr("Saved for this day and all that follow") : visit.tr("Saved for this day")
-        }
-        alarm = errors.line
     }
 
     /// Returns what the family has said of a meal, unless that is an order which a day at home has taken off.

@@ -77,7 +77,8 @@ struct HomePortions: Encodable, Sendable {
         let stays: [Stay] = try stays(asked, at: school, in: tx)
         let hasMenus: Bool = try tx.first("select exists (select from menu where school_id = \(school))", as: Bool.self) ?? false
         guard hasMenus, let record = try Directory.school(school, in: tx), record.has(module: "canteen") else { return nil }
-        let (first, last) = (asked.days.lowerBound, asked.days.upperBound)
+        let first: Day = asked.days.lowerBound
+        let last: Day = asked.days.upperBound
         let calendar: MealCalendar = try MealCalendar.of(school, from: first, through: last, in: tx)
         // A coming day is counted before its menu is written, since standing orders hold for it.
         let days: [Day] = asked.days.filter { calendar.hasMeals($0) && ($0 >= record.zone.day(of: now) || calendar.served.contains($0)) }

@@ -96,7 +96,13 @@ struct MealOrders: Sendable, Equatable {
         return (Dictionary(days.map { ($0, MealOrders(wishes[$0] ?? [])) }) { $1 }, away)
     }
 
-    private typealias Wish = (key: Key, side: OrderSide, isWanted: Bool, hasLapsed: Bool, comes: Bool)
+    private struct Wish {
+        let key: Key
+        let side: OrderSide
+        let isWanted: Bool
+        let hasLapsed: Bool
+        let comes: Bool
+    }
 
     /// Nil for a meal or a side that only a newer version knows.
     private static func wish(in row: DatabaseRow, on day: Day) throws -> Wish? {
@@ -110,17 +116,18 @@ struct MealOrders: Sendable, Equatable {
         let counted: Day = try max(first, row["free_counts_from", as: Day?.self] ?? first)
         let wasFree: Bool = try row["was_free", as: Bool.self] || free.hasAny(from: counted, before: day)
         let comes: Bool = try row["says_he_comes"]
-        return (key, side, isWanted, isWanted && wasFree && !free.contains(day), isWanted && comes)
+        return Wish(
+            key: key, side: side, isWanted: isWanted, hasLapsed: isWanted && wasFree && !free.contains(day), comes: isWanted && comes)
     }
 
     private init(_ wishes: [Wish?]) {
         var said: [Key: MealOrder] = [:]
-        for case let (key, side, isWanted, hasLapsed, comes)? in wishes {
-            if comes, !hasLapsed { said[key, default: MealOrder()].comesBy.insert(side) }
-            switch side {
-            case _ where hasLapsed: said[key, default: MealOrder()].hasLapsed = true
-            case .schoolClass: said[key, default: MealOrder()].schoolClass = isWanted
-            case .family: said[key, default: MealOrder()].family = isWanted
+        for case let wish? in wishes {
+            if wish.comes, !wish.hasLapsed { said[wish.key, default: MealOrder()].comesBy.insert(wish.side) }
+            switch wish.side {
+            case _ where wish.hasLapsed: said[wish.key, default: MealOrder()].hasLapsed = true
+            case .schoolClass: said[wish.key, default: MealOrder()].schoolClass = wish.isWanted
+            case .family: said[wish.key, default: MealOrder()].family = wish.isWanted
             }
         }
         self.said = said
