@@ -68,7 +68,7 @@ extension RegisterPage {
     package static let query = Query()
 
     package init(for visit: Visit, _ database: Database) async throws {
-        let read = try await database.read(keepingPlans: true) { try Reading(Choice(visit, in: $0), visit, in: $0) }
+        let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
         let learners = read.learners
         let period = read.period
         func address(_ lesson: WrittenLesson) -> String {
@@ -151,8 +151,7 @@ extension RegisterPage {
         }
     }
 
-    /// The lessons, pupils and averages of a chosen gradebook and period.
-    struct Reading {
+    private struct Reading {
         let learners: Learners
         let subject: String
         let periods: StudyPeriods
@@ -165,7 +164,8 @@ extension RegisterPage {
         let results: [UUID: String]
         let releases: Releases
 
-        init(_ chosen: Choice, _ visit: Visit, in tx: borrowing Transaction) throws {
+        init(_ visit: Visit, in tx: borrowing Transaction) throws {
+            let chosen = try Choice(visit, in: tx)
             let subject = chosen.subject
             let period = chosen.period
             var learners = chosen.learners

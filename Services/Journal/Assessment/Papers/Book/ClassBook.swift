@@ -31,7 +31,7 @@ enum ClassBook {
         let parts = subjects.flatMap { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit).parts }
         let nothing = Paper.Part(chosen.subject, blocks: [.text(visit.tr("Nothing was written down in this period"))])
         // Loose sheets have no facing pages to keep, so no empty one stands between them.
-        let brought: [Paper.Block] = try broughtMarks(chosen, visit, in: tx)
+        let brought: [Paper.Block] = try broughtMarks(chosen, subjects.flatMap(\.written), entries, visit, in: tx)
         let lastMarks: Int? = parts.lastIndex { $0.side == .left }
         let sheets = parts.enumerated().map { place, part in
             Paper.Part(
@@ -44,10 +44,17 @@ enum ClassBook {
     }
 
     /// Returns the marks of other gradebooks that the register's page shows beside the averages; empty if nobody has any.
-    private static func broughtMarks(_ chosen: RegisterPage.Choice, _ visit: Visit, in tx: borrowing Transaction) throws -> [Paper.Block] {
-        let read: RegisterPage.Reading = try RegisterPage.Reading(chosen, visit, in: tx)
-        let rows: [TableRow] = read.learners.pupils.compactMap { pupil in
-            read.averages.brought(by: pupil.id, visit.language).map { TableRow([.text(pupil.listedName), .text($0)]) }
+    private static func broughtMarks(
+        _ chosen: RegisterPage.Choice, _ lessons: [WrittenLesson], _ entries: BookEntries, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [Paper.Block] {
+        let period: StudyPeriods.Period = chosen.period
+        let last: Day = max(period.countingDay(today: visit.today), lessons.last?.day ?? period.firstDay)
+        let listed: Set<UUID> = chosen.learners.roll.pupils(from: period.firstDay, to: last).union(entries.cells.values.flatMap(\.keys))
+        let learners: Learners = try chosen.learners.listing(listed, in: tx)
+        let averages: GradebookAverages = try GradebookAverages(
+            of: learners, in: chosen.subject, period, lessons: lessons, cells: entries.cells, today: visit.today, in: tx)
+        let rows: [TableRow] = learners.pupils.compactMap { pupil in
+            averages.brought(by: pupil.id, visit.language).map { TableRow([.text(pupil.listedName), .text($0)]) }
         }
         guard !rows.isEmpty else { return [] }
         let columns: [TableColumn] = [TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Marks"))]
