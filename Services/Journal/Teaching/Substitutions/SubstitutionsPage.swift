@@ -166,10 +166,7 @@ extension SubstitutionsPage {
                 })
         isOpen = isAdding || form.typed == nil && visit.query(Self.query.number) != nil
         subjects = planner.subjects(inYearWith: day)
-        let groups = planner.classes.flatMap { schoolClass in
-            [(schoolClass.id, schoolClass.name.text)]
-                + planner.timetable.parts(of: schoolClass.id, inYearWith: day).map { ($0.id, "\(schoolClass.name.text), \($0.title)") }
-        }
+        let groups: [(UUID, String)] = Self.groups(planner, on: day)
         let added = form.ifSent(isAdding)
         adding = [added.field(SubstitutionForms.added.group, chosen, among: groups)] + LessonFieldsOfDay(planner, present, nil, added).all
         addAddress = Routes.address("/journal/schools/{school}/substitutions", school)
@@ -179,6 +176,14 @@ extension SubstitutionsPage {
         maySwap = false
         isSwap = false
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    /// Returns the classes and groups to which a lesson can be added, with their titles.
+    private static func groups(_ planner: Planner, on day: Day) -> [(UUID, String)] {
+        planner.classes.flatMap { schoolClass in
+            [(schoolClass.id, schoolClass.name.text)]
+                + planner.timetable.parts(of: schoolClass.id, inYearWith: day).map { ($0.id, "\(schoolClass.name.text), \($0.title)") }
+        }
     }
 
     private static func changedLessons(_ read: Reading, _ visit: Visit) -> [Row] {

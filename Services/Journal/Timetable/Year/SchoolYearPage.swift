@@ -154,12 +154,7 @@ extension SchoolYearPage {
         (shifts, weekdays) = Self.bellLinks(ringing, plan, variant: rare?.id, school: school, visit)
         let usual = ringing.plans.isEmpty && plan == .init() ? UsualYear.bells : [:]
         let rings = rare.map { $0.bells[plan.shift] ?? [:] } ?? ringing.plans[plan] ?? usual
-        // A bell that had no row would be gone with the next saving.
-        bells = (0...max(9, rings.keys.max() ?? 0)).map { number in
-            Line(
-                title: visit.tr("lesson %@", number),
-                fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
-        }
+        bells = Self.bellLines(rings, form)
         wrongBells = errors?["bells"]
         let shiftForm: FormRenderer = form.ifSent(SchoolYearPart(postedTo: visit.path) == .shifts)
         let late: Set<UUID> = Set(shiftForm.reader?[SchoolYearForms.shift.late] ?? read.secondShift.map(\.id))
@@ -180,6 +175,16 @@ extension SchoolYearPage {
         let young = read.classes.filter { sometimesLate.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
         folds = Self.folds(read, terms: known, week: week, hasWarning: !young.isEmpty, visit)
+    }
+
+    private static func bellLines(_ rings: [Int: SchoolBells.Bell], _ form: FormRenderer) -> [Line] {
+        let bell: BellInputs = SchoolYearForms.bell
+        // A bell that had no row would be gone with the next saving.
+        return (0...max(9, rings.keys.max() ?? 0)).map { number in
+            Line(
+                title: form.visit.tr("lesson %@", number),
+                fields: [form.field(bell.from.row(number), rings[number]?.starts), form.field(bell.to.row(number), rings[number]?.ends)])
+        }
     }
 
     private static func unusualDays(_ read: Reading, school: UUID, _ visit: Visit) -> [SpecialDay] {
