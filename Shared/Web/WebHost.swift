@@ -186,6 +186,14 @@ public struct WebHost: Sendable {
                 let found = try await decide(permission, about, outside)
                 outside = outline(request, parameters, now, token: token, body: body, schools: found.schools)
                 if route.isStart, found.decision == .notFound, !outside.wantsJSON {
+                    // A token that is older than the reader's rights names first pages that may be closed to him now.
+                    let own: Viewer = outside.viewer
+                    let next: Viewer = Viewer(personID: own.personID, sessionID: own.sessionID, rightsNumber: own.rightsNumber + 1, name: "")
+                    if outside.cookie(SessionToken.renewalCookie) != nil,
+                        try await Directory.judge(next, permission, about: .oneself, on: outside.today, in: database).decision != .updating
+                    {
+                        return signIn(request, outside, expired: true)
+                    }
                     return try respond(to: outside, .seeOther(Navigation.start(for: outside)))
                 }
                 if let refusal = try refusal(found.decision, outside, request) { return refusal }
