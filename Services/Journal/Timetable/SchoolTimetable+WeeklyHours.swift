@@ -43,7 +43,8 @@ extension SchoolTimetable {
 
     /// Whether classes can form a класс-комплект: different primary grades that one teacher leads in one room, each in its own subject.
     func mayCombine(_ one: [UUID], _ other: [UUID]) -> Bool {
-        let (first, second): ([Int], [Int]) = (one.compactMap { grades[$0] }, other.compactMap { grades[$0] })
+        let first: [Int] = one.compactMap { grades[$0] }
+        let second: [Int] = other.compactMap { grades[$0] }
         return !first.isEmpty && !second.isEmpty && Set(first).isDisjoint(with: second)
             && (first + second).allSatisfy { $0 <= Self.lastPrimaryGrade }
     }

@@ -55,7 +55,8 @@ struct Roll: Sendable {
         // A newcomer before his first day is named only if he has come in.
         var pupils = try Attending.pupils(at: school.id, on: days.upperBound, in: tx).filter { $0.classID != nil }
         let gates = try Whereabouts(at: school, until: moment, isPast: past != nil, pupils: pupils.map(\.id), in: tx)
-        let (inside, leftAt) = (gates.inside(building), gates.leftAt(building))
+        let inside: Set<UUID> = gates.inside(building)
+        let leftAt: [UUID: Date] = gates.leftAt(building)
         let named: Set<UUID> = inside.union(leftAt.keys).union(ticked).union(byLessons.keys)
         // So is a pupil who began the day at another school, and one whose order is dated back.
         let away: Set<UUID> = gates.elsewhere.union(try Attending.leftEarlier(school.id, than: days.upperBound, in: tx))

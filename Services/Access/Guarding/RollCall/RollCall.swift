@@ -68,10 +68,13 @@ struct RollCall: Sendable, Equatable {
 
     /// Returns all of a school's stored roll calls, oldest first.
     static func all(at school: UUID, in tx: borrowing Transaction) throws -> [RollCall] {
-        let rows = try tx.rows(
-            "select id, began_at, ended_at, begun_by, building_id from roll_call_start where school_id = \(school)",
-            as: UUID.self, Date.self, Date?.self, UUID?.self, UUID?.self)
-        return merged(rows.map { Start(id: $0.0, beganAt: $0.1, endedAt: $0.2, begunBy: $0.3, building: $0.4) })
+        let starts: [Start] = try tx.records(
+            "select id, began_at, ended_at, begun_by, building_id from roll_call_start where school_id = \(school)"
+        ) { row in
+            try Start(
+                id: row["id"], beganAt: row["began_at"], endedAt: row["ended_at"], begunBy: row["begun_by"], building: row["building_id"])
+        }
+        return merged(starts)
     }
 
     /// The roll call of a start at one of these schools.

@@ -47,7 +47,8 @@ package enum LessonLinkForm {
         let reader: FormReader = try await visit.formReader()
         let next: String = try await database.transaction { tx in
             let lesson: KeypadLesson = try KeypadLesson(visit, isWriting: true, in: tx)
-            let (key, learners) = (lesson.key, lesson.learners)
+            let key: LessonKey = lesson.key
+            let learners: Learners = lesson.learners
             let address: String = try reader.read(link)
             if address.isEmpty {
                 try LessonLink.remove(from: key.lessonID, in: tx)

@@ -90,34 +90,25 @@ extension OwnLessons {
             let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
             reasons.append(timetable.whyFree(nil, on: to, visit))
             var known: Set<UUID> = []
-            let ahead: [TimetableLine] = timetable.lines(inYearWith: today).filter {
-                $0.teachers.contains(viewer.personID) && today < $0.from ?? today
-            }
+            let ahead: [TimetableLine] = Self.linesAhead(of: visit, timetable)
             let classes = try Directory.classes(ofSchool: school, in: tx)
-            let periods = Dictionary(
-                uniqueKeysWithValues: Set(classes.map(\.name.grade)).map { ($0, StudyPeriods(timetable.calendar, grade: $0, today: today)) }
-            )
+            let periods: [Int: StudyPeriods] = Self.periods(of: classes, timetable.calendar, today: today)
             let years = Set(periods.values.flatMap { own in (from...to).map { own.period(on: $0).year } })
             let locks = try SchoolLocks(of: school, years: years.sorted(), today: today, in: tx)
             let rules = try AssessmentRules.of(school: school, in: tx)
             for schoolClass in classes {
-                let name = { (part: SchoolTimetable.Part?) in
-                    Learners.title(part?.classIDs.count ?? 1 == 1 ? schoolClass.name : nil, part: part?.title)
-                }
                 // What several classes have together stands at the first of them.
                 let parts = timetable.parts(of: schoolClass.id, inYearWith: today).filter { known.insert($0.id).inserted }
                 for part in [nil] + parts {
+                    let name: String = Self.name(of: schoolClass, part)
                     let may = MayWrite(powers, part?.id ?? schoolClass.id)
                     for subject in timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today)
                     where may.allows(subject: subject) {
                         let address = TeacherAddress.gradebook(schoolClass.id, subject, nil, nil, group: part?.id)
-                        gradebooks.append(Gradebook(title: "\(name(part)) \(subject)", address: address, className: schoolClass.name))
+                        gradebooks.append(Gradebook(title: "\(name) \(subject)", address: address, className: schoolClass.name))
                     }
                     let lines: [TimetableLine] = ahead.filter { $0.group == part?.id ?? schoolClass.id && !may.allows(subject: $0.subject) }
-                    for subject in Set(lines.map(\.subject)).sorted() {
-                        guard let first = lines.filter({ $0.subject == subject }).compactMap(\.from).min() else { continue }
-                        coming[first, default: []].append("\(name(part)) \(subject)")
-                    }
+                    for (subject, first) in Self.firstDays(of: lines) { coming[first, default: []].append("\(name) \(subject)") }
                 }
                 for day in from...(to + 1) {
                     let slots = timetable.slots(of: schoolClass.id, on: day).filter { $0.teachers.contains(viewer.personID) }
@@ -128,7 +119,7 @@ extension OwnLessons {
                         guard !lessons.contains(where: { $0.key == key }) else { continue }
                         lessons.append(
                             Lesson(
-                                slot: slot, name: name(slot.part), grade: schoolClass.name.grade, key: key,
+                                slot: slot, name: Self.name(of: schoolClass, slot.part), grade: schoolClass.name.grade, key: key,
                                 bell: timetable.bell(slot.number, of: schoolClass.id, on: day),
                                 isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot), mayWrite: lock.mayWrite))
                     }
@@ -136,29 +127,61 @@ extension OwnLessons {
             }
             let clubs: [GroupRecord] = try Directory.groups(ofSchool: school, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
             otherClubs += clubs.filter { !powers.may(.enterLessons, $0.id) }
-            for group in clubs where powers.may(.enterLessons, group.id) {
-                gradebooks.append(Gradebook(title: group.title, address: Routes.address("/journal/groups/{group}/journal", group.id)))
-            }
+            gradebooks += clubs.filter { powers.may(.enterLessons, $0.id) }.map(Self.gradebook(ofClub:))
             meetings += try ClubTimetable.of(school: school, in: tx).meetings(on: to) { !$0.isClosed && powers.may(.enterLessons, $0.id) }
         }
         let appointments: [GroupPeople.Teacher] = try GroupPeople.teachers(of: meetings.map(\.group.id) + otherClubs.map(\.id), in: tx)
             .filter { $0.personID == viewer.personID }
-        for club in otherClubs {
-            let days: [Day] = appointments.filter { $0.groupID == club.id }.compactMap(\.from).filter { today < $0 }
-            if let first = days.min() { coming[first, default: []].append(club.title) }
-        }
-        self.coming = coming
+        self.coming = coming.merging(Self.firstDays(of: otherClubs, appointments, after: today), uniquingKeysWith: +)
         // A head may write for every club.
         let taught = appointments.filter { $0.isThere(on: to) }.map(\.groupID)
         self.meetings = meetings.filter { taught.contains($0.group.id) }
-        func order(_ lesson: Lesson) -> (Day, Int, Int) { (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number) }
-        lessons.sort { order($0) < order($1) }
+        lessons.sort { Self.order($0) < Self.order($1) }
         following = lessons.filter { $0.key.day > to }
-        lessons.removeAll { $0.key.day > to }
-        self.lessons = lessons
+        self.lessons = lessons.filter { $0.key.day <= to }
         whyFree = reasons.contains(nil) ? nil : reasons.first ?? nil
         self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
+    }
+
+    private static func name(of schoolClass: ClassRecord, _ part: SchoolTimetable.Part?) -> String {
+        Learners.title(part?.classIDs.count ?? 1 == 1 ? schoolClass.name : nil, part: part?.title)
+    }
+
+    private static func order(_ lesson: Lesson) -> (Day, Int, Int) {
+        (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number)
+    }
+
+    private static func gradebook(ofClub club: GroupRecord) -> Gradebook {
+        Gradebook(title: club.title, address: Routes.address("/journal/groups/{group}/journal", club.id))
+    }
+
+    /// Returns the study periods by grade.
+    private static func periods(of classes: [ClassRecord], _ calendar: SchoolCalendar, today: Day) -> [Int: StudyPeriods] {
+        Dictionary(uniqueKeysWithValues: Set(classes.map(\.name.grade)).map { ($0, StudyPeriods(calendar, grade: $0, today: today)) })
+    }
+
+    /// Returns the viewer's lines of this school year that have yet to begin.
+    private static func linesAhead(of visit: Visit, _ timetable: SchoolTimetable) -> [TimetableLine] {
+        let today: Day = visit.today
+        return timetable.lines(inYearWith: today).filter { $0.teachers.contains(visit.viewer.personID) && today < $0.from ?? today }
+    }
+
+    /// Returns the subjects of some lines in order, each with the day on which its first line begins.
+    private static func firstDays(of lines: [TimetableLine]) -> [(subject: String, first: Day)] {
+        Set(lines.map(\.subject)).sorted().compactMap { subject in
+            lines.filter { $0.subject == subject }.compactMap(\.from).min().map { (subject: subject, first: $0) }
+        }
+    }
+
+    /// Returns the titles of the clubs to which a teacher is appointed from a coming day, by that day.
+    private static func firstDays(of clubs: [GroupRecord], _ appointments: [GroupPeople.Teacher], after today: Day) -> [Day: [String]] {
+        var titles: [Day: [String]] = [:]
+        for club in clubs {
+            let days: [Day] = appointments.filter { $0.groupID == club.id }.compactMap(\.from).filter { today < $0 }
+            if let first = days.min() { titles[first, default: []].append(club.title) }
+        }
+        return titles
     }
 
     static func written(_ lessons: [UUID], in tx: borrowing Transaction) throws -> [UUID: Written] {

@@ -101,13 +101,7 @@ extension ClassTodayPage {
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
         notes = (sight == .presence ? [] : today.waiting).map { note in
-            Note(
-                name: names[note.personID] ?? "", when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
-                words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
-                files: (files[note.id] ?? []).map {
-                    $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
-                }, hasFiles: files[note.id] != nil,
-                confirmation: Routes.address("/journal/classes/{class}/absence-notes/{note}/confirmation", schoolClass, note.id))
+            Self.note(note, of: names[note.personID] ?? "", files: files[note.id], schoolClass, visit)
         }
         hasNotes = !notes.isEmpty
         confirmation =
@@ -151,6 +145,16 @@ extension ClassTodayPage {
         links = .ofClass(schoolClass, current: "today", sight: sight, visit)
         achievements =
             achieved == 0 || sight != .everything ? nil : visit.trn(achieved, "%d achievement to confirm", "%d achievements to confirm")
+    }
+
+    private static func note(_ note: AbsenceNote, of name: String, files: [AttachedFile]?, _ schoolClass: UUID, _ visit: Visit) -> Note {
+        Note(
+            name: name, when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
+            words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
+            files: (files ?? []).map {
+                $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
+            }, hasFiles: files != nil,
+            confirmation: Routes.address("/journal/classes/{class}/absence-notes/{note}/confirmation", schoolClass, note.id))
     }
 
     /// Whether the school uses the canteen module and the user may order the class's meals.

@@ -137,7 +137,8 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         let unheard = sum(classes, \.others)
         others = unheard == 0 ? nil : unheard
         isDayOver = classes[0].isDayOver
-        let (home, shifted) = (sum(classes, \.atHome.count), sum(classes, \.ofOtherShift))
+        let home: Int = sum(classes, \.atHome.count)
+        let shifted: Int = sum(classes, \.ofOtherShift)
         atHome = home == 0 ? nil : home
         ofOtherShift = shifted == 0 ? nil : shifted
         let count: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)

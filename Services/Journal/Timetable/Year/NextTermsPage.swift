@@ -19,7 +19,7 @@ struct NextTermsPage: Page {
     let terms: [SchoolYearPage.Line]
     let wrongTerms: String?
     /// Whether the form replaces stored terms, and so asks for a preview.
-    let hasTerms: Bool
+    let needsPreview: Bool
     let preview: TermChanges.Preview?
     let holidays: PublicHolidays.Offer?
 }
@@ -45,7 +45,7 @@ extension NextTermsPage {
             SchoolYearPage.line($0, shown.indices.contains($0) ? shown[$0] : nil, form)
         }
         wrongTerms = errors?["terms"]
-        hasTerms = !stored.isEmpty
+        needsPreview = !stored.isEmpty
         self.preview = preview
         holidays = PublicHolidays(within: shown, calendar, today: visit.today).offer(form)
     }

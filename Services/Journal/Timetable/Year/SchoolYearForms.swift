@@ -159,7 +159,8 @@ struct SchoolYearForms {
 
     /// Reads and validates the times of lessons in a form.
     static func typedBells(_ reader: FormReader, noting errors: inout FieldErrors) -> [Int: SchoolBells.Bell] {
-        let (inputs, visit): (BellInputs, Visit) = (bell, reader.visit)
+        let inputs: BellInputs = bell
+        let visit: Visit = reader.visit
         var bells: [Int: SchoolBells.Bell] = [:]
         for number in 0...14 {
             let from = inputs.from.row(number)

@@ -53,7 +53,7 @@ struct SchoolYearPage: Page {
     let terms: [Line]
     let wrongTerms: String?
     /// Whether the form replaces stored terms, and so asks for a preview.
-    let hasTerms: Bool
+    let needsPreview: Bool
     let preview: TermChanges.Preview?
     let holidays: PublicHolidays.Offer?
     let special: [SpecialDay]
@@ -136,7 +136,7 @@ extension SchoolYearPage {
         let known = stored.isEmpty ? entered.proposal(after: calendar) : stored
         terms = (0..<(known.count + Self.spareTerms)).map { Self.line($0, known.indices.contains($0) ? known[$0] : nil, form) }
         wrongTerms = errors?["terms"]
-        hasTerms = !stored.isEmpty
+        needsPreview = !stored.isEmpty
         self.preview = preview
         holidays = PublicHolidays(within: known, calendar, today: visit.today).offer(form)
         special = Self.unusualDays(read, school: school, visit)

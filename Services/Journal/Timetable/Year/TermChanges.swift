@@ -62,7 +62,8 @@ struct TermChanges: Sendable {
 
     /// - Parameter names: the classes; nil for all of the school.
     private static func sentence(_ days: [Day], of names: [String]?, areNew: Bool) -> Sentence {
-        let (count, span): (String, String) = ("\(days.count)", text(days[0], days[days.count - 1]))
+        let count: String = "\(days.count)"
+        let span: String = text(days[0], days[days.count - 1])
         guard let who = names?.joined(separator: ", ") else {
             return areNew
                 ? Sentence("All classes: school days more by %@ (%@).", count, span)

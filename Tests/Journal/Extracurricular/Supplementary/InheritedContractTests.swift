@@ -10,11 +10,11 @@ import Testing
 @testable import JournalSupplementary
 @testable import Postgres
 
-/// The schema in which no money moved for a contract. It has plans (450), changes of year (510, 981) and handovers (1010),
-/// for today's program opens its school.
+/// The schema in which no money moved for a contract. It has plans (450), changes of year (510, 981), handovers (1010),
+/// periods at home (1020) and shifts (1030), for today's program opens its school.
 private let before = JournalService.migrations.map { series in
     guard series.name == "journal" else { return series }
-    let files = series.files.filter { $0.number < 380 || [450, 510, 981, 1010].contains($0.number) }
+    let files = series.files.filter { $0.number < 380 || [450, 510, 981, 1010, 1020, 1030].contains($0.number) }
     return Migrations(series.name, files: files.map { ($0.name, $0.text) })
 }
 

@@ -90,7 +90,8 @@ struct EarlyLeaveForms {
     ) async throws {
         let id = try await visit.formReader().read(Self.permission)
         try await database.transaction { tx in
-            let (own, person) = (try pupils(tx), visit.viewer.personID)
+            let own: [UUID] = try pupils(tx)
+            let person: UUID = visit.viewer.personID
             guard try LeavePermission.withdraw(id, from: own, by: person, isTeacher: isTeacher, at: visit.now, in: tx) else {
                 if try LeavePermission.of(pupils: own, from: visit.today, in: tx).contains(where: { $0.id == id }) {
                     throw FieldErrors(Self.permission, visit.tr("Your access ends before this day."))
