@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -12,6 +13,7 @@ struct HomePortions: Encodable, Sendable {
         let classes = Input.identifier("class").many
         let shift = Input.whole("shift", in: 1...9).optional
         let pupil = Input.identifier("pupil").optional
+        let kind = Input.choice("kind", of: HomePeriodKind.allCases).optional
     }
 
     /// The pupils and days of the period.
@@ -20,6 +22,8 @@ struct HomePortions: Encodable, Sendable {
         let classes: [UUID]
         let shift: Int?
         let pupil: UUID?
+        /// Holidays are days off, on which nothing is cooked however late they are entered.
+        let isHolidays: Bool
     }
 
     private struct Count: Sendable {
@@ -39,15 +43,16 @@ struct HomePortions: Encodable, Sendable {
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         guard
-            let (first, last, classes, shift, pupil) = try? visit.queryReader.read(
-                query.first, query.last, query.classes, query.shift, query.pupil)
+            let (first, last, classes, shift, pupil, kind) = try? visit.queryReader.read(
+                query.first, query.last, query.classes, query.shift, query.pupil, query.kind)
         else { throw Problem.badRequest }
         var text: String?
         if let first, let last, !classes.isEmpty || pupil != nil {
             guard first <= last else { throw Problem.badRequest }
             let end: Day = min(last, max(first, visit.today) + (reach - 1))
             let start: Day = max(first, min(end, visit.today) - reach)
-            let asked: Asked = Asked(days: start...end, classes: Set(classes).sorted(), shift: shift, pupil: pupil)
+            let asked: Asked = Asked(
+                days: start...end, classes: Set(classes).sorted(), shift: shift, pupil: pupil, isHolidays: kind == .holidays)
             let count: Count? = try await database.read { try Self.count(asked, at: school, now: visit.now, in: $0) }
             text = count.flatMap { count in
                 let counted: ClosedRange<Day>? = start == first && end == last ? nil : asked.days
@@ -95,13 +100,13 @@ struct HomePortions: Encodable, Sendable {
             for (schoolClass, own) in Dictionary(grouping: stays.filter { $0.includes(day) }, by: \.schoolClass) {
                 let shift: Int = calendar.schoolDays.shift(of: schoolClass, on: day)
                 guard shift == asked.shift ?? shift, !calendar.isDayOff(day, for: schoolClass) else { continue }
-                let isOpen: Bool = rules.ofShift(shift).isOpen(day, at: now, in: record.zone)
+                let goesOff: Bool = asked.isHolidays || rules.ofShift(shift).isOpen(day, at: now, in: record.zone)
                 for pupil in own.map(\.pupil) where away[pupil]?.contains(day) != true {
                     let cooking: StayingHome.Cooking = calendar.home(on: day, of: schoolClass, pupil: pupil)?.atDeadline ?? .asOrdered
                     for meal in eaters[pupil].flatMap({ mealsOf[$0] }) ?? MealKind.allCases {
                         guard let order = orders[day]?[pupil, meal, at: school], order.isWanted, cooking.keepsOrder(comes: order.comes)
                         else { continue }
-                        if isOpen { count.off[meal, default: 0] += 1 } else { count.late[day, default: 0] += 1 }
+                        if goesOff { count.off[meal, default: 0] += 1 } else { count.late[day, default: 0] += 1 }
                     }
                 }
             }

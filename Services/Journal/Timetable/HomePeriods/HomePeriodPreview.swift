@@ -56,7 +56,7 @@ extension HomePeriodPreview {
         let address: String = Routes.address(
             "/canteen/schools/{school}/home-portions", snapshot.days.school,
             query: ["first": effect.days.lowerBound, "last": effect.days.upperBound, "shift": period.shift, "pupil": period.pupilID])
-        portions = address + period.classIDs.map { "&class=\($0.text)" }.joined()
+        portions = address + period.classIDs.map { "&class=\($0.text)" }.joined() + "&kind=\(period.kind.rawValue)"
     }
 
     /// Adds what happens to the days that the period loses.

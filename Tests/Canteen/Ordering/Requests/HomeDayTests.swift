@@ -146,6 +146,8 @@ import Testing
             try await prepare()
             let said: String = try await head.get(both).body
             #expect(said.contains("обед — 4") && said.contains("ноября снимать поздно") && said.contains("порций: 2"))
+            let holidays: String = try await head.get(both + "&kind=holidays").body
+            #expect(holidays.contains("обед — 6") && !holidays.contains("поздно"))
             try await expect(head.get(both + "&shift=2").body.contains("которые снимутся, нет"))
             try await expect(head.get("\(path)\(today + 3000)&pupil=\(canteen.masha.text)").body.contains("Посчитаны только дни"))
             for name in ["class", "pupil"] { try await expectEqual(head.get("\(path)\(today)&\(name)=\(id.text)").status, .notFound) }
