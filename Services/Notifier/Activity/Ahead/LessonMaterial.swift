@@ -56,6 +56,7 @@ struct LessonMaterial: Sendable {
         let allClasses: [UUID] = classes + others.map(\.classID)
         let allGroups: [UUID] = Array(groupIDs.union(others.flatMap { ($0.groups ?? [:]).keys }))
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
+        let isHeld: SQL = published.isNotSetAside(for: children, homes: homes, groups: groups, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
         var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
@@ -66,12 +67,12 @@ struct LessonMaterial: Sendable {
                 select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id) as place,
                     subject, day, number, topic, case when due_on is null then homework end as homework
                 from lesson_record
-                where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
+                where \(isTheirs) and \(isHeld) and day <= \(day) and day > \(day.adding(days: -14))
                 order by coalesce(group_id, class_id), subject, day desc, number desc
             ) latest
             union all
             select coalesce(group_id, class_id), subject, day, number, topic, null, false from lesson_record
-            where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
+            where \(isTheirs) and \(isHeld) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
             \(summer.forFirstLessons("person_id, subject, day, number, topic, homework, true", untilSeptember: 8))
             """
@@ -89,11 +90,11 @@ struct LessonMaterial: Sendable {
         }
         self.homework = homework
         self.taught = taught
-        tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, summer, in: tx)
+        tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, isHeld: isHeld, summer, in: tx)
     }
 
     private static func tasks(
-        of ids: [UUID], after day: Day, isTheirs: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
+        of ids: [UUID], after day: Day, isTheirs: SQL, isHeld: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
     ) throws -> [Task] {
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
@@ -110,7 +111,7 @@ struct LessonMaterial: Sendable {
                 select task_id from homework_task_pupil where person_id = any(\(ids))))
             union all
             select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
-            where \(isTheirs) and \(isDue) and homework is not null and day >= \(summer.july)
+            where \(isTheirs) and \(isHeld) and \(isDue) and homework is not null and day >= \(summer.july)
             \(summer.named(carried, for: (day + 1)...(day + 14)))
             order by id
             """

@@ -59,6 +59,8 @@ struct PublishedDays: Sendable {
 
     /// How many days back notes are read: a letter tells of nothing older.
     private static let memory = 21
+    /// How many days back a lesson may lie whose homework is still to come.
+    private static let oldestLesson: Int = 120
 
     /// - Parameter earliest: from which day on the days are read, where that is before `day`.
     init(
@@ -201,6 +203,36 @@ struct PublishedDays: Sendable {
             all += calendar(of: child, in: place.classID, at: place.schoolID).homeDays(from: day) { itinerary.other(on: $0) == place }
         }
         return all.sorted { $0.first < $1.first }
+    }
+
+    /// Returns a condition on `lesson_record` that leaves out the lessons which a period at home has set aside, as the diary does.
+    ///
+    /// Such a lesson was recorded in advance for a day that the period has closed. One that was held before the period was entered is
+    /// still in its class's published day.
+    ///
+    /// - Parameter homes: each child's class; `groups` has his groups beside it.
+    func isNotSetAside(for children: [ChildRecord], homes: [UUID: UUID], groups: [UUID: [UUID: String]], around day: Day) -> SQL {
+        var closed: [UUID: Set<Day>] = [:]
+        var asked: Set<UUID> = []
+        func add(_ places: [UUID], of schoolClass: UUID, at school: UUID) {
+            asked.formUnion(places)
+            let days: [Day] = calendars[school]?.closedDays(of: schoolClass, within: (day - Self.oldestLesson)...(day + 14)) ?? []
+            for place in places { closed[place, default: []].formUnion(days) }
+        }
+        for child in children {
+            if let home = homes[child.id] { add([home] + (groups[child.id] ?? [:]).keys, of: home, at: child.schoolID) }
+            for other in itinerary(of: child.id).others { add(other.classAndGroups, of: other.classID, at: other.schoolID) }
+        }
+        let pairs: [(place: UUID, day: Day)] = closed.flatMap { place, days in days.map { (place: place, day: $0) } }
+        guard !pairs.isEmpty else { return "true" }
+        return """
+            ((coalesce(group_id, class_id), day) not in (select * from unnest(\(pairs.map(\.place))::uuid[], \(pairs.map(\.day))::date[]))
+                or exists (
+                    select from class_day d cross join lateral jsonb_array_elements(d.lessons) held
+                    where d.class_id = any(\(asked.sorted())) and d.day = lesson_record.day
+                        and coalesce((held ->> 'groupID')::uuid, d.class_id) = coalesce(lesson_record.group_id, lesson_record.class_id)
+                        and (held ->> 'number')::integer = lesson_record.number and held ->> 'isCancelled' is distinct from 'true'))
+            """
     }
 
     private func calendar(of child: ChildRecord, in schoolClass: UUID, at school: UUID) -> ClassCalendar {

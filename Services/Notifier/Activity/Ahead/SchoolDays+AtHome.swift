@@ -28,6 +28,13 @@ extension LearningDay {
 }
 
 extension SchoolDays {
+    /// Returns the days of a range on which holidays or a suspension take a class's lessons away.
+    func closedDays(of schoolClass: UUID, within range: ClosedRange<Day>) -> [Day] {
+        homePeriods.filter { [.holidays, .suspended].contains($0.kind) && $0.classIDs.contains(schoolClass) }.flatMap { period in
+            period.days.filter { range.contains($0) && applies(period, on: $0, to: schoolClass) }
+        }
+    }
+
     /// Describes some days of a period for a pupil of a class; nil without days.
     ///
     /// - Parameter days: the days on which the period concerns him, oldest first.

@@ -83,16 +83,18 @@ struct WeekMaterial: Sendable {
         let allClasses: [UUID] = classes + coming.values.joined().map(\.classID)
         let allGroups: [UUID] = groupIDs + coming.values.joined().flatMap { ($0.groups ?? [:]).keys }
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
+        let homes: [UUID: UUID] = children.reduce(into: [:]) { $0[$1.id] = $1.classID }
+        let isHeld: SQL = published.isNotSetAside(for: children, homes: homes, groups: groups, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
         let carried: SQL = "person_id, day, number, subject, topic, homework, due_on"
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on from lesson_record
-            where \(isTheirs) and day between \(first - 7) and \(until)
+            where \(isTheirs) and \(isHeld) and day between \(first - 7) and \(until)
             union
             select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on from lesson_record
-            where \(isTheirs) and due_on between \(from) and \(until) and day >= \(summer.july)
+            where \(isTheirs) and \(isHeld) and due_on between \(from) and \(until) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row -> (place: UUID, record: Record) in

@@ -180,6 +180,24 @@ import Web
         #expect(morning.contains("Маша: </span>\(status)</p>") && !morning.contains("/today\""))
     }
 
+    @Test("HM-10: a lesson that a period has set aside gives no homework, and one that was held does", arguments: [false, true])
+    func preparedLesson(wasHeld: Bool) async throws {
+        try await open()
+        try await publish(monday, version: 2, isCancelled: !wasHeld)
+        try await hear([period(.suspended, monday...monday, changedAt: school.at(14))], at: school.at(14))
+        for (day, homework) in [(school.day, "№ 231"), (monday, "№ 777")] {
+            try await school.database.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+                values (\(UUID.v7()), \(school.schoolClass), \(day), 1, 'Алгебра', \(homework), 1)
+                """)
+        }
+        let eve: String = try await page(at: at(monday, 19))
+        #expect(eve.contains("№ 777") == wasHeld && eve.contains("№ 231") != wasHeld)
+        let letter: String = try await page("/notifier/letters/next?rhythm=weekly", at: school.at(19))
+        #expect(wasHeld || !letter.contains("№ 777"))
+    }
+
     @Test("HM-5: one pupil's period reaches only his family, and the public page names only classes") func privacy() async throws {
         try await open()
         let periods: [HomePeriod] = [
