@@ -21,6 +21,12 @@ struct ChildDays: Sendable {
     /// Whether the child gets no meals on a day anyway, because he or his class stays at home.
     func areMealsOff(on day: Day) -> Bool { learningDay(day)?.areMealsOff ?? false }
 
+    /// Whether the child's class learns in the first shift on a day, as it does where nothing else is known.
+    func isInFirstShift(on day: Day) -> Bool {
+        guard let place = places?.place(on: day), let calendar = calendars[place.schoolID] else { return true }
+        return calendar.shift(of: place.classID, on: day) == 1
+    }
+
     /// Returns the periods that pages name on some days, each once.
     func periods(on days: ClosedRange<Day>) -> [HomePeriod] { days.compactMap { learningDay($0)?.namedPeriod }.withoutRepeats }
 

@@ -123,6 +123,10 @@ import Testing
             let seen = try await mother.plainPage(page)
             #expect(seen.contains("это питание бесплатное") && !seen.contains("платить нужно"))
             #expect(seen.contains("26 ноября") && !seen.contains("23 ноября"))
+            try await school.database.execute(
+                "insert into shift_change values (\(school.school), \(school.schoolClass), \(friday + 6), 2)")
+            let shifted: String = try await mother.plainPage(page)
+            #expect(shifted.contains("пока идёт приём заказов") && !shifted.contains("можно отменить до"), "the hour is the first shift's")
         }
     }
 }

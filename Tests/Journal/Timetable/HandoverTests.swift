@@ -145,7 +145,13 @@ import Web
             try await check(isListed: false)
             try await expectEqual(announcedTeachers(on: "2026-11-25").count, 1)
 
-            try await setRoles([], version: 4)
+            try await setRoles([RoleHeld(schoolID: school.school, role: .librarian)], version: 4)
+            try await check(isListed: true)
+            try await expect(deputy.get(root + "/timetable-lines").body.contains("не имеет роли"))
+            try await setRoles([RoleHeld(schoolID: school.school, role: .classTeacher, classID: .v7())], version: 5)
+            try await check(isListed: true)
+
+            try await setRoles([], version: 6)
             try await expectEqual(deputy.post(form, fields(from: "2026-11-21")).status, .seeOther)
             try await check(isListed: true)
             try await expectEqual(deputy.post(form, fields(from: "2026-11-20")).status, .seeOther)

@@ -15,6 +15,8 @@ package struct NoteMeals: Sendable {
 
     /// For how many days ahead the ordering deadlines are read.
     private static let ahead = 14
+    /// The most days by which a deadline precedes its meals: from a Friday to a Monday.
+    private static let longestLead: Int = 3
 
     package static let hearing = Hearing(
         queue: "journal.meals", [.each(MealsCancelled.self) { heard, tx, _ in try remember(heard, in: tx) }.withoutCatchingUp()])
@@ -48,11 +50,12 @@ package struct NoteMeals: Sendable {
             guard let first = days.first, let last = days.last else { return nil }
             return first == last ? visit.format.date(first) : visit.format.days(first, last)
         }
-        let lost = listed(note.mealsCancelledOn) {
-            !isAway($0) && !days.areMealsOff(on: $0) && isClosed($0, at: note.lapsesAfter == nil ? note.writtenAt : visit.now)
-        }
+        let released: [Day] = note.mealsCancelledOn.filter { !isAway($0) && !days.areMealsOff(on: $0) }
+        let moment: Date = note.lapsesAfter == nil ? note.writtenAt : visit.now
+        let lost = listed(released) { isClosed($0, at: moment) }
+        let doubtful: String? = listed(released) { mayBeClosed($0, on: visit.zone.day(of: moment)) }
         let hasMeals: Bool = cutOffs.contains { $0.day == note.term.from } && !days.areMealsOff(on: note.term.from)
-        let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && hasMeals
+        let keepsMeals = !note.isWithdrawn && !note.term.isWholeDays && lost == nil && doubtful == nil && hasMeals
         return [
             listed(note.mealsFreeOn, where: isAway).map { visit.tr("The kitchen was cooking for %@ already; these meals are free.", $0) },
             listed(note.mealsCookedOn.filter { !note.mealsFreeOn.contains($0) }, where: isAway).map {
@@ -60,6 +63,7 @@ package struct NoteMeals: Sendable {
             },
             listed(note.mealsCancelledOn, where: isAway).map { visit.tr("The meals of %@ are cancelled and not charged.", $0) },
             lost.map { visit.tr("The meals of %@ stay cancelled: ordering has closed.", $0) },
+            doubtful.map { visit.tr("The meals page shows whether the meals of %@ are ordered again.", $0) },
             keepsMeals ? visit.tr("A part of a day does not cancel meals.") : nil,
         ].compactMap(\.self)
     }
@@ -68,18 +72,32 @@ package struct NoteMeals: Sendable {
     func ifWithdrawn(_ note: AbsenceNote, _ visit: Visit) -> String? {
         let cancelled = note.mealsCancelledOn.filter { $0 >= visit.today && !days.areMealsOff(on: $0) }
         guard !cancelled.isEmpty else { return nil }
+        if cancelled.contains(where: { mayBeClosed($0, on: visit.today) }) {
+            return visit.tr("The meals are ordered again where ordering is still open; the meals page has the deadline.")
+        }
         guard let closed = cancelled.last(where: { isClosed($0, at: visit.now) }) else { return visit.tr("The meals are ordered again.") }
         return visit.tr("Up to %@ the meals stay cancelled: ordering has closed.", visit.format.date(closed))
     }
 
     /// Returns a sentence with the next deadline by which a note cancels meals; nil if none is known.
     func hint(_ visit: Visit) -> String? {
-        cutOffs.first { visit.now < $0.until && days.learningDay($0.day)?.isExpectedAtSchool != false }.map { next in
+        let expected: [MealCutOff] = cutOffs.filter { days.learningDay($0.day)?.isExpectedAtSchool != false }
+        return expected.first { visit.now < $0.until || !days.isInFirstShift(on: $0.day) }.map { next in
+            guard days.isInFirstShift(on: next.day) else {
+                return visit.tr("A note for whole days cancels ordered meals while ordering is open; the meals page has the deadline.")
+            }
             let moment = "\(visit.format.date(visit.zone.day(of: next.until))), \(visit.format.time(next.until))"
             return visit.tr(
                 "A note for whole days cancels ordered meals; for those of %@ send it by %@.", visit.format.date(next.day), moment)
         }
     }
 
-    private func isClosed(_ day: Day, at moment: Date) -> Bool { cutOffs.contains { $0.day == day && $0.until <= moment } }
+    private func isClosed(_ day: Day, at moment: Date) -> Bool {
+        days.isInFirstShift(on: day) && cutOffs.contains { $0.day == day && $0.until <= moment }
+    }
+
+    /// Whether a day's deadline is that of another shift, which only Canteen knows, and near enough to have passed.
+    private func mayBeClosed(_ day: Day, on today: Day) -> Bool {
+        !days.isInFirstShift(on: day) && day <= today + Self.longestLead && cutOffs.contains { $0.day == day }
+    }
 }

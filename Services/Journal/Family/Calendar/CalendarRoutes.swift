@@ -47,7 +47,7 @@ package enum CalendarRoutes {
             let days: ChildDays = try ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
             let meals = try MealCutOff.of(child.schoolID, from: today, through: today + SchoolEvents.ahead, in: tx)
                 .filter { places.school(on: $0.day) == child.schoolID && !days.areMealsOff(on: $0.day) }
-            let events = school + meals.map { $0.event(visit, in: zone) }
+            let events = school + meals.map { $0.event(for: days, visit, in: zone) }
             return ICalendar(
                 name: [child.name?.given, child.className?.text].compactMap(\.self).joined(separator: ", "),
                 events: try EventSequences.numbered(events, link: link, on: today, at: visit.now, in: tx))

@@ -6,6 +6,8 @@ import Postgres
 import Web
 
 /// The deadline for ordering and cancelling a day's meals, as Canteen publishes it (BY-16).
+///
+/// It is the first shift's. Another shift may have a deadline of its own, which Canteen does not publish.
 package struct MealCutOff: Sendable, Equatable {
     let day: Day
     let until: Date
@@ -35,8 +37,14 @@ package struct MealCutOff: Sendable, Equatable {
     }
 
     /// Returns a calendar event for the last 15 minutes before the deadline: long enough to be noticed and to act.
-    func event(_ visit: Visit, in zone: SchoolZone) -> ICalendar.Event {
+    /// For a child of another shift, the event takes the whole day of the meals and names no hour.
+    func event(for days: ChildDays, _ visit: Visit, in zone: SchoolZone) -> ICalendar.Event {
         let format = Format(visit.language, zone: zone)
+        guard days.isInFirstShift(on: day) else {
+            return ICalendar.Event(
+                id: "meals-\(day)", time: .days(day, day),
+                title: visit.tr("Meals of %@: the deadline for ordering is on the meals page", format.date(day)))
+        }
         return ICalendar.Event(
             id: "meals-\(day)", time: .from(until.addingTimeInterval(-900), to: until),
             title: visit.tr("Meals of %@: order or cancel until %@", format.date(day), format.time(until)))

@@ -39,7 +39,7 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: next.open.allSatisfy { $0.absence == first.absence } ? next.address(of: first) : next.address, isMain: true)
     }
 
-    /// Returns a line for the lessons and groups whose teachers work at the school no more.
+    /// Returns a line for the lessons and groups whose teachers can no longer open them.
     static func teachers(_ unstaffed: [UnstaffedLoad], of school: UUID, _ visit: Visit) -> HeadDecision? {
         guard let first = unstaffed.first else { return nil }
         return HeadDecision(

@@ -4,12 +4,14 @@ import Kernel
 import Postgres
 import Web
 
-/// The coming lessons and the groups of a teacher whose roles at the school have ended, as a line of a list.
+/// The coming lessons and the groups of a teacher whose roles no longer open them, as a line of a list.
 ///
 /// It is computed from the roles, so a role that is given back removes it.
 struct UnstaffedLoad: Encodable, Sendable, Equatable {
     let teacher: UUID
     let name: String
+    /// Whether the teacher holds no role at the school at all.
+    let hasLeft: Bool
     /// The classes and groups that need somebody.
     let detail: String
     /// The form that hands the load over.
@@ -24,29 +26,41 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
         let load: SchoolLoad = try SchoolLoad(timetable, from: today, today: today, in: tx)
         let teachers: Set<UUID> = load.teachers
         let former: FormerTeachers = try FormerTeachers(among: teachers, in: tx)
-        let gone: Set<UUID> = teachers.filter { former.includes($0, at: school) }
+        // A class teacher without the role of a subject teacher opens only the lessons of her own class.
+        let places: [(teacher: UUID, group: UUID)] =
+            load.lines.flatMap { line in line.teachers.map { (teacher: $0, group: line.group) } }
+            + load.appointments.map { (teacher: $0.teacher.personID, group: $0.teacher.groupID) }
+        let gone: Set<UUID> = teachers.filter { former.isLockedOut($0, at: school) }
+            .union(places.filter { former.isLockedOut($0.teacher, at: school, ofClasses: timetable.classes(of: $0.group)) }.map(\.teacher))
         guard !gone.isEmpty else { return [] }
         let groups: TeacherLoad.Groups = try TeacherLoad.Groups(ofSchool: school, in: tx)
         let people: [UUID: PersonRecord] = try Directory.people(gone.sorted(), in: tx)
         let named: [UUID] = Array(people.values).sortedByName { NameOrder($0.name, id: $0.id) }.map(\.id)
         return (named + gone.subtracting(named).sorted()).compactMap { person in
             let own: TeacherLoad = TeacherLoad(of: person, within: today...load.year.days.upperBound, load, groups)
-            let titles: [String] = needs(own, load, gone: gone, today: today)
+            let titles: [String] = needs(own, load, former, today: today)
             guard !titles.isEmpty else { return nil }
             return UnstaffedLoad(
-                teacher: person, name: people[person]?.name.initials ?? "…", detail: titles.joined(separator: "; "),
+                teacher: person, name: people[person]?.name.initials ?? "…", hasLeft: former.includes(person, at: school),
+                detail: titles.joined(separator: "; "),
                 address: HandoverPage.address(school, teacher: person))
         }
     }
 
     /// Returns the titles of the gradebooks, groups and courses that are left without a teacher.
-    private static func needs(_ own: TeacherLoad, _ load: SchoolLoad, gone: Set<UUID>, today: Day) -> [String] {
+    private static func needs(_ own: TeacherLoad, _ load: SchoolLoad, _ former: FormerTeachers, today: Day) -> [String] {
+        let school: UUID = load.timetable.school
+        func isLockedOut(_ person: UUID, of group: UUID) -> Bool {
+            former.isLockedOut(person, at: school, ofClasses: own.groups.byID[group]?.classIDs ?? load.timetable.classes(of: group))
+        }
+        let opensNothing: Bool = former.isLockedOut(own.teacher, at: school)
         let horizon: Day = max(today, load.timetable.calendar.firstDay(ofYearWith: today)) + daysAhead
         var subjects: [UUID: Set<String>] = [:]
         for line in own.lines where (line.from ?? today) <= horizon && hasLesson(line, of: own.teacher, load, today) {
+            guard isLockedOut(own.teacher, of: line.group) else { continue }
             subjects[line.group, default: []].insert(line.subject)
         }
-        for change in own.changes where !change.isCancelled && change.now.teachers.contains(own.teacher) {
+        for change in own.changes where opensNothing && !change.isCancelled && change.now.teachers.contains(own.teacher) {
             subjects[change.group, default: []].insert(change.now.subject)
         }
         for appointment in own.appointments where !own.offers.contains(where: { $0.id == appointment.offer }) {
@@ -55,13 +69,16 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
                 load.appointments.map(\.teacher).filter { $0.groupID == place.groupID && $0.subject == place.subject }
                 .map(\.personID)
                 + load.lines.filter { $0.group == place.groupID && $0.subject == place.subject }.flatMap(\.teachers)
-            guard (place.from ?? today) <= horizon, colleagues.allSatisfy(gone.contains) else { continue }
+            guard (place.from ?? today) <= horizon, colleagues.allSatisfy({ isLockedOut($0, of: place.groupID) }) else { continue }
             subjects[place.groupID, default: []].insert(place.subject)
         }
         let taught: [String] = own.groups.sorted(subjects.keys).flatMap { group in
             (subjects[group] ?? []).sorted().map { own.groups.title(of: group, learning: $0) }
         }
-        return taught + own.offers.map(\.title).sorted()
+        let offered: [String] = own.offers.filter { offer in
+            opensNothing || own.appointments.contains { $0.offer == offer.id && isLockedOut(own.teacher, of: $0.teacher.groupID) }
+        }.map(\.title)
+        return taught + offered.sorted()
     }
 
     /// Whether a line still gives the teacher a lesson that is neither cancelled nor given to a substitute.
