@@ -28,6 +28,13 @@ struct TeacherNames: Sendable {
         hidden.map { $0.from <= day && $0.former.includes(teacher, at: school) } ?? false
     }
 
+    /// Whether a coming lesson names a teacher whose roles do not open it. A substitute needs no role for the lesson's classes.
+    func needsTeacher(_ lesson: SchoolTimetable.Meeting, on day: Day, at school: UUID) -> Bool {
+        guard let hidden, hidden.from <= day, lesson.slot.isHeld else { return false }
+        let classes: [UUID]? = lesson.slot.change == nil ? lesson.classes : nil
+        return lesson.slot.teachers.contains { hidden.former.isLockedOut($0, at: school, ofClasses: classes) }
+    }
+
     /// The names of those who teach a lesson.
     func of(_ slot: SchoolTimetable.Slot, on day: Day, at school: UUID) -> String? {
         let names = slot.teachers.filter { !hasLeft($0, on: day, at: school) }.compactMap { byID[$0] }

@@ -225,7 +225,7 @@ extension SubstitutionsPage {
     }
 
     private static func vacantLessons(_ read: Reading, _ visit: Visit) -> [Lesson] {
-        read.present.meetings.filter { meeting in read.unstaffed.contains { meeting.isHeld(by: $0.teacher) } }.map { meeting in
+        read.present.meetings.filter { meeting in read.unstaffed.contains { $0.includes(meeting) } }.map { meeting in
             Lesson(
                 title: "\(meeting.slot.number). \(read.planner.who(meeting)) \(meeting.slot.subject)",
                 detail: visit.tr("needs a teacher"), address: read.address(of: meeting))

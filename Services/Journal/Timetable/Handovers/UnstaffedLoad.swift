@@ -12,6 +12,8 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
     let name: String
     /// Whether the teacher holds no role at the school at all.
     let hasLeft: Bool
+    /// The classes whose lessons she still opens as their class teacher.
+    let keptClasses: [UUID]
     /// The classes and groups that need somebody.
     let detail: String
     /// The form that hands the load over.
@@ -40,11 +42,17 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
             let own: TeacherLoad = TeacherLoad(of: person, within: today...load.year.days.upperBound, load, groups)
             let titles: [String] = needs(own, load, former, today: today)
             guard !titles.isEmpty else { return nil }
+            let kept: [UUID] = Set(own.lines.flatMap { timetable.classes(of: $0.group) }).sorted()
+                .filter { !former.isLockedOut(person, at: school, ofClasses: [$0]) }
             return UnstaffedLoad(
                 teacher: person, name: people[person]?.name.initials ?? "…", hasLeft: former.includes(person, at: school),
-                detail: titles.joined(separator: "; "),
-                address: HandoverPage.address(school, teacher: person))
+                keptClasses: kept, detail: titles.joined(separator: "; "), address: HandoverPage.address(school, teacher: person))
         }
+    }
+
+    /// Whether a lesson is among those that need somebody.
+    func includes(_ meeting: SchoolTimetable.Meeting) -> Bool {
+        meeting.slot.isHeld && meeting.slot.teachers.contains(teacher) && !keptClasses.contains { meeting.classes == [$0] }
     }
 
     /// Returns the titles of the gradebooks, groups and courses that are left without a teacher.

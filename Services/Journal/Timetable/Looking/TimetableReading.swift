@@ -195,7 +195,7 @@ struct TimetableReading: Sendable {
         let names = classes.filter { lesson.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         guard let school = timetable(on: day)?.school else { return "" }
         let teacher = self.names.of(slot, on: day, at: school)
-        let isUnstaffed: Bool = mayManage && slot.isHeld && slot.teachers.contains { self.names.hasLeft($0, on: day, at: school) }
+        let isUnstaffed: Bool = mayManage && self.names.needsTeacher(lesson, on: day, at: school)
         let parts: [String?] =
             switch choice {
             case .child, .schoolClass: [slot.part?.title, teacher, slot.room]
