@@ -27,8 +27,24 @@ struct ChildDays: Sendable {
         return calendar.shift(of: place.classID, on: day) == 1
     }
 
-    /// Returns the periods that pages name on some days, each once.
-    func periods(on days: ClosedRange<Day>) -> [HomePeriod] { days.compactMap { learningDay($0)?.namedPeriod }.withoutRepeats }
+    /// Returns the periods that pages name on some days, each once and with the child's own first and last day.
+    func periods(on days: ClosedRange<Day>) -> [HomePeriod] {
+        days.compactMap { learningDay($0)?.namedPeriod }.withoutRepeats.map(ownPart(of:))
+    }
+
+    /// Returns a period without the days at its ends that do not concern the child, as when he changes class within it.
+    func ownPart(of period: HomePeriod) -> HomePeriod {
+        func concerns(_ day: Day) -> Bool {
+            guard let place = places?.place(on: day), let calendar = calendars[place.schoolID] else { return false }
+            return calendar.applies(period, on: day, to: place.classID, pupil: child)
+        }
+        guard period.first <= period.last else { return period }
+        let days: ClosedRange<Day> = period.first...period.last
+        guard let first = days.first(where: concerns), let last = days.last(where: concerns) else { return period }
+        return HomePeriod(
+            id: period.id, kind: period.kind, first: first, last: last, classIDs: period.classIDs, shift: period.shift,
+            pupilID: period.pupilID, reason: period.reason, order: period.order, changedAt: period.changedAt)
+    }
 
     /// Returns the links of the child's remote lessons, by lesson.
     ///

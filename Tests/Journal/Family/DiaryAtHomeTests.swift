@@ -1,4 +1,3 @@
-import Directory
 import Events
 import Foundation
 import HTTPTypes
@@ -9,6 +8,7 @@ import Service
 import Support
 import Testing
 
+@testable import Directory
 @testable import Journal
 @testable import JournalCore
 
@@ -57,6 +57,33 @@ import Testing
             try await school.keepAtHome(.taughtAtHome, "2026-11-23", "2026-12-28", pupil: school.egor, by: head)
             try await expectEqual(event(with: "UID:home-", in: feed, mother), "")
             try await expect(!mother.plainPage(nextWeek).contains("на дому"))
+        }
+    }
+
+    @Test("a pupil who changes class within a period reads only his own days of it, and a preview counts him") func moving() async throws {
+        try await school.story { [self] client in
+            let head = try await school.reader(school.director, client)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            let other: UUID = .v7()
+            let move = ComingMove(day: try #require(Day("2026-11-26")), schoolID: school.school, classID: other)
+            try await school.database.transaction { [school] tx in
+                let made = ClassChanged(classID: other, schoolID: school.school, version: 1, grade: 7, letter: "В", ended: false)
+                let moved = PupilChanged(
+                    personID: school.masha, version: 2, schoolID: school.school, classID: school.schoolClass, accountNumber: "0270000001",
+                    pupilCode: "I44F2EUE1", pastClasses: [], comingMoves: [move])
+                try Directory.apply([Told(made)], in: tx)
+                try Directory.apply([Told(moved)], in: tx)
+                try JournalService.placed(DirectoryParts.Placed(classes: [other], pupils: []), at: School.noon, in: tx, school.outbox)
+            }
+            let address: String = "/journal/schools/\(school.school.text)/home-periods"
+            let form: [String: String] = ["kind": "remote", "first": "2026-11-24", "last": "2026-11-27", "reason": "грипп"]
+            let preview = try await head.post(address, form.merging(["class": other.text]) { $1 })
+            #expect(preview.body.contains("<dt>Учеников</dt><dd>1</dd>"))
+            let saved = try await head.post(address, form.merging(["class": school.schoolClass.text, "sure": "1"]) { $1 })
+            #expect(saved.status == .seeOther)
+            try await school.hearOwnDays()
+            let diary = try await mother.plainPage(nextWeek)
+            #expect(diary.contains("дистанционно: 24–25 ноября. Грипп") && diary.contains("дистанционно по 25 ноября. Грипп"))
         }
     }
 

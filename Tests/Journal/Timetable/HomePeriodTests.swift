@@ -30,7 +30,8 @@ import Web
     private func save(_ deputy: Browser, _ fields: [String: String] = [:], at address: String? = nil) async throws -> String {
         let seen: Browser.Seen = try await deputy.post(address ?? form, fields.merging(["sure": "1"]) { $1 })
         try #require(seen.status == .seeOther, "\(fields)")
-        return seen.location ?? ""
+        try #require(address?.contains("/substitutions/") == true || seen.location?.hasSuffix("?saved=1") == true)
+        return String((seen.location ?? "").prefix { $0 != "?" })
     }
 
     private func counts(_ seen: Browser.Seen) -> [String] {
@@ -63,6 +64,7 @@ import Web
             let deputy: Browser = try await school.reader(school.director, client)
             let opened: Browser.Seen = try await deputy.get(form + "/new?kind=suspended&class=\(school.schoolClass.text)")
             #expect(opened.body.contains("value=\"\(school.schoolClass.text)\" checked"))
+            #expect(opened.body.contains("value=\"2026-11-23\"") && opened.body.contains("value=\"2026-11-29\""), "a week from Monday")
             let asked: [String: String] = fields(.suspended, "2026-11-24", "2026-11-30").merging(["reason": "<ОРВИ>"]) { $1 }
             let preview: Browser.Seen = try await deputy.post(form, asked)
             #expect(counts(preview) == ["Учеников 2", "Учебных дней 5", "Уроков отменяется 3"])

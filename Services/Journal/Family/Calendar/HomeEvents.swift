@@ -23,10 +23,11 @@ enum HomeEvents {
                 }
             }
             let title: String = [HomePeriodNames.title(of: period.kind, visit), period.reason].compactMap(\.self).joined(separator: ": ")
+            let words: String = AtHomeWords.inFull(days.ownPart(of: period), visit)
             return runs.enumerated().map { place, run in
                 ICalendar.Event(
                     id: place == 0 ? "home-\(period.id.text)" : "home-\(period.id.text)-\(run.lowerBound)",
-                    time: .days(run.lowerBound, run.upperBound), title: title, words: AtHomeWords.inFull(period, visit))
+                    time: .days(run.lowerBound, run.upperBound), title: title, words: words)
             }
         }
     }

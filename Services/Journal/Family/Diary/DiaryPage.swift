@@ -152,7 +152,7 @@ extension DiaryPage {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }
             // The caption of a free day names holidays itself.
-            let period: HomePeriod? = read.childDays.learningDay(day)?.namedPeriod
+            let period: HomePeriod? = read.childDays.periods(on: day...day).first
             let atHome: String? = period.flatMap { $0.kind == .holidays && rows.isEmpty ? nil : AtHomeWords.sentence($0, visit) }
             return DayPart(
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,

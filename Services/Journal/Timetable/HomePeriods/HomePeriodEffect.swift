@@ -43,7 +43,13 @@ struct HomePeriodEffect: Sendable {
         }
         guard pupil == nil else { return }
         let counted: Day = min(max(today, days.lowerBound), days.upperBound)
-        pupils = try Directory.pupils(ofClasses: Set(concerned.map(\.schoolClass)).sorted(), on: counted, in: tx).values.joined().count
+        let classes: [UUID] = Set(concerned.map(\.schoolClass)).sorted()
+        var children: Set<UUID> = []
+        // The last day adds those whom an order brings into the classes meanwhile.
+        for day in Set([counted, days.upperBound]) {
+            children.formUnion(try Directory.pupils(ofClasses: classes, on: day, in: tx).values.joined().map(\.id))
+        }
+        pupils = children.count
         for (day, schoolClass) in concerned { count(schoolClass, on: day, without: without, with: with) }
         tests = try ControlWork.planned(at: with.school, from: days.lowerBound, to: days.upperBound, in: tx).count { work in
             let group: UUID = work.key.groupID ?? work.key.classID

@@ -50,7 +50,7 @@ struct HomePeriodForms {
             try save(period.sortingRecordedLessons(snapshot, visit, in: tx), at: school, visit, in: tx)
             return period.id
         }
-        return .seeOther(HomePeriodPage.address(school, id))
+        return .seeOther(Routes.address("/journal/schools/{school}/home-periods/{period}", school, id, query: ["saved": 1]))
     }
 
     private func setLastDay(_ visit: Visit) async throws -> Answer {

@@ -42,7 +42,7 @@ struct NewHomePeriodPage: Page {
 extension NewHomePeriodPage {
     private struct Reading: Sendable {
         let classes: [ClassRecord]
-        let shifts: [Int]
+        let schoolDays: SchoolDays
         let pupils: [ChildRecord]
         let preview: HomePeriodPreview?
     }
@@ -58,14 +58,20 @@ extension NewHomePeriodPage {
         let read: Reading = try await database.read { tx in
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
             return Reading(
-                classes: snapshot.days.classes.filter { !$0.hasEnded }, shifts: snapshot.timetable().schoolDays.allShifts,
+                classes: snapshot.days.classes.filter { !$0.hasEnded }, schoolDays: snapshot.timetable().schoolDays,
                 pupils: isForPupil ? try Directory.pupils(ofSchool: school, on: visit.today, in: tx) : [],
                 preview: isPreview ? try Self.preview(asked, snapshot, in: tx) : nil)
         }
         let kinds: [HomePeriodKind] = isForPupil ? HomePeriodInputs.kindsOfPupil : HomePeriodInputs.kindsOfClasses
+        let schoolClass: UUID? = asked[inputs.classes]?.first
+        let ahead: ClosedRange<Day> = (visit.today + 1)...(visit.today + 21)
+        let first: Day = ahead.first { read.schoolDays.isSchoolDay($0, for: schoolClass) } ?? ahead.lowerBound
+        // The head's page sends a class of which many are ill here, and a quarantine usually lasts a week.
+        let isQuarantine: Bool = typed == nil && schoolClass != nil && asked[inputs.kind] == .suspended
+        let hint: String? = isForPupil ? nil : visit.tr("For a frost day choose «Pupils may stay at home»: lessons are held.")
         var fields: [Field] = [
-            form.field(inputs.kind, asked[inputs.kind], among: kinds.map { ($0, HomePeriodNames.title(of: $0, visit)) }),
-            form.field(inputs.days.first, visit.today + 1), form.field(inputs.days.last),
+            form.field(inputs.kind, asked[inputs.kind], among: kinds.map { ($0, HomePeriodNames.title(of: $0, visit)) }, hint: hint),
+            form.field(inputs.days.first, first), form.field(inputs.days.last, isQuarantine ? first + 6 : nil),
         ]
         var further: [Field] = [form.field(inputs.order)]
         if isForPupil {
@@ -73,7 +79,7 @@ extension NewHomePeriodPage {
             fields.insert(form.field(inputs.pupil, pupil, among: pupils, blank: visit.tr("choose")), at: 0)
         } else {
             further.insert(form.field(inputs.reason), at: 0)
-            let shifts: [(Int?, String)] = read.shifts.map { ($0, visit.tr("Shift %@", $0)) }
+            let shifts: [(Int?, String)] = read.schoolDays.allShifts.map { ($0, visit.tr("Shift %@", $0)) }
             if shifts.count > 1 { further.insert(form.field(inputs.shift, among: shifts, blank: visit.tr("all shifts")), at: 0) }
         }
         title = isForPupil ? visit.tr("One pupil stays at home") : visit.tr("Classes stay at home")

@@ -22,7 +22,9 @@ package enum AtHomeWords {
 
     private static func joined(_ parts: [String?]) -> String {
         parts.compactMap(\.self).reduce("") { text, part in
-            text.isEmpty ? part : text + (text.last.map { ".!?".contains($0) } == true ? " " : ". ") + part
+            guard let last = text.last else { return part }
+            // A reason is often typed without a capital.
+            return "\(text)\(".!?".contains(last) ? "" : ".") \(part.prefix(1).uppercased())\(part.dropFirst())"
         }
     }
 }
