@@ -42,7 +42,7 @@ struct StayingHome: Sendable, Equatable {
             case nil: visit.tr("called back to school after ordering had closed")
             }
         guard let reason = day.homePeriod?.reason, !reason.isEmpty else { return words }
-        return "\(words) (\(reason))"
+        return "\(words) (\(reason.hasSuffix(".") ? String(reason.dropLast()) : reason))"
     }
 
     /// Returns whole sentences on what becomes of the meals, and why.

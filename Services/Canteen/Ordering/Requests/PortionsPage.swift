@@ -132,12 +132,17 @@ extension Portions {
         let noMenu: StateBlock = .empty(
             visit.tr("No menu for this day"), visit.tr("Without a menu nobody can order."),
             link: Routes.address("/canteen/kitchen/day", query: ["day": day]), linkTitle: visit.tr("Write the menu"))
+        let mayAllStay: Bool = places.all.allSatisfy { $0.isKeptHome || $0.home?.atDeadline == .forThoseWhoCome }
+        let noOrders: StateBlock =
+            mayAllStay
+            ? .empty(visit.tr("Nobody is said to come yet"), visit.tr("The usual orders do not count on this day."))
+            : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
         nothing =
             places.all.isEmpty
             ? places.isDayOff ? .dayOff(visit) : noMenu
             : places.all.allSatisfy(\.isKeptHome)
                 ? .empty(visit.tr("No meals on this day"), visit.tr("All pupils stay at home."))
-                : .empty(visit.tr("Nobody has ordered yet"), visit.tr("Portions appear here as soon as a class orders."))
+                : noOrders
     }
 
     /// Returns the children's diets with their counts («2 × диета: стол 5»), the most frequent first.

@@ -28,7 +28,7 @@ import Testing
     private func home(_ kind: HomePeriodKind, until last: Day? = nil, pupil: UUID? = nil, at moment: Date) -> HomePeriod {
         HomePeriod(
             id: period, kind: kind, first: today, last: last ?? tomorrow, classIDs: pupil == nil ? [canteen.ownClass] : [], pupilID: pupil,
-            reason: pupil == nil ? "грипп" : nil, changedAt: moment)
+            reason: pupil == nil ? "грипп." : nil, changedAt: moment)
     }
 
     /// Publishes a calendar at a moment. Canteen hears it twice, and only at noon.
