@@ -38,8 +38,19 @@ struct ChildReport: Sendable {
     ///   - plans: what comes, in the order of time.
     init(_ notices: [Notice], _ background: Background, plans: [Matter] = [], _ words: Words) {
         var sorter = MatterSorter(notices, background, words)
-        matters = (sorter.takeAll() + plans).sorted { $0.weight < $1.weight }
+        matters = Self.inOrderOfDays((sorter.takeAll() + plans).sorted { $0.weight < $1.weight })
         self.words = words
+    }
+
+    /// Sorts the plans of the calendar and the news of days at home among themselves, so that the nearest days are read first.
+    private static func inOrderOfDays(_ matters: [Matter]) -> [Matter] {
+        let dated: [(place: Int, day: Day)] = matters.indices.compactMap { place in
+            let day: Day? = matters[place].begins ?? matters[place].only?.homeDaysNews?.days.first
+            return day.map { (place: place, day: $0) }
+        }
+        var sorted: [Matter] = matters
+        for (slot, next) in zip(dated, dated.sorted { $0.day < $1.day }) { sorted[slot.place] = matters[next.place] }
+        return sorted
     }
 
     func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.weight.rank == rank } }

@@ -7,12 +7,12 @@ import Web
 extension Matter {
     /// - Parameter leads: whether it is near enough for a subject.
     static func calendar(_ unusual: UnusualDay, leads: Bool, _ words: Words) -> Matter {
-        Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual))
+        Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual), begins: unusual.day)
     }
 
     /// - Parameter leads: whether it is near enough for a subject.
     static func calendar(_ home: HomeDays, leads: Bool, _ words: Words) -> Matter {
-        Matter(weight: .calendar, headline: leads ? words.headline(home) : nil, line: words.line(home))
+        Matter(weight: .calendar, headline: leads ? words.headline(home) : nil, line: words.line(home), begins: home.first)
     }
 
     /// - Parameter leads: whether it is near enough for a subject.

@@ -50,6 +50,8 @@ struct Matter: Sendable, Equatable {
     var link: Link?
     /// What it is made of, oldest first; none for a state or a plan.
     var notices: [Notice] = []
+    /// The first day of planned days at home, holidays or other bells.
+    var begins: Day?
 
     /// Its notice, if it has no other.
     var only: Notice? { notices.count == 1 ? notices.first : nil }

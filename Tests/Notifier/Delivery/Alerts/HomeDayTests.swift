@@ -180,6 +180,19 @@ import Web
         #expect(morning.contains("Маша: </span>\(status)</p>") && !morning.contains("/today\""))
     }
 
+    @Test("A letter tells the nearest days first") func nearestFirst() async throws {
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .english, zone: .moscow)
+        let far: HomeDays = HomeDays(kind: .holidays, first: monday + 14, last: monday + 20)
+        let near: HomeDays = HomeDays(kind: .remote, first: monday, last: monday + 1)
+        let notice: Notice = Notice(
+            id: .v7(), childID: school.masha, schoolID: nil, day: school.day, at: school.at(9), audience: .guardians, topic: .diary,
+            facts: .homeDays(HomeDaysNews(change: .entered, days: far, isPressing: false)), version: 1)
+        let report: ChildReport = ChildReport(
+            [notice], ChildReport.Background(childID: school.masha, isWoman: true, today: school.day),
+            plans: [Matter.calendar(near, leads: true, words)], words)
+        #expect(report.headlines == [words.headline(near), words.headline(far)])
+    }
+
     @Test("HM-10: a lesson that a period has set aside gives no homework, and one that was held does", arguments: [false, true])
     func preparedLesson(wasHeld: Bool) async throws {
         try await open()
