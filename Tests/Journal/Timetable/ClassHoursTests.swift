@@ -54,7 +54,8 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             _ = try await deputy.post("\(year)/shifts", ["from": "2026-12-07"])
             _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text, "from": "2026-11-10"])
             try await expectEqual(hours("2026-11-06", "2026-11-13", "2026-12-04", "2026-12-11"), [early, late, late, early])
-            try await expect(deputy.get(year).body.contains("\(year)/shifts/2026-12-07/end"))
+            let page = try await deputy.get(year).body
+            #expect(page.contains("\(year)/shifts/2026-12-07/end") && page.contains(/декабря\s—/) && !page.contains("ещё нет звонков"))
             for first in ["2026-12-07", "2026-11-10"] { _ = try await deputy.post("\(year)/shifts/\(first)/end") }
             try await expectEqual(hours("2026-11-06", "2026-11-13", "2026-12-11"), [early, late, late])
             _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text])
@@ -70,6 +71,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             for wrong in [["class": UUID.v7().text], ["last": "2026-11-01"], ["shift": "3"], ["weekday": "9"], ["from-1": "9:00"]] {
                 try await expectEqual(deputy.post("\(year)/class-hours", form.merging(wrong) { $1 }).status, .unprocessableContent)
             }
+            try await expectEqual(deputy.post("\(year)/class-hours", form.merging(["shift": ""]) { $1 }).status, .unprocessableContent)
             for _ in 1...2 { try await expectEqual(deputy.post("\(year)/class-hours", form).status, .seeOther) }
             for (moved, works) in [("2026-11-28", "5"), ("2026-12-04", "3")] {
                 _ = try await deputy.post("\(year)/days", ["day": moved, "works": works])
@@ -86,9 +88,25 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             let page = try await deputy.get("\(year)/class-hours").body
             #expect(page.contains("2-я смена; пятница; с 9") && page.contains("\(year)/class-hours/end") && !page.contains("[["))
             #expect(stored.ringing.classHours.count == 1)
+            let everyDay = ["class": school.schoolClass.text, "first": "2026-11-09", "from-3": "10:20", "to-3": "10:55"]
+            try await expectEqual(deputy.post("\(year)/class-hours", everyDay).status, .unprocessableContent)
             let id = try #require(stored.ringing.classHours.first?.id)
             for _ in 1...2 { try await expectEqual(deputy.post("\(year)/class-hours/end", ["hours": id.text]).status, .seeOther) }
             try await expectEqual(hours("2026-11-13", "2026-11-20"), ["2 15:30–16:15", "1 10:30–11:15"])
+        }
+    }
+
+    @Test("LS-8: own bells leave a class in its shift, and the diary names a day's other shift") func usualShift() async throws {
+        try await school.story { [self] client in
+            let deputy = try await school.reader(school.director, client)
+            _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text])
+            let bells = ["class": school.schoolClass.text, "first": "2026-11-09", "shift": "", "from-3": "15:20", "to-3": "15:55"]
+            try await expectEqual(deputy.post("\(year)/class-hours", bells).status, .seeOther)
+            try await expectEqual(hours("2026-11-20"), ["2 15:20–15:55"])
+            let friday = ["class": school.schoolClass.text, "weekday": "5", "first": "2026-11-09", "shift": "1"]
+            try await expectEqual(deputy.post("\(year)/class-hours", friday).status, .seeOther)
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            try await expectEqual(mother.get(school.diary).body.ranges(of: "1-я смена, уроки").count, 1)
         }
     }
 

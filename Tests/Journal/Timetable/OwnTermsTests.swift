@@ -64,6 +64,10 @@ private func term(_ name: String, _ starts: String, _ ends: String, _ grades: In
             try await expectEqual(school.database.rows("select name from term", as: String.self), ["2-я четверть"])
             for _ in 1...2 { try await expectEqual(deputy.post("\(root)/school-year/terms", form).status, .seeOther) }
 
+            try await expect(deputy.get("\(root)/school-year").body.contains(/триместр\s\(7\sкласс\):/))
+            let apart = ["2026-11-20", "2026-11-23", "2026-12-21"].compactMap { Day($0) }
+            #expect(TermChanges.stretches(of: apart) == "20.11.2026 – 23.11.2026, 21.12.2026")
+
             let told = try await school.database.read { try PublishSchoolDays.page(KeysetPage(limit: 2), in: $0) }
             #expect(told.first?.homePeriods?.map { "\($0.first) \($0.last)" } == ["2026-12-21 2026-12-28"])
             let mother = try await school.reader(school.mother, client, kids: [school.masha])

@@ -29,10 +29,10 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
     }
 
     @Test func grades() {
-        for (text, grades) in [("10–11", [10, 11]), ("5, 7-9", [5, 7, 8, 9]), ("", []), ("1", [1])] {
+        for (text, grades) in [("10–11", [10, 11]), ("5, 7-9", [5, 7, 8, 9]), ("", []), ("1", [1]), ("1 класс", [1])] {
             #expect(GradeRange.read(text) == grades)
         }
-        for bad in ["11-10", "a", "5-6-7", "14"] { #expect(GradeRange.read(bad) == nil, "\(bad)") }
+        for bad in ["11-10", "a", "5-6-7", "14", "класс"] { #expect(GradeRange.read(bad) == nil, "\(bad)") }
         #expect(GradeRange.text([10, 11]) == "10–11" && GradeRange.text([1, 3]) == "1, 3" && GradeRange.text([]) == "")
     }
 
@@ -115,6 +115,7 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
             #expect(friday.contains("10:00–10:30") && friday.contains("9:25–10:10"))
             try await expectEqual(deputy.post("\(year)/shifts", ["late": school.schoolClass.text]).status, .seeOther)
             try await expectEqual(school.database.rows("select shift from class_shift", as: Int.self), [2])
+            try await expect(deputy.get(year).body.contains("У второй смены ещё нет звонков"))
         }
     }
 

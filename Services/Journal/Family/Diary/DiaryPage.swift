@@ -54,7 +54,7 @@ package struct DiaryPage: Page {
         let isToday: Bool
         let lessons: [Row]
         let hasLessons: Bool
-        /// What rings on a short day, and when its lessons are over.
+        /// The shift on a day when it is not the usual one; what rings on a short day, and when its lessons are over.
         let short: String?
         let remarks: [Said]
         let comments: [Said]

@@ -144,10 +144,18 @@ struct DiaryReading: Sendable {
         return words.map { ($0, RegisterSign.text(attendance.state, attendance.reason)) }
     }
 
+    /// Returns what is unusual about a day's hours: another shift than the class's own, and shortened lessons.
     func short(on day: Day, in classID: UUID, _ visit: Visit) -> String? {
-        guard let timetable = timetables[classID], let name = timetable.shortDay(day) else { return nil }
-        let ends = slots(on: day).filter(\.isHeld).compactMap { timetable.bell($0.number, of: classID, on: day)?.ends }.max()
-        return ends.map { visit.tr("%@, until %@", name, $0.text) }
+        guard let timetable = timetables[classID] else { return nil }
+        let weekday: Int = timetable.calendar.weekday(followedOn: day) ?? day.weekday
+        let shift: Int = timetable.ringing.source(of: classID, on: day, following: weekday).shift
+        let isOtherShift: Bool = shift != timetable.ringing.standingShift(of: classID, on: day)
+        let name: String? = timetable.shortDay(day)
+        guard isOtherShift || name != nil else { return nil }
+        let bells: [SchoolTimetable.Bell] = slots(on: day).filter(\.isHeld).compactMap { timetable.bell($0.number, of: classID, on: day) }
+        guard let starts = bells.map(\.starts).min(), let ends = bells.map(\.ends).max() else { return nil }
+        let other: String? = isOtherShift ? visit.tr("Shift %@, lessons from %@", shift, starts.text) : nil
+        return [other, name.map { visit.tr("%@, until %@", $0, ends.text) }].compactMap { $0 }.joined(separator: ". ")
     }
 
     /// Returns the caption of a day without lessons, with the holiday's name if the school's calendar has one.

@@ -64,10 +64,13 @@ extension ClassHoursPage {
             Box(name: inputs.weekdays.name, value: "\($0)", title: visit.format.weekday(number: $0), isTicked: ticked.contains($0))
         }
         wrongWeekdays = form.errors[inputs.weekdays]
-        let shifts: [(value: Int, title: String)] = Set(timetable.ringing.plans.keys.map(\.shift) + [1, 2]).sorted().map {
+        let shifts: [(value: Int?, title: String)] = Set(timetable.ringing.plans.keys.map(\.shift) + [1, 2]).sorted().map {
             ($0, visit.tr("Shift %@", $0))
         }
-        fields = [form.field(inputs.first, visit.today), form.field(inputs.last), form.field(inputs.shift, among: shifts)]
+        fields = [
+            form.field(inputs.first, visit.today), form.field(inputs.last),
+            form.field(inputs.shift, among: shifts, blank: visit.tr("their usual shift")),
+        ]
         bells = (0...max(7, timetable.numbers.max() ?? 0)).filter { $0 > 0 || timetable.numbers.contains(0) }.map { number in
             SchoolYearPage.Line(
                 title: visit.tr("lesson %@", number), fields: [form.field(inputs.from.row(number)), form.field(inputs.to.row(number))])
@@ -89,11 +92,12 @@ extension ClassHours {
     /// Returns the shift, the days and the bells: `2-я смена; среда; с 1 сентября; 1. 14:00–14:35`.
     fileprivate func words(_ visit: Visit) -> String {
         let format: Format = visit.format
-        let times: [String] = bells.sorted { $0.key < $1.key }.map { "\($0.key). \($0.value.starts.text)–\($0.value.ends.text)" }
+        let times: [String] = bells.sorted { $0.key < $1.key }.map { "\($0.key).\u{A0}\($0.value.starts.text)–\($0.value.ends.text)" }
         return [
             visit.tr("Shift %@", shift),
             weekdays.isEmpty ? visit.tr("every day") : weekdays.map { format.weekday(number: $0) }.joined(separator: ", "),
-            last.map { format.days(first, $0) } ?? visit.tr("from %@ on", format.date(first)), times.joined(separator: ", "),
+            last.map { $0 == first ? format.date(first) : format.days(first, $0) } ?? visit.tr("from %@ on", format.date(first)),
+            times.joined(separator: ", "),
         ].filter { !$0.isEmpty }.joined(separator: "; ")
     }
 }

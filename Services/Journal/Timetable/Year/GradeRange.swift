@@ -1,9 +1,10 @@
-/// Grades as people write them: `10–11`, `5, 7-9`; an empty text means all grades.
+/// Grades as people write them: `10–11`, `5, 7-9`, `1 класс`; an empty text means all grades.
 package enum GradeRange {
     /// Parses a list of grades; empty for an empty text, nil for an invalid one.
     package static func read(_ text: String) -> [Int]? {
         var grades: Set<Int> = []
         for part in text.split(whereSeparator: { $0 == "," || $0 == ";" || $0 == " " }) {
+            if !grades.isEmpty, ["кл", "кл.", "класс", "классы"].contains(part.lowercased()) { continue }
             let ends = part.split(whereSeparator: { $0 == "-" || $0 == "–" || $0 == "—" }).map { Int($0) }
             guard let first = ends.first ?? nil, let last = ends.last ?? nil, ends.count <= 2, (0...13).contains(first), first <= last,
                 last <= 13

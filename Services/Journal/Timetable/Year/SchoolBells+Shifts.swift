@@ -34,6 +34,20 @@ extension SchoolBells {
         }
     }
 
+    func hasBells(ofShift shift: Int) -> Bool { plans.keys.contains { $0.shift == shift } }
+
+    /// Returns the shift that some classes have on some weekdays between two dates; nil if they have several.
+    ///
+    /// - Parameter weekdays: empty for every day.
+    func onlyShift(of classes: [UUID], on weekdays: [Int], from first: Day, until last: Day?) -> Int? {
+        let days: [Day] = [first] + daysOfChange(for: classes).filter { first < $0 && $0 <= (last ?? $0) }
+        var found: Set<Int> = []
+        for weekday in weekdays.isEmpty ? Array(1...6) : weekdays {
+            for day in days { found.formUnion(classes.map { source(of: $0, on: day, following: weekday).shift }) }
+        }
+        return found.count == 1 ? found.first : nil
+    }
+
     /// Returns the days on which the shift or the own bells of any of some classes begin to be others, in their order.
     func daysOfChange(for classes: [UUID]) -> [Day] {
         guard !shiftChanges.isEmpty || !classHours.isEmpty else { return [] }

@@ -18,7 +18,8 @@ struct ClassHoursInputs: Inputs {
     let weekdays: Input<[Int]> = Input.whole("weekday", in: 1...7).many
     let first: Input<Day> = Input.nearDay("first", .tr("First day"))
     let last: Input<Day?> = Input.day("last", .tr("Last day"), hint: .tr("Leave it empty if there is no end.")).optional
-    let shift: Input<Int> = Input.whole("shift", .tr("Shift"), in: 1...3).or(1)
+    /// None means the shift that the classes have on those days.
+    let shift: Input<Int?> = Input.whole("shift", .tr("Shift"), in: 1...3).optional
     let from: Input<TimeOfDay?> = BellInputs().from
     let to: Input<TimeOfDay?> = BellInputs().to
 }
@@ -64,16 +65,20 @@ extension SchoolYearForms {
         if let first = reader[inputs.first], let last = reader[inputs.last], last < first {
             errors[inputs.last] = visit.tr("Not before the first day.")
         }
-        let (ticked, first, last, shift) = try reader.read(inputs.weekdays, inputs.first, inputs.last, inputs.shift, besides: errors)
+        let (ticked, first, last, chosen) = try reader.read(inputs.weekdays, inputs.first, inputs.last, inputs.shift, besides: errors)
         let weekdays: [Int] = Set(ticked).sorted()
-        let hours: ClassHours = ClassHours(
-            id: .derived(from: school, "class hours \(classes.map(\.text)) \(weekdays) \(first) \(last?.iso ?? "")"), classIDs: classes,
-            weekdays: weekdays, first: first, last: last, shift: shift, bells: bells)
+        if chosen == nil, bells.isEmpty { throw FieldErrors(inputs.shift, visit.tr("Choose a shift, or enter bells of their own.")) }
+        let id: UUID = .derived(from: school, "class hours \(classes.map(\.text)) \(weekdays) \(first) \(last?.iso ?? "")")
         _ = try await save(visit) { school, tx in
-            if bells.isEmpty, shift > 1, try !SchoolBells.of(school: school, in: tx).plans.keys.contains(where: { $0.shift == shift }) {
+            let ringing: SchoolBells = try SchoolBells.of(school: school, in: tx)
+            guard let shift = chosen ?? ringing.onlyShift(of: classes, on: weekdays, from: first, until: last) else {
+                throw FieldErrors(inputs.shift, visit.tr("On these days the classes learn in different shifts. Enter each shift apart."))
+            }
+            if bells.isEmpty, shift > 1, !ringing.hasBells(ofShift: shift) {
                 throw FieldErrors(inputs.shift, visit.tr("This shift has no bells yet. Enter them on the page of the school year."))
             }
-            try hours.store(at: school, in: tx)
+            try ClassHours(id: id, classIDs: classes, weekdays: weekdays, first: first, last: last, shift: shift, bells: bells)
+                .store(at: school, in: tx)
         }
         return .seeOther(ClassHoursPage.address(school, isSaved: true))
     }

@@ -80,6 +80,8 @@ struct SchoolYearPage: Page {
     let ownHours: String?
     /// Grades that should not learn in the second shift.
     let warning: String?
+    /// Says that classes are in a second shift that has no bells.
+    let missingBells: String?
     let folds: Folds
 }
 
@@ -174,7 +176,10 @@ extension SchoolYearPage {
             + ringing.shiftChanges.filter { visit.today < $0.first && $0.shift > 1 }.map(\.classID)
         let young = read.classes.filter { sometimesLate.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
-        folds = Self.folds(read, terms: known, week: week, hasWarning: !young.isEmpty, visit)
+        let isPlanned: Bool = ringing.shiftChanges.contains { visit.today < $0.first && $0.shift == 2 }
+        let lacksBells: Bool = (isPlanned || !read.secondShift.isEmpty) && !ringing.hasBells(ofShift: 2)
+        missingBells = lacksBells ? visit.tr("The second shift has no bells yet, so its lessons show the times of the first.") : nil
+        folds = Self.folds(read, terms: known, week: week, planned: plannedShifts, hasWarning: !young.isEmpty || lacksBells, visit)
     }
 
     private static func bellLines(_ rings: [Int: SchoolBells.Bell], _ form: FormRenderer) -> [Line] {
@@ -258,7 +263,7 @@ extension SchoolYearPage {
 
     /// Returns what each folded part says of itself, and whether it is open.
     private static func folds(
-        _ read: Reading, terms known: [SchoolCalendar.Term], week: WeekCount, hasWarning: Bool, _ visit: Visit
+        _ read: Reading, terms known: [SchoolCalendar.Term], week: WeekCount, planned: [SpecialDay], hasWarning: Bool, _ visit: Visit
     ) -> Folds {
         let format = visit.format
         let calendar = read.calendar
@@ -273,15 +278,21 @@ extension SchoolYearPage {
         func coming(_ days: some Sequence<Day>) -> [String] {
             days.filter { $0 >= read.begin }.sorted().map { format.date($0) }
         }
+        func named(_ term: SchoolCalendar.Term) -> String {
+            guard !term.grades.isEmpty else { return format.term(term.name) }
+            let grades: String = GradeRange.text(term.grades)
+            return "\(format.term(term.name)) (\(term.grades.count == 1 ? visit.tr("Grade %@", grades) : visit.tr("grades %@", grades)))"
+        }
+        let late: [String] = read.secondShift.map(\.name.text) + planned.map { "\($0.title) — \($0.detail)" }
         return Folds(
             terms: fold(
-                .terms, isNew ? [] : known.map { "\(format.term($0.name)): \(format.days($0.starts, $0.ends))" },
+                .terms, isNew ? [] : known.map { "\(named($0)): \(format.days($0.starts, $0.ends))" },
                 isDue: isNew || known.contains(where: \.isCut)),
             days: fold(.days, coming(calendar.unusual.keys)), shortDays: fold(.shortDays, coming(ringing.shortDays.keys)),
             bells: fold(
                 .bells, ringing.usual.sorted { $0.key < $1.key }.map { "\($0.value.starts.text)–\($0.value.ends.text)" },
                 isDue: ringing.plans.isEmpty),
-            shifts: fold(.shifts, read.secondShift.map(\.name.text), isDue: hasWarning),
+            shifts: fold(.shifts, late, isDue: hasWarning),
             weeks: fold(.weeks, [week.words]))
     }
 

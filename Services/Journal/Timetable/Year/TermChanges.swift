@@ -63,7 +63,7 @@ struct TermChanges: Sendable {
     /// - Parameter names: the classes; nil for all of the school.
     private static func sentence(_ days: [Day], of names: [String]?, areNew: Bool) -> Sentence {
         let count: String = "\(days.count)"
-        let span: String = text(days[0], days[days.count - 1])
+        let span: String = stretches(of: days)
         guard let who = names?.joined(separator: ", ") else {
             return areNew
                 ? Sentence("All classes: school days more by %@ (%@).", count, span)
@@ -72,6 +72,20 @@ struct TermChanges: Sendable {
         return areNew
             ? Sentence("%@: school days more by %@ (%@).", who, count, span)
             : Sentence("%@: school days fewer by %@ (%@).", who, count, span)
+    }
+
+    /// Returns sorted days as ranges that run across weekends. Many ranges are named as one.
+    static func stretches(of days: [Day]) -> String {
+        var found: [ClosedRange<Day>] = []
+        for day in days {
+            if let last = found.last, day <= last.upperBound + 4 {
+                found[found.count - 1] = last.lowerBound...day
+            } else {
+                found.append(day...day)
+            }
+        }
+        guard found.count <= 4 else { return text(days[0], days[days.count - 1]) }
+        return found.map { text($0.lowerBound, $0.upperBound) }.joined(separator: ", ")
     }
 
     private static func text(_ first: Day, _ last: Day) -> String {
