@@ -15,7 +15,7 @@ struct ExpectedByLessons: Sendable {
 
         func words(for visit: Visit) -> String {
             switch self {
-            case .noGate: visit.tr("by the timetable: there is no turnstile")
+            case .noGate: visit.tr("by the timetable")
             case .silentGate: visit.tr("by the timetable: the turnstile is silent")
             case .noCard: visit.tr("by the timetable: has no card")
             }

@@ -135,7 +135,7 @@ import Testing
             let (main, other) = try await (begin(in: school.school, by: keeper), begin(in: annex, by: keeper))
             try await expectEqual(missing(main, keeper), ["Белова Маша: "])
             let expected: [String] = ["Гусева Анна", "Дятлов Пётр", "Ежова Нина", "Ветрова Анна"].map {
-                "\($0): по расписанию: турникета нет"
+                "\($0): по расписанию"
             }
             try await expectEqual(missing(other, keeper), expected)
             _ = try await keeper.post("\(other)/end")
