@@ -33,6 +33,8 @@ struct ChildDay: Sendable {
     let itinerary: Itinerary
     /// The kind of the period that keeps him at home on this day, or lets him stay there.
     let homeKind: HomePeriodKind?
+    /// Whether the reader may be told that no entry was seen. A building other than the main one may have no gate.
+    let awaitsEntry: Bool
     let notices: [Notice]
     /// Remarks of the days before, and lessons missed then without a reason or a note; newest first.
     let earlier: [Notice]
@@ -92,6 +94,7 @@ struct ChildDay: Sendable {
         self.modules = modules
         itinerary = material.lessons.itinerary(of: child)
         homeKind = material.lessons.learningDay(day, of: child)?.homeKind
+        awaitsEntry = sharing.attendance && child.classID.map { material.classesApart.contains($0) } != true
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)

@@ -30,6 +30,8 @@ struct DayMaterial: Sendable {
     private let standings: [UUID: Standing]
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
+    /// The classes that learn outside their school's main building.
+    let classesApart: Set<UUID>
 
     /// - Parameter lowSince: from which day on a low balance counts for `thresholds`, and a prolongation or document for `waitingNotices`;
     ///   from the day itself unless one is named.
@@ -53,6 +55,7 @@ struct DayMaterial: Sendable {
         self.lessons = lessons
         let attended: [UUID] = children.map { lessons.itinerary(of: $0).school(of: $0, on: day) }
         let schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended)), in: tx)
+        classesApart = Set(schools.flatMap(\.buildings).flatMap(\.classIDs))
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
     }

@@ -23,7 +23,8 @@ extension Words {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
         case .unknown where day.isExcused: tr("absent with a note")
-        case .unknown: day.lessons.isEmpty ? tr("no lessons today") : tr("has not arrived yet")
+        case .unknown where day.lessons.isEmpty: tr("no lessons today")
+        case .unknown: day.awaitsEntry ? tr("has not arrived yet") : tr("lessons from %@", day.lessons[0].startsAt.text)
         }
     }
 
@@ -52,7 +53,7 @@ extension Words {
         case .unknown:
             guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
             if day.isExcused { return tr("%@ is absent with a note.", name) }
-            let isAwaited = day.sharing.attendance && hasBegun(first, day)
+            let isAwaited = day.awaitsEntry && hasBegun(first, day)
             return isAwaited ? tr("%@ has not arrived today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)
         }
     }
@@ -68,7 +69,8 @@ extension Words {
                 : tr("You are %@, %@.", inLesson(lesson.number), subjectInSentence(lesson.subject))
         case .unknown:
             guard let first = day.lessons.first else { return tr("You have no lessons today.") }
-            return hasBegun(first, day) ? tr("You have not arrived today.") : tr("Your lessons begin at %@.", first.startsAt.text)
+            let isAwaited: Bool = day.awaitsEntry && hasBegun(first, day)
+            return isAwaited ? tr("You have not arrived today.") : tr("Your lessons begin at %@.", first.startsAt.text)
         }
     }
 

@@ -125,7 +125,7 @@ struct KidView: Encodable, Sendable {
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
-            : day.sharing.attendance && !isAway && !day.lessons.isEmpty
+            : day.awaitsEntry && !isAway && !day.lessons.isEmpty
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary

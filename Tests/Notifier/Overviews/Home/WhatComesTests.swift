@@ -187,6 +187,19 @@ import Web
             }
         }
         #expect(told == ["0 мероприятие с классом до 14:00", "0 " + words.tr("has not arrived yet")])
+        try await school.database.transaction { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.egor, in: tx))
+            let annex = SchoolBuilding(id: .v7(), name: "Филиал", classIDs: [try #require(child.classID)])
+            let changed = SchoolChanged(
+                schoolID: school.school, version: 9, name: "Набережная", timeZone: "Europe/Moscow", modules: [], contacts: [],
+                buildings: [SchoolBuilding(id: school.school, name: "Основное"), annex])
+            try Directory.apply([Told(changed)], in: tx)
+        }
+        let apart: String = try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.egor, in: tx))
+            return words.status(of: try ChildDay(child, on: monday, for: Sharing(guardianWith: [.attendance]), at: now, in: tx))
+        }
+        #expect(apart.hasPrefix("уроки"))
     }
 
     @Test("holidays lead «Впереди» once for both children, and they and the first day back are told on their eves")
