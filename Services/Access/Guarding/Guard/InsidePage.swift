@@ -101,13 +101,16 @@ extension InsideList {
                             ? Routes.address("/access/children/{child}/cards", pupil.id) : nil)
                 }
             }
-            let due: Int = pupils.count { pupil in
-                read.inside[pupil.id] != nil || pupil.classID.map { calendar.learningDay(today, of: $0, pupil: pupil.id).isAtHome } != true
+            let outside: [LearningDay] = pupils.filter { read.inside[$0.id] == nil }.compactMap { pupil in
+                pupil.classID.map { calendar.learningDay(today, of: $0, pupil: pupil.id) }
             }
+            // Whoever may stay at home is counted apart: he is not missed, but may have come past no gate.
+            let free: Int = outside.count { $0.lessons == .atSchool && !$0.isExpectedAtSchool }
+            let due: Int = pupils.count - outside.count(where: \.isAtHome) - free
+            let of: String = free == 0 ? visit.tr("of %@", due) : visit.tr("of %@, may be at home: %@", due, free)
             return Group(
                 id: "class-\(name.map { "\($0.grade)\($0.letter)" } ?? "none")", name: name?.description ?? visit.tr("without a class"),
-                count: inside.count,
-                of: visit.tr("of %@", due), people: inside, hasPeople: !inside.isEmpty, isAtHome: due == 0)
+                count: inside.count, of: of, people: inside, hasPeople: !inside.isEmpty, isAtHome: due + free == 0)
         }
         func group(_ id: String, _ name: String, of people: [PersonRecord]) -> Group {
             let inside = people.sortedByName { NameOrder($0.name, id: $0.id) }.compactMap { person in

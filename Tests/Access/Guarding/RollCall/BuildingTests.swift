@@ -158,6 +158,8 @@ import Testing
             let cardless: [String] = ["Волков Егор", "Ветрова Анна"].map { "\($0): по расписанию: нет карты" }
             try await expectEqual(missing(begin(in: school.school, by: keeper), keeper), ["Белова Маша: "] + (isRemote ? [] : cardless))
             try await expect(keeper.get("\(here)/inside").body.contains(isRemote ? "1 из 1" : "1 из 5"))
+            try await stayHome(.mayStayHome, version: 2)
+            try await expect(keeper.get("\(here)/inside").body.contains("1 из 1, могут быть дома: 4"))
 
             let (gate, now) = (try await site.gate(), school.now)
             try await site.database.execute("insert into device_silence (device_id, id, since) values (\(gate.id), \(UUID.v7()), now())")
