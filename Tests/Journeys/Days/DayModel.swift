@@ -87,7 +87,7 @@ struct DayModel: Sendable {
         for step in plan.steps where step.at <= moment {
             switch step.act {
             case .enter(let name, let period): periods[name] = period
-            case .endEarly(let name, let last): periods[name]?.last = last
+            case .setLastDay(let name, let last): periods[name]?.last = last
             case .withdraw(let name): periods[name] = nil
             case .cancel(schoolClass, day, let lesson): known.planned.removeAll { $0 == lesson }
             case .substitute(day): known.hasSubstitute = DayPlan.combined.contains(schoolClass)

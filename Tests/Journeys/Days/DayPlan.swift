@@ -13,7 +13,8 @@ struct DayPlan: Sendable {
 
     enum Shape: CaseIterable {
         case secondShift, shiftOfOneWeekday, sixDays, holidaysInsideTrimester, holidaysOfOneGrade, buildingWithoutGate, pupilWithoutCard
-        case substituteInCombinedClass, lateQuarantine, remoteDays, earlyEnd, withdrawal, frostDay, cancelledDay, cancelledLesson
+        case substituteInCombinedClass, lateQuarantine, remoteDays, prolongation, earlyEnd, withdrawal, frostDay
+        case cancelledDay, cancelledLesson
     }
 
     /// Where periods overlap, the first of these counts.
@@ -38,7 +39,7 @@ struct DayPlan: Sendable {
     /// A period is named by the shape that it gives the school.
     enum Act {
         case enter(Shape, Period)
-        case endEarly(Shape, last: Int)
+        case setLastDay(Shape, last: Int)
         case withdraw(Shape)
         case cancel(schoolClass: Int, day: Int, lesson: Int)
         case substitute(day: Int)
@@ -98,8 +99,9 @@ struct DayPlan: Sendable {
         enter(
             .lateQuarantine, at: Moment(ill + 1, 10), Period(kind: .suspended, who: .schoolClass(roles[1]), first: ill, last: ill + 2))
         let remote: Int = dice.below(3)
-        enter(.remoteDays, at: Moment(remote - 1, 16), Period(kind: .remote, who: .schoolClass(roles[2]), first: remote, last: 4))
-        add(.earlyEnd, at: Moment(remote + 1, 16), .endEarly(.remoteDays, last: remote + 1))
+        enter(.remoteDays, at: Moment(remote - 1, 16), Period(kind: .remote, who: .schoolClass(roles[2]), first: remote, last: remote))
+        add(.prolongation, at: Moment(remote - 1, 18), .setLastDay(.remoteDays, last: 4))
+        add(.earlyEnd, at: Moment(remote + 1, 16), .setLastDay(.remoteDays, last: remote + 1))
         let mistaken: Int = 1 + dice.below(3)
         let mistake = Period(kind: .suspended, who: .schoolClass(roles[3]), first: mistaken, last: mistaken + 1)
         enter(.withdrawal, at: Moment(mistaken - 2, 16), mistake)

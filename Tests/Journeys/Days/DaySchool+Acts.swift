@@ -32,7 +32,7 @@ extension DaySchool {
                 "reason": Self.reason(of: name), "sure": "1",
             ]
             periods[name] = try await head().submit("\(journal)/home-periods", form.merging(who) { $1 })
-        case .endEarly(let name, let last):
+        case .setLastDay(let name, let last):
             try await head().submit(#require(periods[name]) + "/last-day", ["last": (monday + last).iso, "sure": "1"])
         case .withdraw(let name):
             try await head().submit(#require(periods[name]) + "/withdrawal", ["sure": "1"])
