@@ -21,6 +21,11 @@ struct ChildDays: Sendable {
     /// Whether the child gets no meals on a day anyway, because he or his class stays at home.
     func areMealsOff(on day: Day) -> Bool { learningDay(day)?.areMealsOff ?? false }
 
+    /// Whether the child is kept at home from a meeting at his own school, which may go on for others.
+    func isKept(from meeting: ClubTimetable.Meeting) -> Bool {
+        places?.place(on: meeting.day).schoolID == meeting.group.schoolID && learningDay(meeting.day)?.keepsFromClubs == true
+    }
+
     /// Whether the child's class learns in the first shift on a day, as it does where nothing else is known.
     func isInFirstShift(on day: Day) -> Bool {
         guard let place = places?.place(on: day), let calendar = calendars[place.schoolID] else { return true }

@@ -38,7 +38,8 @@ import Testing
             let period = try await school.keepAtHome(.remote, "2026-11-24", "2026-11-26", by: head)
             let diary = try await mother.plainPage(nextWeek)
             #expect(diary.contains("Уроки идут дистанционно: 24–26 ноября. Мороз. Приказ: № 112"))
-            #expect(diary.components(separatedBy: "Уроки идут дистанционно по 26 ноября. Мороз").count == 4)
+            #expect(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count == 4)
+            #expect(diary.components(separatedBy: "Мороз").count == 2)
             let remote = try await event(with: lesson, in: feed, mother)
             #expect(remote.contains("LOCATION:Дистанционно") && remote.contains("SEQUENCE:1"))
 
@@ -57,6 +58,29 @@ import Testing
             try await school.keepAtHome(.taughtAtHome, "2026-11-23", "2026-12-28", pupil: school.egor, by: head)
             try await expectEqual(event(with: "UID:home-", in: feed, mother), "")
             try await expect(!mother.plainPage(nextWeek).contains("на дому"))
+
+            try await school.keepAtHome(.taughtAtHome, "2026-11-23", "2026-11-29", pupil: school.masha, by: head)
+            try await school.keepAtHome(.suspended, "2026-11-27", "2026-11-27", by: head)
+            let own: String = try await mother.plainPage(nextWeek)
+            #expect(own.contains("Обучение на дому. Ниже — что проходит класс") && !own.contains("отменён"))
+            try await expectEqual(event(with: lesson, in: feed, mother), "")
+        }
+    }
+
+    @Test("a club that goes on is cancelled for a pupil who is kept at home") func club() async throws {
+        try await school.story { [self] client in
+            let club: UUID = .v7()
+            let times: [WeeklyTime] = try #require(WeeklyTime.read("ср 15:00–15:45"))
+            let first: Day = try #require(Day("2026-11-01"))
+            try await school.database.transaction { [school] tx in
+                _ = try StudyGroups.found(club, .club, "Шахматы", "Шахматы", classes: [], school: school.school, in: tx)
+                try ClubTimetable.set(times, room: nil, of: club, from: first, in: tx)
+                try tx.execute("insert into study_group_member (group_id, person_id, from_on) values (\(club), \(school.masha), \(first))")
+            }
+            try await school.keepAtHome(.remote, "2026-11-25", "2026-11-25", by: school.reader(school.director, client))
+            let mother = try await school.reader(school.mother, client, kids: [school.masha])
+            try await expect(mother.plainPage(nextWeek).contains("<del>Шахматы</del>"))
+            try await expect(mother.plainPage(school.diary).contains(">Шахматы</th>"))
         }
     }
 
@@ -83,7 +107,8 @@ import Testing
             #expect(saved.status == .seeOther)
             try await school.hearOwnDays()
             let diary = try await mother.plainPage(nextWeek)
-            #expect(diary.contains("дистанционно: 24–25 ноября. Грипп") && diary.contains("дистанционно по 25 ноября. Грипп"))
+            #expect(diary.contains("дистанционно: 24–25 ноября. Грипп"))
+            #expect(diary.components(separatedBy: "<span>Уроки идут дистанционно</span>").count == 3)
         }
     }
 

@@ -51,6 +51,12 @@ import Web
         try await timetable().plan(of: schoolClass ?? school.schoolClass, on: day(text)).map(\.isHeld)
     }
 
+    /// Lets Journal hear of its periods twice, and returns the version of each extra task and whether it has ended.
+    private func toldTasks() async throws -> [String] {
+        for _ in 1...2 { try await school.hearOwnDays() }
+        return try await school.database.read { try ExtraHomework.told("true", in: $0) }.map { "\($0.version) \($0.ended)" }
+    }
+
     private func addClass(_ id: UUID, grade: Int, _ letter: String) async throws {
         try await school.database.transaction { [school] tx in
             let made = ClassChanged(classID: id, schoolID: school.school, version: 1, grade: grade, letter: letter, ended: false)
@@ -70,6 +76,8 @@ import Web
             #expect(counts(preview) == ["Учеников 2", "Учебных дней 5", "Уроков отменяется 3"])
             #expect(preview.body.contains("home-portions?first=2026-11-24&amp;last=2026-11-30&amp;class=\(school.schoolClass.text)"))
             try await expectEqual(held(on: "2026-11-25"), [true])
+            let far: String = try await deputy.post(form, fields(.suspended, "2027-10-04", "")).body
+            #expect(far.contains("учебного года: 1.") && !preview.body.contains("за пределами"))
 
             let period: String = try await save(deputy, asked)
             try await expectEqual(save(deputy, asked), period)
@@ -119,6 +127,7 @@ import Web
             try await expectEqual(deputy.post(lessons + "/2026-11-18/2", marked).status, .seeOther)
             let prepared: [String: String] = ["topic": "Корни", "homework": "Корни зарисовать", "weight": "1"]
             try await expectEqual(deputy.post(lessons + "/2026-11-25/2", prepared).status, .seeOther)
+            try await expectEqual(deputy.post(lessons + "/2026-11-25/2/homework", ["text": "Корни измерить"]).status, .seeOther)
             let asked: [String: String] = fields(isHolidays ? .holidays : .suspended, "2026-11-16", "2026-11-25")
             try await expect(counts(deputy.post(form, asked)).contains("Записанных уроков остаётся, с оценками 1"))
             let period: String = try await save(deputy, asked)
@@ -128,10 +137,13 @@ import Web
             try await expect(mother.get(school.diary).body.contains("за доску"))
             let next: String = try await mother.get(school.diary + "?week=2026-11-23").body
             #expect(next.contains("Гербарий") && !next.contains("Корни"), "the last real homework is due after the period")
+            try await expectEqual(toldTasks(), ["2 true"])
             try await expectEqual(deputy.post(lessons + "/2026-11-18/2", marked).status, .seeOther)
             try await expectEqual(deputy.post(school.lesson, marked).status, isHolidays ? .notFound : .conflict)
             try await save(deputy, at: period + "/withdrawal")
-            try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("Корни"))
+            try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("Корни измерить"))
+            try await expect(mother.get(school.diary + "?week=2026-11-23").body.contains("Корни зарисовать"))
+            try await expectEqual(toldTasks(), ["3 false"])
         }
     }
 
@@ -188,9 +200,10 @@ import Web
             try await expectEqual(held(on: "2026-11-19"), [false])
             try await expectEqual(held(on: "2026-11-19", by: other), [true])
             let lesson: String = "/journal/groups/\(group.text)/lessons/2026-11-19/2"
-            try await expectEqual(deputy.post(lesson, ["topic": "Соли", "weight": "1"]).status, .seeOther)
+            try await expectEqual(deputy.post(lesson, ["topic": "Соли", "homework": "Соли выучить", "weight": "1"]).status, .seeOther)
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             try await expect(!mother.get(school.diary).body.contains("Соли"))
+            try await expect(!mother.get(school.diary + "?week=2026-11-23").body.contains("Соли"))
 
             try await save(deputy, fields(.remote, "2026-11-25", ""))
             try await expectEqual(held(on: "2026-11-25"), [true])

@@ -43,11 +43,12 @@ enum SchoolEvents {
                 childDays, remote: remote, in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
-        let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting in
-            ICalendar.Event(
+        let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting -> ICalendar.Event in
+            let isOff: Bool = childDays.isKept(from: meeting)
+            return ICalendar.Event(
                 id: meeting.id.text,
                 time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),
-                title: meeting.group.title, place: meeting.room)
+                title: isOff ? cancelled(meeting.group.title) : meeting.group.title, place: meeting.room, isCancelled: isOff)
         }
         let trips: [ICalendar.Event] = try TripPlace.of([child.id], from: from, to: today + 366, in: transaction).map {
             ICalendar.Event(
@@ -76,6 +77,8 @@ enum SchoolEvents {
             .filter { !$0.isOfLessonPlan || $0.day >= today }
         let links: [UUID: String] = try childDays.links(on: from...to, [schoolClass: timetable], groups, in: transaction)
         return days.flatMap { day -> [ICalendar.Event] in
+            // A pupil who is taught at home does not keep his class's hours.
+            guard childDays.learningDay(day)?.lessons != .atHome else { return [] }
             let isRemote: Bool = childDays.learningDay(day)?.lessons == .remote
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in

@@ -12,6 +12,8 @@ struct DiaryClubs: Sendable {
         /// The pupil's mark, or else the sign of his absence.
         let sign: MarkCell?
         let isNow: Bool
+        /// Whether it does not take place for this pupil, who is kept at home.
+        var isOff: Bool = false
     }
 
     let own: OwnClubs
@@ -24,9 +26,13 @@ struct DiaryClubs: Sendable {
     /// The day's meetings, then the lessons that were recorded outside their group's hours.
     ///
     /// - Parameter time: the time of day now.
-    func rows(on day: Day, at time: TimeOfDay, _ visit: Visit) -> [Row] {
+    func rows(on day: Day, at time: TimeOfDay, _ days: ChildDays, _ visit: Visit) -> [Row] {
         let meetings = own.meetings(on: day)
-        let planned = meetings.map { meeting in
+        let planned = meetings.map { meeting -> Row in
+            // A mark shows that he was there before the period was entered.
+            if days.isKept(from: meeting), cells[meeting.id]?.mark == nil {
+                return Row(title: meeting.group.title, detail: visit.tr("cancelled"), sign: nil, isNow: false, isOff: true)
+            }
             let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }]
             return row(meeting.group, lesson: meeting.id, words, isNow: meeting.isRunning(at: time, on: visit.today))
         }

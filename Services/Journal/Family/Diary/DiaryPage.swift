@@ -41,7 +41,7 @@ package struct DiaryPage: Page {
         let isNow: Bool
         let rowID: String
         /// What is otherwise on this day than usual.
-        let change: ChangeNote?
+        var change: ChangeNote?
         /// Where the pupil joins a remote lesson.
         var link: String?
         /// Whether a telephone folds it away: it is not today's, and has no mark, absence or change, nor homework that is still to do.
@@ -68,7 +68,7 @@ package struct DiaryPage: Page {
         let free: String?
         /// What unfolds its quiet lessons; nil where it has none.
         let fold: String?
-        /// Why and until when the pupil or his class is at home.
+        /// A short label of the period at home; ``homePeriods`` has its days and reason.
         let atHome: String?
         /// Whether the page leaves it out: the whole week has no lessons, and nothing is written under this day.
         var isLeftOut = false
@@ -131,7 +131,7 @@ extension DiaryPage {
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
-        let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, visit) }
+        let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
         let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
         let last =
             [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty }
@@ -139,10 +139,14 @@ extension DiaryPage {
         var days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
-            var rows = read.slots(on: day).map { slot -> Row in
-                let bell = slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
+            let learning: LearningDay? = read.childDays.learningDay(day)
+            // A pupil who is taught at home has his class's topics and homework, but neither its hours nor their changes.
+            let attends: Bool = learning?.lessons != .atHome
+            var rows = read.slots(on: day).filter { attends || $0.isHeld }.map { slot -> Row in
+                let bell = attends && slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
                 let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
                 var row = read.row(slot, slot.key(in: classID, on: day), in: classID, isNow: isNow, homework, visit)
+                if !attends { row.change = nil }
                 row.isQuiet = day != today && row.mark == nil && row.absence == nil && row.change == nil && (day < today || row.due.isEmpty)
                 if row.link != nil, day >= today { row.isQuiet = false }
                 return row
@@ -152,11 +156,12 @@ extension DiaryPage {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }
             // The caption of a free day names holidays itself.
-            let period: HomePeriod? = read.childDays.periods(on: day...day).first
-            let atHome: String? = period.flatMap { $0.kind == .holidays && rows.isEmpty ? nil : AtHomeWords.sentence($0, visit) }
+            let kind: HomePeriodKind? = learning?.namedPeriod?.kind
+            let label: String? = kind.flatMap { $0 == .holidays && rows.isEmpty ? nil : HomePeriodNames.title(of: $0, visit) }
+            let atHome: String? = attends || rows.isEmpty ? label : visit.tr("Taught at home. Below is what the class learns")
             return DayPart(
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
-                hasLessons: !rows.isEmpty, short: read.short(on: day, in: classID, visit), remarks: said(true),
+                hasLessons: !rows.isEmpty, short: attends ? read.short(on: day, in: classID, visit) : nil, remarks: said(true),
                 comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
                 absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
                 afterLessons: clubs[offset], free: rows.isEmpty && atHome == nil ? read.whyFree(day, in: classID, visit) : nil,

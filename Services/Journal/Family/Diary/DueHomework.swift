@@ -190,8 +190,8 @@ struct DueHomework: Sendable {
     ) throws -> (held: [Held], extra: [(id: UUID, given: Given)]) {
         let isOwn: SQL = "(class_id = \(schoolClass) or group_id = any(\(timetable.partIDs(of: schoolClass))))"
         // A lesson that a period at home has taken away sets no homework, and that of the lesson before it still holds.
-        let dropped: [UUID] = timetable.droppedLessons(of: schoolClass)
-        let source: SQL = dropped.isEmpty ? "lesson" : "(select * from lesson where id <> all(\(dropped))) lesson"
+        var source: SQL = "lesson"
+        if let isHeld = timetable.isNotSetAside(for: schoolClass) { source = "(select * from lesson where \(isHeld)) lesson" }
         let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from \(source)"
         var held: [Held] = []
         var extra: [(id: UUID, given: Given)] = []
@@ -199,7 +199,7 @@ struct DueHomework: Sendable {
             """
             select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
                 select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done,
-                null::boolean as is_for_all, null::timestamptz as set_at
+                null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id
             from (
                 \(columns) where \(isOwn) and day >= \(from) and day < \(to)
                 union all
@@ -213,7 +213,7 @@ struct DueHomework: Sendable {
                 where due_on is null or due_on not between \(from) and \(to)
             ) given
             union all
-            select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at from homework_task
+            select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at, lesson_id from homework_task
             where \(ExtraHomework.mayBeDue(for: pupil, in: schoolClass, from: from, to: to))
             order by day, number, set_at, id
             """
@@ -221,6 +221,8 @@ struct DueHomework: Sendable {
             let key = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
             let subject = try row["subject", as: String.self]
             if let isForAll = try row["is_for_all", as: Bool?.self] {
+                let lesson: UUID = try row["lesson_id"]
+                guard !timetable.isDropped(lesson, of: key.groupID ?? schoolClass, on: key.day) else { return }
                 let task = try Task(subject: subject, text: row["homework"], given: key.day, isOwn: !isForAll)
                 extra.append(try (row["id"], Given(lesson: key, due: row["due_on"], task: task)))
                 return

@@ -51,7 +51,10 @@ package struct KioskTodayPage: Page {
                 number: slot.number, time: bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? "", subject: slot.subject, room: slot.room,
                 isNow: bell.map { $0.starts <= time && time < $0.ends } ?? false)
         }
-        afterLessons = clubs.meetings(on: today).map {
+        let closedSchool: UUID? = found.flatMap { timetable, _, classID in
+            timetable.schoolDays.learningDay(today, of: classID).keepsFromClubs ? timetable.school : nil
+        }
+        afterLessons = clubs.meetings(on: today).filter { $0.group.schoolID != closedSchool }.map {
             Row(number: ClubLessons.number, time: $0.hours, subject: $0.group.title, room: $0.room, isNow: $0.isRunning(at: time, on: today))
         }
         noLessons = lessons.isEmpty && afterLessons.isEmpty ? .empty(visit.tr("No lessons today"), visit.tr("Have a good day.")) : nil

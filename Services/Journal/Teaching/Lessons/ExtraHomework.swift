@@ -82,7 +82,7 @@ package struct ExtraHomework: Sendable, Equatable {
     package static func told(_ condition: SQL, ended: Bool = false, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
         try transaction.records(
             """
-            select id, class_id, group_id, subject, body, told_for,
+            select id, class_id, group_id, subject, body, told_for, told_version,
                 is_for_all and not exists (select from homework_task_pupil where task_id = id) as is_for_all,
                 array(select person_id from homework_task_pupil where task_id = id order by person_id) as pupils,
                 (select coalesce(jsonb_agg(jsonb_build_object('id', file.id, 'name', file.name) order by file.id), '[]')
@@ -90,11 +90,34 @@ package struct ExtraHomework: Sendable, Equatable {
             from homework_task where told_for is not null and \(condition)
             """
         ) { row in
-            try HomeworkChanged(
-                homeworkID: row["id"], version: ended ? 2 : 1, classID: row["class_id"], groupID: row["group_id"], subject: row["subject"],
+            let stored: Int64 = try row["told_version"]
+            // An even version takes the task away. A withdrawal gets the next even one.
+            let version: Int64 = ended ? (stored / 2 + 1) * 2 : stored
+            return try HomeworkChanged(
+                homeworkID: row["id"], version: version, classID: row["class_id"], groupID: row["group_id"], subject: row["subject"],
                 text: row["body"], due: row["told_for", as: Day.self], isForAll: row["is_for_all"],
-                personIDs: row["pupils", as: [UUID].self], files: row["files", as: JSON<[HomeworkFile]>.self].value, ended: ended)
+                personIDs: row["pupils", as: [UUID].self], files: row["files", as: JSON<[HomeworkFile]>.self].value,
+                ended: version.isMultiple(of: 2))
         }
+    }
+
+    /// Returns the events of the coming tasks whose lessons periods at home have set aside or given back, and stores their versions.
+    static func followHomePeriods(
+        in classes: [UUID], _ timetable: SchoolTimetable, today: Day, in transaction: borrowing Transaction
+    ) throws -> [HomeworkChanged] {
+        let changed: [UUID?] = try transaction.records(
+            """
+            select id, lesson_id, coalesce(group_id, class_id) as learners, day, told_version % 2 = 0 as is_aside from homework_task
+            where class_id = any(\(classes)) and day >= \(today - overSummer) and told_for >= \(today)
+            """
+        ) { row -> UUID? in
+            let isDropped: Bool = try timetable.isDropped(row["lesson_id"], of: row["learners"], on: row["day"])
+            return try isDropped == row["is_aside", as: Bool.self] ? nil : row["id", as: UUID.self]
+        }
+        let ids: [UUID] = changed.compactMap(\.self)
+        guard !ids.isEmpty else { return [] }
+        try transaction.execute("update homework_task set told_version = told_version + 1 where id = any(\(ids))")
+        return try told("id = any(\(ids))", in: transaction)
     }
 
     /// Downloads a task's file for a pupil's family; throws `notFound` unless the task is set for that pupil.

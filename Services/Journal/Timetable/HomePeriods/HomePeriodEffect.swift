@@ -10,6 +10,8 @@ struct HomePeriodEffect: Sendable {
     let days: ClosedRange<Day>
     private(set) var pupils: Int = 1
     private(set) var schoolDays: Int = 0
+    /// How many of the school days lie outside the entered terms, where there is no timetable.
+    private(set) var daysBeyondTerms: Int = 0
     /// The lessons that would be held without the period, by their identifiers.
     private(set) var lessons: Set<UUID> = []
     /// Those of them that the period takes away.
@@ -36,7 +38,9 @@ struct HomePeriodEffect: Sendable {
         let concerned: [(day: Day, schoolClass: UUID)] = try Self.concerned(by: period, on: days, without, in: tx)
         let known: SchoolDays = without.schoolDays
         let pupil: UUID? = period.pupilID
-        schoolDays = Set(concerned.filter { known.isSchoolDay($0.day, for: $0.schoolClass) }.map(\.day)).count
+        let taught: Set<Day> = Set(concerned.filter { known.isSchoolDay($0.day, for: $0.schoolClass) }.map(\.day))
+        schoolDays = taught.count
+        daysBeyondTerms = taught.count { known.byCalendar($0) == nil }
         overlaps = known.homePeriods.filter { other in
             other.first <= days.upperBound && days.lowerBound <= other.last
                 && concerned.contains { known.applies(other, on: $0.day, to: $0.schoolClass, pupil: pupil) }

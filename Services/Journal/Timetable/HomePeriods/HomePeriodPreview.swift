@@ -73,6 +73,11 @@ extension HomePeriodPreview {
     private mutating func addPupilsAndDays(_ effect: HomePeriodEffect, _ visit: Visit) {
         if effect.period.pupilID == nil { counts.append(Count(name: visit.tr("Pupils concerned"), value: effect.pupils)) }
         counts.append(Count(name: visit.tr("School days concerned"), value: effect.schoolDays))
+        guard effect.daysBeyondTerms > 0 else { return }
+        warnings.append(
+            visit.tr(
+                "Days outside the entered school year: %@. Weekdays count as school days there, but have no lessons yet.",
+                effect.daysBeyondTerms))
     }
 
     private mutating func addOverlaps(

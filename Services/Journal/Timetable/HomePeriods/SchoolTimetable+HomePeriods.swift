@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Postgres
 
 extension SchoolTimetable {
     /// The timetable as the gradebooks of groups have it. A joint lesson stands in the journal of its first class, and is held
@@ -36,10 +37,21 @@ extension SchoolTimetable {
         closedDays.dropped(on: day).contains(lesson) && isClosed(for: group, on: day)
     }
 
-    /// Returns the prepared lessons that periods at home have taken away from a class, on any day.
-    func droppedLessons(of schoolClass: UUID) -> [UUID] {
-        let own: Set<UUID> = Set(schoolDays.homePeriods.filter { $0.classIDs.contains(schoolClass) }.map(\.id))
-        return enteredPeriods.filter { own.contains($0.id) }.flatMap(\.droppedLessons).sorted()
+    /// Returns a condition on `lesson` that leaves out what periods at home have taken from a class; nil if no day of it is closed.
+    ///
+    /// Those are the lessons that were only prepared, and the joint ones that went on without the class.
+    func isNotSetAside(for schoolClass: UUID) -> SQL? {
+        let ids: Set<UUID> = Set(schoolDays.homePeriods.filter { $0.classIDs.contains(schoolClass) }.map(\.id))
+        let own: [EnteredPeriod] = enteredPeriods.filter { ids.contains($0.id) && ClosedDays.Closure($0.kind) != nil }
+        let closed: [Day] = own.flatMap { Array($0.days) }.filter { closedDays.closure(of: schoolClass, on: $0) != nil }
+        guard !closed.isEmpty else { return nil }
+        let joint: [UUID] = partIDs(of: schoolClass).filter { classes(of: $0).count > 1 }
+        let held: [UUID] = own.flatMap(\.heldLessons)
+        let dropped: [UUID] = own.flatMap(\.droppedLessons)
+        return """
+            (day <> all(\(closed)::date[]) or id = any(\(held)::uuid[])
+                or id <> all(\(dropped)::uuid[]) and coalesce(group_id <> all(\(joint)::uuid[]), true))
+            """
     }
 
     /// Returns the holidays of a day's school year as a class has them, or for nil as all classes do.
@@ -67,6 +79,11 @@ extension SchoolTimetable {
         }
         return found
     }
+}
+
+extension LearningDay {
+    /// Whether a suspension or remote lessons keep a pupil from his school's clubs. In holidays and on a frost day he may come.
+    var keepsFromClubs: Bool { homePeriod?.kind == .suspended || homePeriod?.kind == .remote }
 }
 
 extension SchoolCalendar {

@@ -178,7 +178,7 @@ extension TimetablePage {
         let format = visit.format
         let time = visit.zone.timeOfDay(of: visit.now)
         func clubs(on day: Day) -> [Club] {
-            (read.clubs?.meetings[day] ?? []).map { meeting in
+            read.clubMeetings(on: day).map { meeting in
                 Club(
                     time: meeting.hours, subject: meeting.group.title,
                     detail: read.clubs?.detail(of: meeting, for: choice, read.names) ?? "",

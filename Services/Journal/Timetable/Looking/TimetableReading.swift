@@ -142,6 +142,15 @@ struct TimetableReading: Sendable {
     /// Returns the class whose lessons are shown on a day; nil for a teacher or a room.
     func schoolClass(on day: Day) -> UUID? { if case .schoolClass(let id) = choice { id } else { classOfChild[day] } }
 
+    /// Returns a day's meetings of clubs, without those from which the shown child is kept at home.
+    func clubMeetings(on day: Day) -> [ClubTimetable.Meeting] {
+        let all: [ClubTimetable.Meeting] = clubs?.meetings[day] ?? []
+        guard case .child(let child) = choice, let timetable = timetable(on: day), let schoolClass = schoolClass(on: day),
+            timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child).keepsFromClubs
+        else { return all }
+        return all.filter { $0.group.schoolID != timetable.school }
+    }
+
     /// Returns what a period at home makes of a school day for the class that is shown; for a teacher or a room, only common holidays.
     func atHome(on day: Day, _ visit: Visit) -> String? {
         guard let timetable = timetable(on: day), timetable.calendar.weekday(followedOn: day) != nil else { return nil }

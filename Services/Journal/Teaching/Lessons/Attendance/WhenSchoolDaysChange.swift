@@ -6,6 +6,8 @@ import Messaging
 import Postgres
 
 /// Lets a period at home that is entered late explain the days already past, and undoes that when it is withdrawn (HM-10).
+///
+/// It also tells of the extra tasks whose lessons a period sets aside or gives back.
 package enum WhenSchoolDaysChange {
     /// For how many days back a discrepancy is still ended. Nobody reads the notice of an older one.
     private static let back: Int = 90
@@ -18,6 +20,7 @@ package enum WhenSchoolDaysChange {
             try HomeReasons.follow(timetable, in: transaction, outbox: outbox)
             let today: Day = try Directory.zone(of: school, in: transaction).day(of: now)
             try endDiscrepancies(in: classes, since: today - back, timetable.schoolDays, in: transaction, outbox)
+            try outbox.publish(try ExtraHomework.followHomePeriods(in: classes, timetable, today: today, in: transaction), in: transaction)
         }
     }
 
