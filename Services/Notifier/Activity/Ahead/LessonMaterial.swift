@@ -19,14 +19,24 @@ struct LessonMaterial: Sendable {
         /// Those of the children for whom it is, where it is not for all.
         let pupils: [UUID]
         let files: [HomeworkFile]
+        /// The classes from which a period at home has taken its lesson.
+        let offFor: [UUID]
+    }
+
+    /// A lesson that is written down.
+    private struct Written: Sendable {
+        let lesson: TaughtLesson
+        let homework: String?
+        /// The classes from which a period at home has taken it.
+        let offFor: [UUID]
     }
 
     let day: Day
     private let published: PublishedDays
-    /// By group (a whole class is one) and subject, what was set last, and when.
-    private let homework: [UUID: [String: (day: Day, text: String?)]]
+    /// By group (a whole class is one) and subject, the last lesson and the last of those that each class has had.
+    private let homework: [UUID: [String: [Written]]]
     /// By group, the lessons that are written down, from `topicsSince` through the day.
-    private let taught: [UUID: [TaughtLesson]]
+    private let taught: [UUID: [Written]]
     /// What was set beside that for the days to come.
     private let tasks: [Task]
     /// The groups of each child beside his class, with what is learned there.
@@ -56,69 +66,72 @@ struct LessonMaterial: Sendable {
         let allClasses: [UUID] = classes + others.map(\.classID)
         let allGroups: [UUID] = Array(groupIDs.union(others.flatMap { ($0.groups ?? [:]).keys }))
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
-        let isHeld: SQL = published.isNotSetAside(for: children, homes: homes, groups: groups, around: day)
+        let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
-        var homework: [UUID: [String: (day: Day, text: String?)]] = [:]
-        var taught: [UUID: [TaughtLesson]] = [:]
-        let written: [(group: UUID, isLast: Bool, lesson: TaughtLesson, homework: String?)] = try tx.records(
+        var homework: [UUID: [String: [Written]]] = [:]
+        var taught: [UUID: [Written]] = [:]
+        let written: [(group: UUID, isLast: Bool, one: Written)] = try tx.records(
             """
-            select place, subject, day, number, topic, homework, true as is_last from (
-                select distinct on (coalesce(group_id, class_id), subject) coalesce(group_id, class_id) as place,
-                    subject, day, number, topic, case when due_on is null then homework end as homework
+            select place, subject, day, number, topic, homework, true as is_last, off_for from (
+                select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
+                    subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for
                 from lesson_record
-                where \(isTheirs) and \(isHeld) and day <= \(day) and day > \(day.adding(days: -14))
-                order by coalesce(group_id, class_id), subject, day desc, number desc
+                where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
+                order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
             ) latest
             union all
-            select coalesce(group_id, class_id), subject, day, number, topic, null, false from lesson_record
-            where \(isTheirs) and \(isHeld) and day between \(topicsSince ?? day) and \(day)
+            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor) from lesson_record
+            where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
-            \(summer.forFirstLessons("person_id, subject, day, number, topic, homework, true", untilSeptember: 8))
+            \(summer.forFirstLessons("person_id, subject, day, number, topic, homework, true, '{}'::uuid[]", untilSeptember: 8))
             """
         ) { row in
             let lesson = try TaughtLesson(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"])
-            return try (group: row["place"], isLast: row["is_last"], lesson: lesson, homework: row["homework"])
+            let one: Written = try Written(lesson: lesson, homework: row["homework"], offFor: row["off_for"])
+            return try (group: row["place"], isLast: row["is_last"], one: one)
         }
-        for (group, isLast, lesson, text) in written {
+        for (group, isLast, one) in written {
             if isLast {
-                homework[group, default: [:]][lesson.subject] = (lesson.day, text)
+                homework[group, default: [:]][one.lesson.subject, default: []].append(one)
             } else {
-                taught[group, default: []].append(lesson)
+                taught[group, default: []].append(one)
             }
         }
         self.homework = homework
         self.taught = taught
-        tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, isHeld: isHeld, summer, in: tx)
+        tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, offFor: offFor, summer, in: tx)
     }
 
     private static func tasks(
-        of ids: [UUID], after day: Day, isTheirs: SQL, isHeld: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
+        of ids: [UUID], after day: Day, isTheirs: SQL, offFor: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
     ) throws -> [Task] {
         let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
         let isComing: SQL = "not ended and \(isDue)"
-        let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]'"
+        let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]', '{}'::uuid[]"
         // A lesson's homework for a named day is a task like those beside it.
         return try tx.records(
             """
             select id, coalesce(group_id, class_id) as group_or_class, subject, body, due_on, is_for_all,
-                array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files
+                array(select person_id from homework_task_pupil where task_id = id and person_id = any(\(ids))) as pupils, files,
+                '{}'::uuid[] as off_for
             from homework_task
             where \(isComing) and id = any(array(
                 select id from homework_task where is_for_all and \(isTheirs) and \(isComing)
                 union all
                 select task_id from homework_task_pupil where person_id = any(\(ids))))
             union all
-            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]' from lesson_record
-            where \(isTheirs) and \(isHeld) and \(isDue) and homework is not null and day >= \(summer.july)
+            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]', \(offFor) from lesson_record
+            where \(isTheirs) and \(isDue) and homework is not null and day >= \(summer.july)
             \(summer.named(carried, for: (day + 1)...(day + 14)))
             order by id
             """
         ) { row in
             try Task(
                 id: row["id"], group: row["group_or_class"], subject: row["subject"], text: row["body"], due: row["due_on"],
-                isForAll: row["is_for_all"], pupils: row["pupils"], files: row["files", as: JSON<[HomeworkFile]>.self].value)
+                isForAll: row["is_for_all"], pupils: row["pupils"], files: row["files", as: JSON<[HomeworkFile]>.self].value,
+                offFor: row["off_for"])
         }
     }
 
@@ -139,6 +152,11 @@ struct LessonMaterial: Sendable {
         guard !itinerary.isAtHome(on: day) else { return [homes[child.id]].compactMap(\.self) + (groups[child.id] ?? [:]).keys }
         guard let other = itinerary.other(on: day), Self.isNear(other, self.day) else { return [] }
         return other.classAndGroups
+    }
+
+    /// Whether the class that a child has on a day is one of some classes.
+    private func isAmong(_ classes: [UUID], _ child: ChildRecord, on day: Day) -> Bool {
+        classes.contains { $0 == itinerary(of: child).other(on: day)?.classID ?? homes[child.id] }
     }
 
     /// Whether a child comes to a class soon enough for its present homework to be his. After a summer it has other pupils.
@@ -195,8 +213,8 @@ struct LessonMaterial: Sendable {
     /// - Parameter atSchool: whether those of his own school are meant or those elsewhere; nil for all.
     func clubs(of child: ChildRecord, on day: Day, atSchool: Bool? = nil) -> [LessonSlot] {
         let school: UUID = itinerary(of: child).school(of: child, on: day)
-        return groups(of: child.id, on: day).keys.sorted().flatMap { published.days[$0] ?? [] }
-            .filter { one in one.day == day && atSchool.map { $0 == (one.school == school) } ?? true }
+        return groups(of: child.id, on: day).keys.sorted().flatMap { published.days(ofClub: $0, on: day, for: child, in: homes[child.id]) }
+            .filter { one in atSchool.map { $0 == (one.school == school) } ?? true }
             .flatMap(\.lessons).filter { !$0.isCancelled }
     }
 
@@ -207,7 +225,7 @@ struct LessonMaterial: Sendable {
 
     /// The lessons of a child's class and groups that are written down, in their order.
     func taught(to child: ChildRecord) -> [TaughtLesson] {
-        places(of: child, on: day).flatMap { taught[$0] ?? [] }.sorted {
+        places(of: child, on: day).flatMap { taught[$0] ?? [] }.filter { !isAmong($0.offFor, child, on: day) }.map(\.lesson).sorted {
             ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
         }
     }
@@ -232,8 +250,11 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
-        let places: [UUID] = places(of: child, on: nextSchoolDay(of: child) ?? day) + [child.id]
-        return places.compactMap { homework[$0]?[subject] }.filter { !isTaughtToday || $0.day == day }.max { $0.day < $1.day }?.text
+        let due: Day = nextSchoolDay(of: child) ?? day
+        let places: [UUID] = places(of: child, on: due) + [child.id]
+        let had: [Written] = places.flatMap { homework[$0]?[subject] ?? [] }.filter { !isAmong($0.offFor, child, on: due) }
+        return had.filter { !isTaughtToday || $0.lesson.day == day }
+            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }?.homework
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.
@@ -241,7 +262,7 @@ struct LessonMaterial: Sendable {
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let isAtHome: Bool = itinerary(of: child).isAtHome(on: due)
         return tasks.filter { task in
-            let isHis: Bool = task.isForAll || task.pupils.contains(child.id)
+            let isHis: Bool = (task.isForAll || task.pupils.contains(child.id)) && !isAmong(task.offFor, child, on: due)
             return task.due == due && isHis && (places.contains(task.group) || !task.isForAll && isAtHome)
         }
     }

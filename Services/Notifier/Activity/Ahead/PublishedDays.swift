@@ -205,33 +205,44 @@ struct PublishedDays: Sendable {
         return all.sorted { $0.first < $1.first }
     }
 
-    /// Returns a condition on `lesson_record` that leaves out the lessons which a period at home has set aside, as the diary does.
+    /// Returns the days of a child's club, without those on which he is kept from his own school.
+    func days(ofClub club: UUID, on day: Day, for child: ChildRecord, in home: UUID?) -> [ClassDay] {
+        let all: [ClassDay] = (days[club] ?? []).filter { $0.day == day }
+        guard !all.isEmpty, learningDay(day, of: child, in: home)?.keepsFromClubs == true else { return all }
+        let school: UUID = itinerary(of: child.id).school(of: child, on: day)
+        return all.filter { $0.school != school }
+    }
+
+    /// Returns an expression on `lesson_record`: those of the children's classes from which a period at home has taken the lesson.
     ///
-    /// Such a lesson was recorded in advance for a day that the period has closed. One that was held before the period was entered is
-    /// still in its class's published day.
+    /// Such a lesson was recorded in advance for a day that the period has closed, or is a joint one that went on for other classes.
+    /// One that was held before the period was entered is still in the class's published day, as a club's meeting is in the club's.
     ///
-    /// - Parameter homes: each child's class; `groups` has his groups beside it.
-    func isNotSetAside(for children: [ChildRecord], homes: [UUID: UUID], groups: [UUID: [UUID: String]], around day: Day) -> SQL {
-        var closed: [UUID: Set<Day>] = [:]
-        var asked: Set<UUID> = []
-        func add(_ places: [UUID], of schoolClass: UUID, at school: UUID) {
-            asked.formUnion(places)
-            let days: [Day] = calendars[school]?.closedDays(of: schoolClass, within: (day - Self.oldestLesson)...(day + 14)) ?? []
-            for place in places { closed[place, default: []].formUnion(days) }
-        }
+    /// - Parameter homes: each child's class.
+    func classesWithoutLesson(of children: [ChildRecord], homes: [UUID: UUID], around day: Day) -> SQL {
+        var schools: [UUID: UUID] = [:]
         for child in children {
-            if let home = homes[child.id] { add([home] + (groups[child.id] ?? [:]).keys, of: home, at: child.schoolID) }
-            for other in itinerary(of: child.id).others { add(other.classAndGroups, of: other.classID, at: other.schoolID) }
+            if let home = homes[child.id] { schools[home] = child.schoolID }
+            for other in itinerary(of: child.id).others { schools[other.classID] = other.schoolID }
         }
-        let pairs: [(place: UUID, day: Day)] = closed.flatMap { place, days in days.map { (place: place, day: $0) } }
-        guard !pairs.isEmpty else { return "true" }
+        var pairs: [(schoolClass: UUID, day: Day)] = []
+        for (schoolClass, school) in schools {
+            let closed: [Day] = calendars[school]?.closedDays(of: schoolClass, within: (day - Self.oldestLesson)...(day + 14)) ?? []
+            pairs += closed.map { (schoolClass: schoolClass, day: $0) }
+        }
+        guard !pairs.isEmpty else { return "'{}'::uuid[]" }
         return """
-            ((coalesce(group_id, class_id), day) not in (select * from unnest(\(pairs.map(\.place))::uuid[], \(pairs.map(\.day))::date[]))
-                or exists (
-                    select from class_day d cross join lateral jsonb_array_elements(d.lessons) held
-                    where d.class_id = any(\(asked.sorted())) and d.day = lesson_record.day
-                        and coalesce((held ->> 'groupID')::uuid, d.class_id) = coalesce(lesson_record.group_id, lesson_record.class_id)
-                        and (held ->> 'number')::integer = lesson_record.number and held ->> 'isCancelled' is distinct from 'true'))
+            array(
+                select shut.id from unnest(\(pairs.map(\.schoolClass))::uuid[], \(pairs.map(\.day))::date[]) as shut (id, day)
+                where shut.day = lesson_record.day and (lesson_record.group_id is not null or shut.id = lesson_record.class_id)
+                    and not exists (
+                        select from class_day d cross join lateral jsonb_array_elements(d.lessons) held
+                        where d.class_id in (shut.id, lesson_record.group_id) and d.day = shut.day
+                            and held ->> 'isCancelled' is distinct from 'true'
+                            and ((held ->> 'lessonID')::uuid = lesson_record.lesson_id
+                                or (held ->> 'groupID')::uuid is not distinct from lesson_record.group_id
+                                    and (held ->> 'number')::integer = lesson_record.number))
+                order by 1)
             """
     }
 

@@ -25,6 +25,9 @@ extension LearningDay {
 
     /// Whether a period has taken the lessons from the whole class, and not only from a pupil who is taught at home.
     var areClassLessonsOff: Bool { homePeriod != nil && !hasLessons }
+
+    /// Whether a suspension or remote lessons keep the pupil from his school's clubs. In holidays and on a frost day he may come.
+    var keepsFromClubs: Bool { homePeriod?.kind == .suspended || homePeriod?.kind == .remote }
 }
 
 extension SchoolDays {

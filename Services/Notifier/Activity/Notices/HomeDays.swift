@@ -106,7 +106,7 @@ extension Words {
         case (.withdrawn, .remote): tr("The school has taken back the change to remote lessons on %@", days)
         case (.withdrawn, .mayStayHome): tr("The school has taken back the permission to stay at home on %@", days)
         case (.withdrawn, .taughtAtHome): tr("Teaching at home on %@ is called off", days)
-        case (.left, _): tr("After the change of class this no longer applies: %@", headline(news.days))
+        case (.left, _): tr("The class has changed, so the notice «%@» no longer holds", headline(news.days))
         }
     }
 

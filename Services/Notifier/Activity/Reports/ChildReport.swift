@@ -38,8 +38,25 @@ struct ChildReport: Sendable {
     ///   - plans: what comes, in the order of time.
     init(_ notices: [Notice], _ background: Background, plans: [Matter] = [], _ words: Words) {
         var sorter = MatterSorter(notices, background, words)
-        matters = Self.inOrderOfDays((sorter.takeAll() + plans).sorted { $0.weight < $1.weight })
+        matters = Self.inOrderOfDays(Self.joined(sorter.takeAll(), plans, words).sorted { $0.weight < $1.weight })
         self.words = words
+    }
+
+    /// Returns the news and the plans together. The news of an early end and the plan of the remaining days become one matter.
+    private static func joined(_ news: [Matter], _ plans: [Matter], _ words: Words) -> [Matter] {
+        var plans: [Matter] = plans
+        var others: [Matter] = []
+        for matter in news {
+            if let told = matter.only?.homeDaysNews, told.change == .shortened,
+                let place = plans.firstIndex(where: { $0.homeDays?.kind == told.days.kind && $0.homeDays?.last == told.days.last })
+            {
+                plans[place].headline = matter.headline
+                plans[place].line = words.tr("The period is shortened. %@", plans[place].line)
+            } else {
+                others.append(matter)
+            }
+        }
+        return others + plans
     }
 
     /// Sorts the plans of the calendar and the news of days at home among themselves, so that the nearest days are read first.

@@ -7,12 +7,15 @@ import Web
 extension Matter {
     /// - Parameter leads: whether it is near enough for a subject.
     static func calendar(_ unusual: UnusualDay, leads: Bool, _ words: Words) -> Matter {
-        Matter(weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual), begins: unusual.day)
+        var matter: Matter = Matter(
+            weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual), begins: unusual.day)
+        if case .holidays(let first, let last, _, _, _) = unusual { matter.homeDays = HomeDays(kind: .holidays, first: first, last: last) }
+        return matter
     }
 
     /// - Parameter leads: whether it is near enough for a subject.
     static func calendar(_ home: HomeDays, leads: Bool, _ words: Words) -> Matter {
-        Matter(weight: .calendar, headline: leads ? words.headline(home) : nil, line: words.line(home), begins: home.first)
+        Matter(weight: .calendar, headline: leads ? words.headline(home) : nil, line: words.line(home), begins: home.first, homeDays: home)
     }
 
     /// - Parameter leads: whether it is near enough for a subject.

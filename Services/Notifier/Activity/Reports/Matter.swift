@@ -52,6 +52,8 @@ struct Matter: Sendable, Equatable {
     var notices: [Notice] = []
     /// The first day of planned days at home, holidays or other bells.
     var begins: Day?
+    /// The planned days at home or holidays that it tells.
+    var homeDays: HomeDays?
 
     /// Its notice, if it has no other.
     var only: Notice? { notices.count == 1 ? notices.first : nil }

@@ -14,6 +14,8 @@ struct WeekMaterial: Sendable {
         let topic: String?
         let homework: String?
         let due: Day?
+        /// The classes from which a period at home has taken the lesson.
+        let offFor: [UUID]
         /// Whether it was set before the summer, so that it follows the child into his next class.
         var isCarried = false
     }
@@ -51,8 +53,6 @@ struct WeekMaterial: Sendable {
     /// The day on which the letters are sent.
     private let day: Day
     private let published: PublishedDays
-    /// The timetable's lessons, by class or club and by day.
-    private let lessons: [UUID: [Day: [LessonSlot]]]
     /// The lesson records by group; a whole class counts as a group.
     private let records: [UUID: [Record]]
     private let own: [UUID: Own]
@@ -77,30 +77,29 @@ struct WeekMaterial: Sendable {
         let lessons: [UUID: [Day: [LessonSlot]]] = published.days.mapValues { days in
             Dictionary(days.map { ($0.day, $0.lessons) }) { $1 }
         }
-        self.lessons = lessons
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
         let allClasses: [UUID] = classes + coming.values.joined().map(\.classID)
         let allGroups: [UUID] = groupIDs + coming.values.joined().flatMap { ($0.groups ?? [:]).keys }
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
         let homes: [UUID: UUID] = children.reduce(into: [:]) { $0[$1.id] = $1.classID }
-        let isHeld: SQL = published.isNotSetAside(for: children, homes: homes, groups: groups, around: day)
+        let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
-        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on"
+        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[]"
         let written = try tx.records(
             """
-            select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on from lesson_record
-            where \(isTheirs) and \(isHeld) and day between \(first - 7) and \(until)
+            select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for
+            from lesson_record where \(isTheirs) and day between \(first - 7) and \(until)
             union
-            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on from lesson_record
-            where \(isTheirs) and \(isHeld) and due_on between \(from) and \(until) and day >= \(summer.july)
+            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor) from lesson_record
+            where \(isTheirs) and due_on between \(from) and \(until) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row -> (place: UUID, record: Record) in
             let record = try Record(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
-                due: row["due_on"])
+                due: row["due_on"], offFor: row["off_for"])
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
@@ -196,6 +195,7 @@ struct WeekMaterial: Sendable {
                 one.lessons.filter { !$0.isCancelled && ($0.groupID.map(place.classAndGroups.contains) ?? true) }.map { (one.day, $0) }
             }
             return place.classAndGroups.flatMap { records[$0] ?? [] }.compactMap { record -> ChildWeek.Coming? in
+                guard !record.offFor.contains(place.classID) else { return nil }
                 let later = held.filter { $0.lesson.subject == record.subject && ($0.day, $0.lesson.number) > (record.day, record.number) }
                 guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due)
                 else { return nil }
@@ -232,14 +232,17 @@ struct WeekMaterial: Sendable {
         let clubs = own.keys.filter {
             others != nil || day >= week.upperBound || day < week.lowerBound || earlierGroups[child.id]?[$0] != nil
         }
-        return (ofClass + clubs.flatMap { lessons[$0]?[day] ?? [] }).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+        let meetings: [LessonSlot] = clubs.flatMap {
+            published.days(ofClub: $0, on: day, for: child, in: child.classID).last?.lessons ?? []
+        }
+        return (ofClass + meetings).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
     }
 
     /// Returns the lesson records of the child's class and groups, in chronological order.
     func records(of child: ChildRecord) -> [Record] {
         let places = [child.classID, child.id].compactMap(\.self) + (groups[child.id] ?? [:]).keys
         let all: [Record] = places.flatMap { place in
-            (records[place] ?? []).map { record in
+            (records[place] ?? []).filter { !$0.offFor.contains { $0 == child.classID } }.map { record in
                 var record: Record = record
                 record.isCarried = place == child.id
                 return record

@@ -148,7 +148,7 @@ import Web
         let move: ComingMove = ComingMove(day: monday + 2, schoolID: school.school, classID: school.schoolClass)
         try await expectEqual(order([move], version: 3, at: school.at(11)), ["Каникулы 25–27 ноября. Причина: карантин"])
         try await expectEqual(
-            order([], version: 4, at: school.at(12)), ["После смены класса это больше не касается ребёнка: каникулы 25–27 ноября"])
+            order([], version: 4, at: school.at(12)), ["Класс изменился, поэтому сообщение «каникулы 25–27 ноября» больше не действует"])
     }
 
     @Test(
@@ -180,7 +180,7 @@ import Web
         #expect(morning.contains("Маша: </span>\(status)</p>") && !morning.contains("/today\""))
     }
 
-    @Test("A letter tells the nearest days first") func nearestFirst() async throws {
+    @Test("A letter tells the nearest days first, and an early end in one line") func nearestFirst() async throws {
         let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .english, zone: .moscow)
         let far: HomeDays = HomeDays(kind: .holidays, first: monday + 14, last: monday + 20)
         let near: HomeDays = HomeDays(kind: .remote, first: monday, last: monday + 1)
@@ -191,6 +191,14 @@ import Web
             [notice], ChildReport.Background(childID: school.masha, isWoman: true, today: school.day),
             plans: [Matter.calendar(near, leads: true, words)], words)
         #expect(report.headlines == [words.headline(near), words.headline(far)])
+
+        let early: Notice = Notice(
+            id: .v7(), childID: school.masha, schoolID: nil, day: school.day, at: school.at(9), audience: .guardians, topic: .diary,
+            facts: .homeDays(HomeDaysNews(change: .shortened, days: near, isPressing: false)), version: 1)
+        let joined: ChildReport = ChildReport(
+            [early], ChildReport.Background(childID: school.masha, isWoman: true, today: school.day),
+            plans: [Matter.calendar(near, leads: false, words)], words)
+        #expect(joined.matters.map(\.line) == ["The period is shortened. \(words.line(near))"] && joined.headlines.count == 1)
     }
 
     @Test("HM-10: a lesson that a period has set aside gives no homework, and one that was held does", arguments: [false, true])
@@ -209,6 +217,49 @@ import Web
         #expect(eve.contains("№ 777") == wasHeld && eve.contains("№ 231") != wasHeld)
         let letter: String = try await page("/notifier/letters/next?rhythm=weekly", at: school.at(19))
         #expect(wasHeld || !letter.contains("№ 777"))
+    }
+
+    @Test("A joint lesson and a club that go on are not those of the class at home, even if both classes are read together")
+    func joint() async throws {
+        try await open()
+        let (other, group, club): (UUID, UUID, UUID) = (.v7(), .v7(), .v7())
+        let monday: Day = monday
+        let lesson: LessonSlot = LessonSlot(
+            lessonID: .v7(), number: 2, startsAt: .midnight, endsAt: .midnight, subject: "Химия", isCancelled: false, isClub: false)
+        try await school.database.transaction { [school] tx in
+            try Directory.apply([Told(ClassChanged(classID: other, schoolID: school.school, version: 1, grade: 7, letter: "А"))], in: tx)
+            let moved: PupilChanged = PupilChanged(
+                personID: school.egor, version: 9, schoolID: school.school, classID: other, accountNumber: "0000000009", pupilCode: "I9",
+                pastClasses: [], comingMoves: [])
+            try Directory.apply([Told(moved)], in: tx)
+            for id in [group, club] {
+                let made: GroupChanged = GroupChanged(
+                    groupID: id, schoolID: school.school, version: 1, kind: id == club ? .club : .subgroup, title: "Химия",
+                    subject: "Химия",
+                    classIDs: [school.schoolClass, other], members: [school.masha, school.egor].map { GroupMember(personID: $0) })
+                try Directory.apply([Told(made)], in: tx)
+            }
+            let days: [ClassDayChanged] = [other, club].map {
+                ClassDayChanged(classDayID: .v7(), classID: $0, schoolID: school.school, day: monday, version: 1, lessons: [lesson])
+            }
+            try NotifierHearings.remember(days: days.map { Received($0) }, at: school.at(14), in: tx)
+            try tx.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, group_id, day, number, subject, homework, version)
+                values (\(UUID.v7()), \(other), \(group), \(school.day), 2, 'Химия', '§ 1', 1),
+                    (\(lesson.lessonID), \(other), \(group), \(monday), 2, 'Химия', '§ 2', 1)
+                """)
+        }
+        try await hear([period(.suspended, monday...monday, changedAt: school.at(14))], at: school.at(14))
+        let seen: [String] = try await school.database.read { [school] tx in
+            let children: [ChildRecord] = try Directory.children([school.masha, school.egor], in: tx)
+            let material: LessonMaterial = try LessonMaterial(of: children, on: monday, in: tx)
+            return children.map { child -> String in
+                let homework: String = material.homework(in: "Химия", of: child, isTaughtToday: false) ?? ""
+                return "\(child.id == school.masha ? "home" : "school") \(homework) \(material.clubs(of: child, on: monday).count)"
+            }
+        }
+        #expect(seen.sorted() == ["home § 1 0", "school § 2 1"])
     }
 
     @Test("HM-5: one pupil's period reaches only his family, and the public page names only classes") func privacy() async throws {
