@@ -154,6 +154,7 @@ import Web
             try await setRoles([], version: 6)
             try await expectEqual(deputy.post(form, fields(from: "2026-11-21")).status, .seeOther)
             try await check(isListed: true)
+            try await expect(deputy.get(form).body.contains("Учитель нужен только по 20.11"))
             try await expectEqual(deputy.post(form, fields(from: "2026-11-20")).status, .seeOther)
             try await check(isListed: false)
         }

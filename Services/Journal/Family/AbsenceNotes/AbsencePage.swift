@@ -48,6 +48,8 @@ struct AbsencePage: Page {
     let alarm: String?
     /// The form of a note; nil for a user who may not send notes, and for a child without a class.
     let form: AbsenceFields?
+    /// Whether the form is missing because the child has left.
+    let isClosed: Bool
     /// A sentence with the deadline by which a note still cancels meals; nil where no menu is known.
     let mealsHint: String?
     let notes: [Row]
@@ -82,11 +84,13 @@ extension AbsencePage {
             let seesFiles = powers.may(.seeAbsenceFiles, child)
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: record.classID, in: tx)
             let days: ChildDays? = powers.may(.seeMeals, child) ? try ChildDays(of: record, timetable, in: tx) : nil
+            var places: PupilPlaces? = days?.places
+            if places == nil, record.hasLeft { places = try PupilPlaces(of: record, in: tx) }
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 sent: sent, meals: try days.map { try NoteMeals(of: record, $0, today: visit.today, in: tx) },
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
-                timetable: timetable, maySend: powers.may(.sendAbsenceNotes, child),
+                timetable: timetable, places: places, maySend: powers.may(.sendAbsenceNotes, child),
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
         title = visit.tr("Absence note")
@@ -105,6 +109,7 @@ extension AbsencePage {
         } else {
             form = nil
         }
+        isClosed = read.maySend && read.child.hasLeft
         mealsHint = form == nil ? nil : read.meals?.hint(visit)
         notes = read.notes.map { read.row($0, visit) }
         hasNotes = !notes.isEmpty
@@ -120,6 +125,8 @@ extension AbsencePage {
         let meals: NoteMeals?
         let people: [UUID: PersonRecord]
         let timetable: SchoolTimetable
+        /// Nil where the page has had no reason to read them.
+        let places: PupilPlaces?
         let maySend: Bool
         let siblings: [ChildRecord]
 
@@ -130,12 +137,14 @@ extension AbsencePage {
             let when = visit.format.moment(note.confirmedAt ?? note.writtenAt, now: visit.now)
             let who = people[note.confirmedBy ?? note.writtenBy]?.name.initials
             let lapsesAfter = note.isWithdrawn ? nil : note.lapsesAfter
-            let state: Tag =
-                lapsesAfter != nil && note.heldTerm == nil ? .wait(visit.tr("does not hold")) : AbsenceWords.tag(note.state, visit)
+            let isAway: Bool = !note.isWithdrawn && places?.isAway(from: note.term.from, to: note.term.until) == true
+            let isLapsed: Bool = isAway || (lapsesAfter != nil && note.heldTerm == nil)
+            let state: Tag = isLapsed ? .wait(visit.tr("does not hold")) : AbsenceWords.tag(note.state, visit)
+            let away: String? = isAway ? visit.tr("On these days the child is no longer a pupil of the school.") : nil
             return Row(
                 when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
-                correction: maySend && stage != .over
+                correction: maySend && !child.hasLeft && stage != .over
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
                 withdrawal: maySend && stage == .open
                     ? Confirmation(
@@ -151,7 +160,7 @@ extension AbsencePage {
                 attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [],
                 lapse: lapsesAfter.map {
                     visit.tr("The note does not hold after %@: from then on its sender does not act for the child.", visit.format.date($0))
-                })
+                } ?? away)
         }
 
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {

@@ -45,6 +45,7 @@ struct NotesInShort: Sendable {
             .sorted { $0.term.from < $1.term.from }
         guard !notes.isEmpty, powers.may(.seeMeals, child.id) else { return }
         let own: ChildDays = try known ?? ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
+        notes.removeAll { own.places?.isAway(from: $0.term.from, to: $0.term.until) == true }
         meals = try NoteMeals(of: child, own, today: today, in: tx)
     }
 

@@ -43,7 +43,7 @@ struct DiaryMoves: Sendable {
     }
 
     /// The week's class, as in `7 «Б»` or `7 «Б» → 7 «А»`; empty if he has none.
-    var heading: String { classes.compactMap { names[$0]?.description }.joined(separator: " → ") }
+    var heading: String { classes.compactMap { names[$0]?.description }.withoutRepeats.joined(separator: " → ") }
 
     /// Returns a sentence for each move. Another school is not named, because adults whom the family has invited read the diary too.
     func sentences(_ visit: Visit) -> [String] {

@@ -88,7 +88,7 @@ struct LessonNeeds {
         let unstaffed: [UnstaffedLoad] = try UnstaffedLoad.all(timetable, today: visit.today, in: tx)
         guard !unstaffed.isEmpty else { return nil }
         return .init(
-            visit.tr("Teachers who have left or lost their role, and whose load is not handed over: %@.", unstaffed.count),
+            visit.tr("Teachers who have left or lost their role, and whose lessons need somebody: %@.", unstaffed.count),
             at: HandoverPage.address(school, teacher: unstaffed.count == 1 ? unstaffed[0].teacher : nil), needing: .manageTimetable)
     }
 

@@ -48,6 +48,9 @@ struct PupilPlaces: Sendable {
         return place.classID == child.id ? nil : place.schoolID
     }
 
+    /// Returns whether he is at no school on both the first and the last of some days.
+    func isAway(from: Day, to: Day) -> Bool { school(on: from) == nil && school(on: to) == nil }
+
     /// Returns the last day of the latest stay that is over by a day.
     func lastDay(before day: Day) -> Day? { stays.compactMap(\.until).filter { $0 < day }.max() }
 

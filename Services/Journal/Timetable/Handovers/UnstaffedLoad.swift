@@ -16,6 +16,8 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
     let keptClasses: [UUID]
     /// The classes and groups that need somebody.
     let detail: String
+    /// The last day that needs somebody, as `20.11`, if the whole load ends soon, as it does before a handover.
+    let lastDay: String?
     /// The form that hands the load over.
     let address: String
 
@@ -46,13 +48,21 @@ struct UnstaffedLoad: Encodable, Sendable, Equatable {
                 .filter { !former.isLockedOut(person, at: school, ofClasses: [$0]) }
             return UnstaffedLoad(
                 teacher: person, name: people[person]?.name.initials ?? "…", hasLeft: former.includes(person, at: school),
-                keptClasses: kept, detail: titles.joined(separator: "; "), address: HandoverPage.address(school, teacher: person))
+                keptClasses: kept, detail: titles.joined(separator: "; "), lastDay: end(of: own, today: today),
+                address: HandoverPage.address(school, teacher: person))
         }
     }
 
     /// Whether a lesson is among those that need somebody.
     func includes(_ meeting: SchoolTimetable.Meeting) -> Bool {
         meeting.slot.isHeld && meeting.slot.teachers.contains(teacher) && !keptClasses.contains { meeting.classes == [$0] }
+    }
+
+    private static func end(of own: TeacherLoad, today: Day) -> String? {
+        let ends: [Day?] = own.lines.map(\.until) + own.appointments.map(\.teacher.until)
+        let known: [Day] = ends.compactMap(\.self) + own.changes.map(\.held.day)
+        guard own.offers.isEmpty, !ends.contains(nil), let last = known.max(), last <= today + daysAhead else { return nil }
+        return last.iso.split(separator: "-").dropFirst().reversed().joined(separator: ".")
     }
 
     /// Returns the titles of the gradebooks, groups and courses that are left without a teacher.

@@ -190,12 +190,22 @@ struct TimetableReading: Sendable {
         switch choice {
         case .child:
             let child = child(choice)
-            return [child?.name?.given ?? child?.pupilCode, child?.className?.text].compactMap(\.self).joined(separator: ", ")
+            let week: String = classNames(of: child).joined(separator: " → ")
+            return [child?.name?.given ?? child?.pupilCode, week.isEmpty ? nil : week].compactMap(\.self).joined(separator: ", ")
         case .schoolClass(let id): return classes.first { $0.id == id }?.name.text ?? ""
         case .teacher(let id): return teachers.first { $0.id == id }?.name.full ?? ""
         case .room(let name): return name.first?.isNumber == true ? visit.tr("Room %@", name) : name
         case .nobody: return ""
         }
+    }
+
+    /// Returns the names of the child's classes from Monday to Saturday, without those of another school.
+    private func classNames(of child: ChildRecord?) -> [String] {
+        let days: [Day] = classOfChild.keys.filter { $0 < $0.monday + 6 }.sorted()
+        return days.compactMap { day -> String? in
+            let id: UUID? = classOfChild[day]
+            return id == child?.classID ? child?.className?.text : classes.first { $0.id == id }?.name.text
+        }.withoutRepeats
     }
 
     /// A lesson's class, group, teacher and room, without the one whose timetable is shown.

@@ -186,6 +186,7 @@ import Testing
             #expect(short.contains("§ 77") == isOwnSchool && !short.contains("name=\"done\""))
             let timetable: String = try await pupil.get("/journal/timetable?week=2026-11-23").body
             #expect(!timetable.contains("Биология") && timetable.contains("Химия") != isLeaving)
+            #expect(plain(timetable).contains("Маша, 7 «А»") == isOwnSchool)
         }
         let today: Day = try day(20)
         let events: [ICalendar.Event] = try await school.database.read { [school] tx in
@@ -211,6 +212,10 @@ import Testing
                 let form: [String: String] = ["reason": "illness", "from": date]
                 try await expectEqual(mother.post("/journal/children/\(school.masha.text)/absence", form).status, status, "\(date)")
             }
+            let notes: String = "/journal/children/\(school.masha.text)/absence"
+            try await expect(!mother.get(notes).body.contains("в школе уже не учится"))
+            try await tell(school.masha, version: 3, since: 20)
+            try await expect(mother.get(notes).body.contains("в школе уже не учится"))
         }
     }
 
