@@ -14,6 +14,7 @@ struct ComingPlace: Sendable {
     let day: Day
     /// The class, with the school if that is another; nil for a child who leaves.
     let name: String?
+    var isAtOtherSchool: Bool = false
 
     /// Returns the changes that the reader may know. Without any it runs no statement.
     static func all(of days: [ChildDay], in tx: borrowing Transaction) throws -> [ComingPlace] {
@@ -23,7 +24,8 @@ struct ComingPlace: Sendable {
             guard next.classID != one.child.classID, let home = try Directory.schoolClass(next.classID, in: tx) else { return nil }
             let school: String? = try next.schoolID == one.child.schoolID ? nil : Directory.school(next.schoolID, in: tx)?.name
             return ComingPlace(
-                childID: one.child.id, day: last + 1, name: [home.name.text, school].compactMap(\.self).joined(separator: ", "))
+                childID: one.child.id, day: last + 1, name: [home.name.text, school].compactMap(\.self).joined(separator: ", "),
+                isAtOtherSchool: next.schoolID != one.child.schoolID)
         }
     }
 }
@@ -31,6 +33,7 @@ struct ComingPlace: Sendable {
 extension Words {
     func line(_ coming: ComingPlace) -> String {
         let day: String = format.date(coming.day)
-        return coming.name.map { tr("From %@ on: class %@", day, $0) } ?? tr("From %@ on: no longer a pupil of this school", day)
+        guard let name = coming.name else { return tr("From %@ on: no longer a pupil of this school", day) }
+        return coming.isAtOtherSchool ? tr("From %@ on: another school, class %@", day, name) : tr("From %@ on: class %@", day, name)
     }
 }

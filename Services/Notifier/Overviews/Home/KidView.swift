@@ -131,7 +131,8 @@ struct KidView: Encodable, Sendable {
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
         diaryPath = day.sharing.isPupil ? "/journal/diary" : Routes.address("/journal/diary", query: ["child": day.child.id])
-        absencePath = day.sharing.tellsAbsence == true ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
+        absencePath = day.sharing.tellsAbsence == true && !day.child.hasLeft
+            ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
         note = day.absences.isEmpty || day.lessons.isEmpty ? nil
             : Note(
                 path: Routes.address("/journal/children/{child}/absence", day.child.id, fragment: "notes"),

@@ -44,6 +44,8 @@ extension ArrivalsPage {
                         ? Routes.address("/identity/transfers/{transfer}", notice.transferID) : nil)
             },
             empty: notices.isEmpty
-                ? .empty(visit.tr("Nobody comes or goes"), visit.tr("Here stands who asks for a place, who comes and who leaves.")) : nil)
+                ? .empty(
+                    visit.tr("There have been no requests for a transfer"),
+                    visit.tr("This page lists the transfers that families ask for. Moves by order of the school are not listed.")) : nil)
     }
 }

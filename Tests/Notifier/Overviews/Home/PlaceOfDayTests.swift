@@ -92,7 +92,7 @@ import Testing
                 """)
         }
         try await order([ComingMove(day: monday, schoolID: other, classID: otherClass)], version: 2)
-        try await expect(home().contains("С 23 ноября учится в другом классе: 7 «А», Гимназия"))
+        try await expect(home().contains("С 23 ноября учится в другой школе: 7 «А», Гимназия"))
         let homework: [String] = try await school.database.read { [school] tx in
             let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
             let days: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
@@ -151,6 +151,7 @@ import Testing
             let (_, home) = try await school.get(client, "/notifier/home", school.mother)
             #expect(home.contains("в 12:30"))
             #expect(home.contains("<b>Маша</b><small>") == isWithdrawn)
+            #expect(!isWithdrawn || !home.contains("href=\"/journal/children/\(school.masha.text)/absence\""))
         }
     }
 }

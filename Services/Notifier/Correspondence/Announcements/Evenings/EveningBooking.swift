@@ -27,6 +27,8 @@ struct EveningBooking: Encodable, Sendable {
         let isAhead: Bool
         /// Whether it is suspended because its booking parent's rights end, so that the reader can take it over.
         let mayKeep: Bool
+        /// Whether it is suspended because the teacher holds no role at the school.
+        let hasTeacherLeft: Bool
     }
 
     struct Child: Encodable, Sendable {
@@ -151,7 +153,7 @@ extension EveningBooking {
                     : FormRenderer(for: form.visit, typed: nil).field(
                         MeetingInputs.time, among: others.map { (value: $0, title: $0.text) },
                         id: "time-\(meeting.id.text)"), isAhead: meeting.slot.lowerBound > now,
-                mayKeep: meeting.suspension == .parent)
+                mayKeep: meeting.suspension == .parent, hasTeacherLeft: meeting.suspension == .teacher)
         }
     }
 }
