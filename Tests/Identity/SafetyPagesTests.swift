@@ -157,6 +157,9 @@ import Web
                 try await expectEqual(stranger.get(path).status, .notFound, "\(path)")
             }
             try await expectEqual(stranger.post("/identity/roles/\(held)/end").status, .notFound)
+            try await expect(!stranger.get("/identity/profile").body.contains("сняты все роли"))
+            try await school.database.execute("update role_held set ended = true where person_id = \(vera)")
+            try await expect(stranger.get("/identity/profile").body.contains("сняты все роли"))
         }
     }
 

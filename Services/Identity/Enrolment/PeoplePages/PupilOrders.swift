@@ -1,5 +1,6 @@
 import Events
 import Foundation
+import Kernel
 import Postgres
 import Web
 
@@ -27,6 +28,8 @@ extension Visit {
 struct PupilOrders: Encodable, Sendable {
     let acts: [ProfileSafety.Link]
     let lines: [LineRow]
+    /// The sentence about an accepted transfer that waits for its first day.
+    let transfer: String?
     let entry: ProfileSafety.Link?
     let certificate: String
 
@@ -34,10 +37,13 @@ struct PupilOrders: Encodable, Sendable {
     init?(of pupil: UUID, at schools: [UUID], _ visit: Visit, in tx: borrowing Transaction) throws {
         let found = try tx.first(
             """
-            select u.school_id, b.letter || '-' || b.number from pupil u left join book_entry b on b.person_id = u.person_id and b.school_id = u.school_id
+            select u.school_id, b.letter || '-' || b.number,
+                (select min(t.accepted_from) from transfer t where t.child_id = u.person_id and t.state = 'asked')
+            from pupil u left join book_entry b on b.person_id = u.person_id and b.school_id = u.school_id
             where u.person_id = \(pupil) and u.school_id = any(\(schools)) and not u.ended
-            """, as: UUID.self, String?.self)
-        guard let (school, file) = found else { return nil }
+            """, as: UUID.self, String?.self, Day?.self)
+        guard let (school, file, firstDay) = found else { return nil }
+        transfer = firstDay.map { visit.tr("Moves from %@ at the family's request.", visit.fullDate($0)) }
         acts = visit.movements(of: pupil, at: school)
         certificate = visit.newCertificate(for: pupil, at: school)
         let open: SQL = "l.person_id = \(pupil) and (l.state = 'ahead' or \(ListedLine.waiting))"

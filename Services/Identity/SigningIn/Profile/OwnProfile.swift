@@ -45,6 +45,8 @@ struct OwnProfile: Sendable, Equatable {
     let leavers: [Child]
     /// The days from which a school's office has ended his access to a child, or that of the parent who had let him in.
     let accessEndedFrom: [Day]
+    /// Whether he is a member of staff whose roles have all ended.
+    let hasLostRoles: Bool
     let sessions: [Session]
 
     static func read(_ id: UUID, now: Date, in transaction: borrowing Transaction) throws -> OwnProfile? {
@@ -80,7 +82,8 @@ struct OwnProfile: Sendable, Equatable {
                     select from_on from rights_ending where guardian_id = p.id and cancelled_at is null and carried_out_at is not null
                     union select last_on + 1 from guardianship
                     where guardian_id = p.id and ended and ended_by = 'office' and source = 'family'
-                    order by 1) as access_ended_from
+                    order by 1) as access_ended_from,
+                p.kind = 'staff' and coalesce((select bool_and(r.ended) from role_held r where r.person_id = p.id), false) as has_lost_roles
             from person p left join login l on l.person_id = p.id left join contact c on c.person_id = p.id
             left join pupil u on u.person_id = p.id left join class k on k.id = u.class_id
             left join school s on s.id = u.school_id
@@ -92,7 +95,7 @@ struct OwnProfile: Sendable, Equatable {
                 phone: row["phone"], email: row["email"], isEmailConfirmed: row["email_confirmed"], newEmail: row["new_email"],
                 language: row["language"], signature: row["signature"], className: row.optionalClassName(), schoolName: row["school_name"],
                 children: children.filter { !$0.hasLeft }, leavers: children.filter(\.hasLeft),
-                accessEndedFrom: row["access_ended_from"], sessions: sessions)
+                accessEndedFrom: row["access_ended_from"], hasLostRoles: row["has_lost_roles"], sessions: sessions)
         }
     }
 }

@@ -67,6 +67,7 @@ struct ProfilePage: Page {
     let leavers: [Child]
     /// Since when he has no access to a child. Neither child nor school is named, as both may have changed since.
     let endedAccess: [String]
+    let hasLostRoles: Bool
     let code: FilledField
     let loginName: String
     let current: FilledField
@@ -136,6 +137,7 @@ struct ProfilePage: Page {
         endedAccess = profile.accessEndedFrom.map {
             visit.tr("The school has ended your access to a child's data from %@.", visit.format.date($0, thisYear: 0))
         }
+        hasLostRoles = profile.hasLostRoles
         let awaitsChild: Bool = profile.children.isEmpty && profile.leavers.isEmpty && profile.accessEndedFrom.isEmpty
         letters = hasChildren ? "/notifier/letters" : nil
         code = field("code", nil)

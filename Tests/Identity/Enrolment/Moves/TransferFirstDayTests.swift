@@ -62,7 +62,10 @@ import Testing
             }
             try await expect(next.get(path).body.contains("Изменить день"))
             try await expect(next.get("/identity/transfers").body.contains("Ждут первого дня"))
-            try await expect(school.signedIn("S1", at: client).get("/identity/transfers").body.contains("принят с"))
+            let sender: Browser = try await school.signedIn("S1", at: client)
+            try await expect(sender.get("/identity/transfers").body.contains("принят с"))
+            let card: String = try await sender.get("/identity/people/\(school.id("P1").text)").body
+            #expect(card.contains("переводится по заявлению семьи"))
             let family: String = try await school.signedIn("G1", at: client)
                 .get("/identity/children/\(school.id("P1").text)/transfer").body
             #expect(family.contains("принят с") && family.contains("Отозвать"))
