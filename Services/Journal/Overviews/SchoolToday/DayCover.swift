@@ -17,6 +17,9 @@ struct DayCover: Sendable {
     let school: UUID
     /// The lessons, sorted by start time.
     let lessons: [Lesson]
+    /// How many hours the lessons take, and how many of those are undecided. The lessons of a класс-комплект share an hour.
+    let hourCount: Int
+    let openCount: Int
 
     var open: [Lesson] { lessons.filter { $0.decision == .none } }
     var address: String { Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": day]) }
@@ -33,6 +36,8 @@ struct DayCover: Sendable {
             }
         }
         self.lessons = lessons.sorted { $0.hour < $1.hour }
+        hourCount = day.countHours(of: lessons.map(\.meeting))
+        openCount = day.countHours(of: lessons.filter { $0.decision == .none }.map(\.meeting))
     }
 
     /// Returns the address of the page where a substitute for the lesson is chosen.
@@ -85,7 +90,7 @@ struct CoverTable: Encodable, Sendable, Equatable {
     /// Nil when no absent teacher has a lesson today.
     init?(_ cover: DayCover, next: DayCover?, _ classes: [ClassRecord], _ people: [UUID: PersonRecord], _ visit: Visit) {
         guard !cover.lessons.isEmpty else { return nil }
-        let open = cover.open.count
+        let open = cover.openCount
         let time = visit.zone.timeOfDay(of: visit.now)
         let teachers = Dictionary(grouping: cover.lessons, by: \.absence.person).map { id, lessons in
             (name: people[id]?.name, lessons: lessons, order: (-lessons.count { $0.decision == .none }, people[id]?.name.full ?? id.text))
@@ -93,8 +98,8 @@ struct CoverTable: Encodable, Sendable, Equatable {
         let shown = teachers.prefix(Self.maximumTeachers)
         heading = open == 0 ? visit.tr("All substitutions are arranged") : Self.words(open: open, visit)
         note = [
-            open == 0 || open == cover.lessons.count ? nil : visit.tr("arranged already: %@", cover.lessons.count - open),
-            next.flatMap { $0.open.isEmpty ? nil : visit.tr("left for %@: %@", visit.format.date($0.day), $0.open.count) },
+            open == 0 || open == cover.hourCount ? nil : visit.tr("arranged already: %@", cover.hourCount - open),
+            next.flatMap { $0.open.isEmpty ? nil : visit.tr("left for %@: %@", visit.format.date($0.day), $0.openCount) },
             teachers.count == shown.count ? nil : visit.tr("teachers absent in all: %@", teachers.count),
         ].compactMap(\.self).joined(separator: "; ")
         address = cover.address

@@ -35,7 +35,7 @@ struct HeadDecision: Encodable, Sendable, Equatable {
         }
         guard let next, let first = next.open.first else { return nil }
         return HeadDecision(
-            text: CoverTable.words(open: next.open.count, visit), detail: visit.format.longDate(next.day), action: visit.tr("Assign"),
+            text: CoverTable.words(open: next.openCount, visit), detail: visit.format.longDate(next.day), action: visit.tr("Assign"),
             address: next.open.allSatisfy { $0.absence == first.absence } ? next.address(of: first) : next.address, isMain: true)
     }
 

@@ -97,15 +97,15 @@ extension AbsentTeacherPage {
                         address: Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day.day, lesson),
                         isOpen: present == .none)
                 })
-            let undecided = part.rows.count(where: \.isOpen)
+            let undecided = day.countOpenHours(of: absence.person)
             part.open = undecided == 0 ? nil : visit.trn(undecided, "%d lesson without a substitute", "%d lessons without a substitute")
             part.isShown = shown.contains(day.day) || part.rows.contains { $0.wrong != nil }
             return part
         }
-        let rows = parts.flatMap(\.rows)
-        isEmpty = rows.isEmpty
-        count = visit.trn(rows.count, "%d lesson", "%d lessons")
-        let undecided = rows.count(where: \.isOpen)
+        isEmpty = parts.isEmpty
+        let hours: Int = days.reduce(0) { $0 + $1.countHours(of: $1.lessons(of: absence.person)) }
+        count = visit.trn(hours, "%d lesson", "%d lessons")
+        let undecided: Int = days.reduce(0) { $0 + $1.countOpenHours(of: absence.person) }
         open = undecided == 0 ? nil : visit.trn(undecided, "%d lesson without a substitute", "%d lessons without a substitute")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
     }
@@ -144,11 +144,14 @@ extension AbsentTeacherPage {
         let twins = day.twins(of: meeting).filter { !$0.slot.teachers.contains(where: day.absent.contains) }
         let capable = planner.timetable.teachers(of: subject, inYearWith: day.day)
         let busy = Set(day.held(at: meeting.hour, except: own).flatMap(\.slot.teachers)).union(day.absent)
-        let loads = Dictionary(day.meetings.filter(\.slot.isHeld).flatMap(\.slot.teachers).map { ($0, 1) }, uniquingKeysWith: +)
+        var loads: [UUID: [SchoolTimetable.Meeting]] = [:]
+        for held in day.meetings where held.slot.isHeld {
+            for teacher in held.slot.teachers { loads[teacher, default: []].append(held) }
+        }
         let free = planner.staff.filter { person in
             present == .teacher(person.id) || !busy.contains(person.id) && !together.contains(person.id)
         }.map { person in
-            let load = visit.trn(loads[person.id] ?? 0, "%d lesson", "%d lessons")
+            let load = visit.trn(day.countHours(of: loads[person.id] ?? []), "%d lesson", "%d lessons")
             return (person: person, title: "\(person.name.initials) (\(load))")
         }
         return [

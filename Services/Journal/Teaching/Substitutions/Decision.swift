@@ -90,6 +90,11 @@ extension SchoolDay {
         }
     }
 
+    /// Counts the hours of an absent teacher about which something is still to be decided.
+    func countOpenHours(of teacher: UUID) -> Int {
+        countHours(of: lessons(of: teacher).filter { Decision(of: $0, without: teacher, on: self) == .none })
+    }
+
     /// Returns the teacher's substitute in a lesson, if that substitute is absent too.
     func absentSubstitute(in meeting: SchoolTimetable.Meeting, for teacher: UUID) -> UUID? {
         guard meeting.slot.isHeld else { return nil }

@@ -207,7 +207,7 @@ extension SubstitutionsPage {
         let present = read.present
         let format = visit.format
         return read.absences.map { absence in
-            let open = present.lessons(of: absence.person).count { Decision(of: $0, without: absence.person, on: present) == .none }
+            let open = present.countOpenHours(of: absence.person)
             return Missing(
                 name: read.planner.name(absence.person),
                 days: absence.from == absence.until ? format.date(absence.from) : format.days(absence.from, absence.until),

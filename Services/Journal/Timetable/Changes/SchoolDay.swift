@@ -84,12 +84,19 @@ struct SchoolDay: Sendable {
     ///
     /// These are the lessons of a класс-комплект, which one substitute can hold as well.
     func companions(of meeting: SchoolTimetable.Meeting) -> [SchoolTimetable.Meeting] {
+        meetings.filter { areCompanions(meeting, $0) }
+    }
+
+    private func areCompanions(_ meeting: SchoolTimetable.Meeting, _ other: SchoolTimetable.Meeting) -> Bool {
         let usual: LessonChange.Content = meeting.slot.change?.was ?? meeting.content
-        return meetings.filter { other in
-            let its: LessonChange.Content = other.slot.change?.was ?? other.content
-            return its.rooms == usual.rooms && its.teachers.contains(where: usual.teachers.contains)
-                && !other.classes.contains(where: meeting.classes.contains) && overlap(other.hour, meeting.hour)
-        }
+        let its: LessonChange.Content = other.slot.change?.was ?? other.content
+        return its.rooms == usual.rooms && its.teachers.contains(where: usual.teachers.contains)
+            && !other.classes.contains(where: meeting.classes.contains) && overlap(other.hour, meeting.hour)
+    }
+
+    /// Counts some of the day's lessons as a teacher does, for whom those of a класс-комплект are one.
+    func countHours(of lessons: [SchoolTimetable.Meeting]) -> Int {
+        lessons.indices.count { index in !lessons[..<index].contains { areCompanions($0, lessons[index]) } }
     }
 
     /// Returns the IDs of a lesson and of its companions, none of which keeps a substitute from holding it.

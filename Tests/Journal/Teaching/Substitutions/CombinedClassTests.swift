@@ -45,6 +45,9 @@ import Web
             let monday = try #require(Day("2026-11-23"))
             let absent = ["teacher": school.biologist.text, "from": monday.iso, "until": monday.iso]
             let address = try #require(try await deputy.post("\(root)/absent-teachers", absent).location)
+            for path in [address, "\(root)/substitutions?day=\(monday.iso)"] {
+                try await expect(deputy.get(path).body.contains(/1\sурок без замены/), "\(path)")
+            }
             let choice = "teacher-\(school.stranger.text)"
             let forms = [first, third].map {
                 [SubstitutionForms.decisions.decision.row(LessonKey(classID: $0, day: monday, number: 2).lessonID.text).name: choice]
