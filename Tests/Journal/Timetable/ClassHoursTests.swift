@@ -63,6 +63,21 @@ private func day(_ text: String) throws -> Day { try #require(Day(text)) }
         }
     }
 
+    @Test("LS-8: today's ticks do not undo a planned change unasked, and own bells that outrank it are named") func planned() async throws {
+        try await story { [self] deputy in
+            let bells = ["class": school.schoolClass.text, "first": "2026-11-09", "last": "2026-12-08", "from-3": "10:20", "to-3": "10:55"]
+            _ = try await deputy.post("\(year)/class-hours", bells)
+            try await expect(!deputy.get(year).body.contains("не в той смене"))
+            _ = try await deputy.post("\(year)/shifts", ["late": school.schoolClass.text, "from": "2026-12-07", "shown": "2026-11-20"])
+            let asked = try await deputy.post("\(year)/shifts", ["from": "2026-12-14", "shown": "2026-11-20"])
+            #expect(asked.status == .unprocessableContent && asked.body.contains("name=\"shown\" value=\"2026-12-14\""))
+            #expect(asked.body.contains("value=\"\(school.schoolClass.text)\" checked") && asked.body.contains("не в той смене"))
+            try await expectEqual(hours("2026-12-18"), ["2 15:30–16:15"])
+            try await expectEqual(deputy.post("\(year)/shifts", ["from": "2026-12-14", "shown": "2026-12-14"]).status, .seeOther)
+            try await expectEqual(hours("2026-12-11", "2026-12-18"), ["2 15:30–16:15", "1 10:30–11:15"])
+        }
+    }
+
     @Test("LS-8, LS-12: a weekday's shift follows a moved day, counts for clashes, and ends without changing the past") func weekday()
         async throws
     {

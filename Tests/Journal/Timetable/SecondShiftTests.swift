@@ -47,6 +47,15 @@ import Testing
                 #expect(page.contains("В школе \(here)") && page.contains("в другую смену: \(apart)"), "\(hours)")
             }
         }
+        try await school.database.execute(
+            """
+            insert into gate_passage (id, school_id, person_id, day, is_entering, passed_at)
+            values (\(UUID.v7()), \(school.school), \(school.masha), \(friday), true, \(School.noon - 600))
+            """)
+        try await school.serve(at: School.noon) { [school] client in
+            let page = try await school.reader(school.director, client).plainPage("/journal/schools/\(school.school.text)/absent")
+            #expect(page.contains("вне своей смены не считаем: 1"))
+        }
     }
 
     @Test("LS-8, LS-12: imported records, clashes and a day's lesson numbers go by the class's own bells") func bells() async throws {

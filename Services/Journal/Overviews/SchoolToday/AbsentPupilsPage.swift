@@ -9,6 +9,8 @@ struct AbsentPupilsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let name: String
         let share: String
+        /// How many pupils the share leaves out because their shift is over or still to come; nil for none or all.
+        let ofOtherShift: Int?
         let alarm: String?
         let missing: String
         let excused: String
@@ -54,6 +56,7 @@ extension AbsentPupilsPage {
         classes = ordered.enumerated().map { place, one in
             Row(
                 name: one.record.name.text, share: ClassPresence.share(of: [one], visit),
+                ofOtherShift: one.all == 0 || one.ofOtherShift == 0 ? nil : one.ofOtherShift,
                 alarm: one.missing.isEmpty ? nil : visit.tr("without a reason: %@", one.missing.count),
                 missing: one.missing.map(\.listedName).joined(separator: ", "),
                 excused: one.excused.map(\.listedName).joined(separator: ", "),

@@ -48,6 +48,21 @@ extension SchoolBells {
         return found.count == 1 ? found.first : nil
     }
 
+    /// Returns the classes whose ticks still say what holds on the day `shown`, although another shift is planned for `day`.
+    func classesPlannedOtherwise(among classes: [UUID], late: Set<UUID>, shown: Day, on day: Day) -> [UUID] {
+        classes.filter { one in
+            let isLate: Bool = late.contains(one)
+            return isLate == (standingShift(of: one, on: shown) == 2) && isLate != (standingShift(of: one, on: day) == 2)
+        }
+    }
+
+    /// Whether a record of `ClassHours` keeps a class out of its standing shift on a day from `first` on.
+    func isShiftOverridden(of schoolClass: UUID, from first: Day) -> Bool {
+        ([first] + daysOfChange(for: [schoolClass]).filter { first < $0 }).contains { day in
+            (1...6).contains { source(of: schoolClass, on: day, following: $0).shift != standingShift(of: schoolClass, on: day) }
+        }
+    }
+
     /// Returns the days on which the shift or the own bells of any of some classes begin to be others, in their order.
     func daysOfChange(for classes: [UUID]) -> [Day] {
         guard !shiftChanges.isEmpty || !classHours.isEmpty else { return [] }

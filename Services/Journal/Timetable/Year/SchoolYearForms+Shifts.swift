@@ -9,6 +9,8 @@ struct ShiftInputs: Inputs {
     let late: Input<[UUID]> = Input.identifier("late").many
     /// The page sends it; without it the shifts hold on all days, which programs rely on.
     let from: Input<Day?> = Input<Day>.holdsFrom.optional
+    /// The day whose shifts the page had ticked. Without it every tick counts as the user's choice.
+    let shown: Input<Day?> = Input.day("shown").optional
 }
 
 /// The fields that give classes another shift or bells of their own.
@@ -36,9 +38,24 @@ extension SchoolYearForms {
         guard let late = reader[Self.shift.late].map({ Set($0) }) else { throw Problem.badRequest }
         let first: Day? = try reader.read(Self.shift.from)
         if first == nil, reader.has(Self.shift.from) { throw FieldErrors(Self.shift.from, visit.tr("Write a day.")) }
+        let shown: Day? = reader[Self.shift.shown]
         return try await save(visit, shift: 2) { school, tx in
-            let known: [UUID] = try Directory.classes(ofSchool: school, in: tx).map(\.id)
+            let classes: [ClassRecord] = try Directory.classes(ofSchool: school, in: tx)
+            var known: [UUID] = classes.map(\.id)
             guard let first else { return try ShiftChange.replaceAll(late: known.filter(late.contains), school: school, in: tx) }
+            if let shown {
+                let ringing: SchoolBells = try SchoolBells.of(school: school, in: tx)
+                let day: Day = max(first, visit.today)
+                let planned: [UUID] = ringing.classesPlannedOtherwise(among: known, late: late, shown: shown, on: day)
+                guard planned.isEmpty else {
+                    let names: String = classes.filter { planned.contains($0.id) }.map(\.name.text).joined(separator: ", ")
+                    throw FieldErrors(
+                        Self.shift.from, visit.tr("On this day %@ will be in another shift. The ticks now show that: save again.", names))
+                }
+                // A change that is dated back leaves the past of the other classes alone.
+                let changed: [UUID] = known.filter { late.contains($0) != (ringing.standingShift(of: $0, on: day) == 2) }
+                if !changed.isEmpty { known = changed }
+            }
             let shifts: [UUID: Int] = Dictionary(known.map { ($0, late.contains($0) ? 2 : 1) }) { $1 }
             try ShiftChange.store(shifts, from: first, today: visit.today, school: school, in: tx)
         }

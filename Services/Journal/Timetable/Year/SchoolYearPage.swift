@@ -72,12 +72,16 @@ struct SchoolYearPage: Page {
     let variant: String
     let classes: [ClassBox]
     let shiftsFrom: Field
+    /// The day whose shifts are ticked.
+    let shiftsShown: String
     /// The changes of shift on coming days.
     let plannedShifts: [SpecialDay]
     /// The address of the page with the shifts and bells of single classes.
     let classHours: String
     /// The classes that have a shift or bells of their own today or later; nil if none has.
     let ownHours: String?
+    /// Names the classes whose own records outrank their ticks; nil if there are none.
+    let overriddenShifts: String?
     /// Grades that should not learn in the second shift.
     let warning: String?
     /// Says that classes are in a second shift that has no bells.
@@ -159,7 +163,9 @@ extension SchoolYearPage {
         bells = Self.bellLines(rings, form)
         wrongBells = errors?["bells"]
         let shiftForm: FormRenderer = form.ifSent(SchoolYearPart(postedTo: visit.path) == .shifts)
-        let late: Set<UUID> = Set(shiftForm.reader?[SchoolYearForms.shift.late] ?? read.secondShift.map(\.id))
+        let (late, shown): (Set<UUID>, Day) = Self.tickedShifts(read, sent: shiftForm.reader, today: visit.today)
+        shiftsShown = shown.iso
+        overriddenShifts = Self.overriddenShifts(read, visit)
         shiftsFrom = shiftForm.field(SchoolYearForms.shift.from, visit.today)
         plannedShifts = Self.plannedShifts(read, school: school, visit)
         classHours = ClassHoursPage.address(school)
@@ -222,6 +228,22 @@ extension SchoolYearPage {
                 title: visit.format.longDate(day), detail: read.ringing.variants[variant]?.name ?? "",
                 address: Routes.address("/journal/schools/{school}/school-year/short-days/{day}/end", school, day))
         }
+    }
+
+    /// Returns the classes to tick and the day that they stand for. A refused form gets the changes that are planned until its day.
+    private static func tickedShifts(_ read: Reading, sent: FormReader?, today: Day) -> (Set<UUID>, Day) {
+        let inputs: ShiftInputs = SchoolYearForms.shift
+        let late: Set<UUID> = Set(sent?[inputs.late] ?? read.secondShift.map(\.id))
+        guard let sent, let shown = sent[inputs.shown] else { return (late, today) }
+        let day: Day = max(sent[inputs.from] ?? shown, today)
+        let planned: [UUID] = read.ringing.classesPlannedOtherwise(among: read.classes.map(\.id), late: late, shown: shown, on: day)
+        return (late.symmetricDifference(planned), day)
+    }
+
+    private static func overriddenShifts(_ read: Reading, _ visit: Visit) -> String? {
+        let kept: [ClassRecord] = read.classes.filter { read.ringing.isShiftOverridden(of: $0.id, from: visit.today) }
+        let names: String = kept.map(\.name.text).joined(separator: ", ")
+        return kept.isEmpty ? nil : visit.tr("An entry of their own keeps these classes in another shift than is set here: %@.", names)
     }
 
     private static func plannedShifts(_ read: Reading, school: UUID, _ visit: Visit) -> [SpecialDay] {
