@@ -82,3 +82,23 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     wait_for(lambda: not teacher.evaluate("caches.has('roll-call')"), "the list is erased", seconds=10)
     for device in (phone, desk):
         device.complaints = [text for text in device.complaints if "net::ERR" not in text]
+
+
+def test_a_roll_call_in_another_building_leaves_a_class_teacher_in_her_own(visitor, demo):
+    """BY-09: only a reader without a building of his own is shown the one whose roll call runs."""
+    phone = prepared(visitor, demo, "class-teacher", PHONE)
+    phone.context.set_offline(True)
+    shown = phone.page.evaluate("""async () => {
+        const kept = rollCall.list, cache = await caches.open("roll-call"), names = [];
+        const call = { start: "other", starts: ["other"], beganAt: rollCall.now(), ticks: [] };
+        const otherBuildings = [{ building: "annex", buildingName: "other", groups: [], call }];
+        for (const own of [kept.own, undefined]) {
+            const list = { ...kept, now: kept.now + 6e4, own, call: undefined, building: kept.school, buildingName: "own", otherBuildings };
+            await cache.put("/access/roll-call/list", new Response(JSON.stringify(list)));
+            rollCall.show(undefined);
+            await rollCall.load(kept.school);
+            names.push(rollCall.list.buildingName);
+        }
+        return names;
+    }""")
+    assert shown == ["own", "other"]

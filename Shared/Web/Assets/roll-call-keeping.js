@@ -37,7 +37,7 @@
  * @property {List | undefined} list The list of the building that is shown.
  * @property {() => { id: string, name: string, isRunning: boolean, isShown: boolean }[]} buildings Returns none at a school with one.
  * @property {(building?: string) => void} show
- *   Chooses a building. Until then the reader's usual one is shown, unless a roll call runs only in another.
+ *   Chooses a building. Until then the reader's usual one is shown; a reader who has none is shown one whose roll call runs.
  * @property {"" | "away" | "signed-out" | "refused"} trouble Why the server does not answer. It is empty while the server does.
  * @property {() => number} now Returns the time by the server's clock.
  * @property {(kind?: Mark["kind"]) => Mark[]} marks Returns the marks that wait to be sent: all, or the shown building's of a kind.
@@ -86,7 +86,9 @@
   function shown() {
     if (!list?.otherBuildings) return list;
     const all = lists();
-    return all.find((one) => one.building === chosen) ?? all.find(runningIn) ?? list;
+    // A roll call elsewhere must not hide the reader's class, nor the button that begins hers. The main building alone is only a guess.
+    const isPlaced = Boolean(list.own) || list.building !== list.school;
+    return all.find((one) => one.building === chosen) ?? (isPlaced ? list : all.find(runningIn) ?? list);
   }
 
   /** @type {RollCall["buildings"]} */
