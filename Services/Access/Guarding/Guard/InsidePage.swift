@@ -33,6 +33,8 @@ struct InsideList: Encodable, Sendable, Equatable {
     let count: String
     let asOf: String
     let groups: [Group]
+    /// The names of the classes that learn in a building without a gate; empty at a school with one building.
+    let withoutGate: String
     let oddities: [Oddity]
     let hasOddities: Bool
 }
@@ -75,14 +77,17 @@ extension InsideList {
         let pupils = Set(read.pupils.map(\.id))
         let notPupils = Set(read.inside.keys).subtracting(pupils).union(read.visitors.compactMap(\.facts.host))
         let (insiders, hasMoves) = (Array(read.inside.keys), !read.gone.isEmpty)
-        let (others, calendar, leavers, buildings) = try await database.read { tx in
+        let (others, calendar, leavers, buildings, ungated) = try await database.read { tx in
             var names: [UUID: String] = [:]
+            var ungated: [ClassName] = []
             if let record = try Directory.school(school, in: tx), !record.buildings.isEmpty {
                 names = try Presence.buildings(at: record, among: insiders, now: Date(), in: tx).compactMapValues(record.nameOfBuilding)
+                ungated = try Self.classesWithoutGate(of: read.pupils, at: record, in: tx)
             }
             let leavers: Set<UUID> = hasMoves ? try Attending.leftEarlier(school, than: today, in: tx) : []
-            return (try Directory.people(Array(notPupils), in: tx), try Directory.schoolDays(of: school, in: tx), leavers, names)
+            return (try Directory.people(Array(notPupils), in: tx), try Directory.schoolDays(of: school, in: tx), leavers, names, ungated)
         }
+        withoutGate = ungated.map(\.description).joined(separator: ", ")
         /// Since when somebody is there, whether a guard says so and no gate, and in which of several buildings.
         func since(_ time: Date, _ person: UUID) -> String {
             let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
@@ -138,6 +143,13 @@ extension InsideList {
                 Oddity(time: visit.format.time(at), text: visit.tr("device %@ sent what cannot be understood: %@", device, outcome))
             }
         hasOddities = !oddities.isEmpty
+    }
+
+    private static func classesWithoutGate(of pupils: [ChildRecord], at school: SchoolRecord, in tx: borrowing Transaction) throws
+        -> [ClassName]
+    {
+        let gated: Set<UUID> = Set(try Device.gates(of: school.id, in: tx).map { school.buildingID(named: $0.buildingID) })
+        return Set(pupils.filter { !gated.contains(school.buildingID(of: $0)) }.compactMap(\.className)).sorted()
     }
 }
 

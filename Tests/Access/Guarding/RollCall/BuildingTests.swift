@@ -104,6 +104,7 @@ import Testing
             #expect(own.map { $0?.buildingID } == [annex, annex, nil] && own.map { $0?.byHand } == [nil, true, true])
             let desk: String = try await keeper.get("\(here)/inside").body
             #expect(desk.ranges(of: ", Филиал</td>").count == 2 && desk.ranges(of: ", Основное</td>").count == 1)
+            #expect(!desk.contains("в здании нет турникета"))
         }
     }
 
@@ -132,6 +133,7 @@ import Testing
             #expect(kept.groups.first?.people.map { $0.hours != nil } == [false, false, true, true, true])
 
             let keeper: Browser = try await school.browser(client, school.gateGuard)
+            try await expect(keeper.get("\(here)/inside").body.contains("в здании нет турникета"))
             let (main, other) = try await (begin(in: school.school, by: keeper), begin(in: annex, by: keeper))
             try await expectEqual(missing(main, keeper), ["Белова Маша: "])
             let expected: [String] = ["Гусева Анна", "Дятлов Пётр", "Ежова Нина", "Ветрова Анна"].map {
