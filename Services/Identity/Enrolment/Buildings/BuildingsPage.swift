@@ -31,6 +31,7 @@ struct BuildingsPage: Page {
 
     let title: String
     let section: String = "orders"
+    let back: String
     let school: String
     let notice: String?
     let buildings: [Building]
@@ -63,6 +64,7 @@ struct BuildingsPage: Page {
                 removal: isMain ? nil : building.map { Self.removal(of: $0, at: school.id, for: visit) })
         }
         title = visit.tr("Buildings")
+        back = Routes.address("/identity/schools/{school}/orders", school.id)
         self.school = school.name
         notice = visit.isAsked(.saved) ? visit.tr("The buildings are saved.") : nil
         buildings = known.map(shown) + [shown(nil)]

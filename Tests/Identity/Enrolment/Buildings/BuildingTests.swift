@@ -28,7 +28,8 @@ import Testing
             let both: [SchoolBuilding] = try await told(office)
             #expect(both.map(\.name) == ["На Речной", "<Началка>"] && both.map(\.classIDs) == [[], [third]])
             #expect(both.first?.id == office.id)
-            try await expect(office.browser.get(path).body.contains("&lt;Началка&gt;"))
+            let page: String = try await office.browser.get(path).body
+            #expect(page.contains("&lt;Началка&gt;") && page.contains("<p class=\"s\"><a href=\"\(office.path)/orders\">"))
 
             for wrong in [["name": "на речной"], ["name": ""], ["name": "Третье", "class": UUID.v7().text]] {
                 try await expectEqual(office.browser.post(path, wrong).status, .unprocessableContent, "\(wrong)")
