@@ -337,7 +337,8 @@ extension MealsPage {
                 }
                 let days = (0...5).map { day.monday + $0 }.filter { $0.weekday < 6 || eaten[$0] != nil }
                 food[child.id] = WeekOfFood(days.map { WeekOfFood.OfDay($0, eaten[$0] ?? []) })
-                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals, atHome: atHome, enrolled: Set(seats.keys)))
+                let off: Set<Day> = Set(seats.filter { calendars[$1.school]?.isDayOff($0, for: $1.schoolClass) == true }.keys)
+                ordered.append(WeekOfOrders.Ordered(child: child, meals: meals, atHome: atHome, daysOff: off, enrolled: Set(seats.keys)))
             }
         }
     }

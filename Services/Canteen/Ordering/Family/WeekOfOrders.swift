@@ -20,6 +20,8 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
         let isServed: Bool
         /// Whether his meals are off because he has no lessons at the school.
         let isAtHome: Bool
+        /// Whether his class has holidays or a day off, or the kitchen is closed.
+        let isDayOff: Bool
         /// Whether the child is no pupil of the school on that day.
         let isGone: Bool
         let isShown: Bool
@@ -36,6 +38,7 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
         let meals: [Day: [MealKind]]
         /// The days on which his meals are off because he has no lessons at the school.
         let atHome: Set<Day>
+        let daysOff: Set<Day>
         /// The days of the week on which he is a pupil of a school.
         let enrolled: Set<Day>
     }
@@ -59,7 +62,7 @@ struct WeekOfOrders: Encodable, Sendable, Equatable {
                 cells: days.map { day in
                     Cell(
                         meals: (one.meals[day] ?? []).map { visit.tr($0.title).lowercased() },
-                        isServed: one.meals[day] != nil, isAtHome: one.atHome.contains(day),
+                        isServed: one.meals[day] != nil, isAtHome: one.atHome.contains(day), isDayOff: one.daysOff.contains(day),
                         isGone: !one.enrolled.contains(day), isShown: day == shown)
                 })
         }

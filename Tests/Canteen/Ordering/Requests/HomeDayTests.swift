@@ -104,6 +104,8 @@ import Testing
                     #expect(page.body.contains(words) && !page.body.contains("name=\"until\""), "\(path)")
                 }
             }
+            try await publish(4, [home(.holidays, until: today, at: canteen.now)], at: canteen.now)
+            try await expect(mother.get("/canteen/meals?day=\(tomorrow)").body.contains("В этот день питания нет</span>"))
         }
     }
 
