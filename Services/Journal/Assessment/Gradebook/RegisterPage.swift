@@ -112,7 +112,7 @@ extension RegisterPage {
         lessons = read.lessons.map {
             Lesson(date: $0.day.short, topic: $0.topic ?? "", homework: $0.homework ?? "")
         }
-        isEmpty = lessons.isEmpty
+        isEmpty = lessons.isEmpty && broughtTitle == nil
         func names(_ isMeant: (ChildRecord) -> Bool) -> String? {
             let names = learners.pupils.filter { !learners.roll.hasGone($0.id, by: visit.today) && isMeant($0) }.map(\.listedName)
             return names.isEmpty || read.lessons.isEmpty || period.ends < visit.today ? nil : names.joined(separator: ", ")

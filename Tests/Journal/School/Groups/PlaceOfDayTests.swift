@@ -145,9 +145,15 @@ import Testing
         try await write([school.masha: "5"], on: 4, subject: "Химия")
         try await write([school.masha: "4"], on: 11, subject: "Химия")
         try await tell(school.masha, in: otherClass, since: 16)
-        try await write([school.masha: "3"], on: 18, in: otherClass, subject: "Химия")
         try await school.serve { [self] client in
             let head: Browser = try await school.reader(school.director, client)
+            let register: String = "/journal/classes/\(otherClass.text)/register?subject=%D0%A5%D0%B8%D0%BC%D0%B8%D1%8F"
+            let early: String = try await head.get(register).body
+            #expect(early.contains(">5  4<") && !early.contains("В этом периоде записей нет"))
+            let sheet = try await head.bytes(TeacherAddress.printedRegister(otherClass, group: nil, query: ["subject": "Химия"]))
+            let words: String = try await PrintedText.pages(of: sheet).joined()
+            #expect(words.contains("Белова") && !words.contains("записей нет"), "\(words)")
+            try await write([school.masha: "3"], on: 18, in: otherClass, subject: "Химия")
             for page in ["register", "gradebook"] {
                 let path: String = "/journal/classes/\(otherClass.text)/\(page)?subject=%D0%A5%D0%B8%D0%BC%D0%B8%D1%8F"
                 let shown: Register = try await json(head, path)

@@ -29,9 +29,10 @@ enum ClassBook {
         }
         let entries = try BookEntries(subjects, shown, only: nil, in: tx)
         let parts = subjects.flatMap { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit).parts }
-        let nothing = Paper.Part(chosen.subject, blocks: [.text(visit.tr("Nothing was written down in this period"))])
-        // Loose sheets have no facing pages to keep, so no empty one stands between them.
         let brought: [Paper.Block] = try broughtMarks(chosen, subjects.flatMap(\.written), entries, visit, in: tx)
+        let nothing: Paper.Block = .text(visit.tr("Nothing was written down in this period"))
+        let noLessons: Paper.Part = Paper.Part(chosen.subject, blocks: brought.isEmpty ? [nothing] : brought)
+        // Loose sheets have no facing pages to keep, so no empty one stands between them.
         let lastMarks: Int? = parts.lastIndex { $0.side == .left }
         let sheets = parts.enumerated().map { place, part in
             Paper.Part(
@@ -40,7 +41,8 @@ enum ClassBook {
         }
         return try PaperHead(shown, visit, in: tx)
             .paper(
-                "\(visit.tr("Class journal of %@", chosen.learners.title)), \(chosen.subject)", sheets.isEmpty ? [nothing] : sheets, visit)
+                "\(visit.tr("Class journal of %@", chosen.learners.title)), \(chosen.subject)", sheets.isEmpty ? [noLessons] : sheets,
+                visit)
     }
 
     /// Returns the marks of other gradebooks that the register's page shows beside the averages; empty if nobody has any.
