@@ -336,7 +336,8 @@ for (const book of document.querySelectorAll("[data-grid]")) {
   // Where it stands among the others, for at an edge it stays in view; a wide screen shows what comes after it too.
   const show = () => {
     const end = before.offsetLeft - book.firstElementChild.offsetLeft + before.offsetWidth + open.offsetWidth, rest = book.scrollWidth - end;
-    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, book.clientWidth / 6)) - book.clientWidth;
+    const after = book.clientWidth / (book.querySelector(".brought") ? 3 : 6);
+    book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, after)) - book.clientWidth;
   };
   // A press on a lesson that is not open leads to the same pupil's cell in it.
   if (book.dataset.grid === "lessons") book.addEventListener("click", (event) => {
