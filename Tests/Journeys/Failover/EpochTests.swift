@@ -46,6 +46,7 @@ import Testing
 
     /// What is replaced in an example that its consumer would pass over or put off.
     private static let adjustments: [String: (from: String, to: String)] = [
+        "access.hours journal.attendance.changed.v1": (AttendanceChanged.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
         "canteen.consents identity.consent.changed.v1": (ConsentKind.personalData.rawValue, ConsentKind.health.rawValue),
         "journal.passages access.passage.changed.v1": (PassageChanged.example.day.iso, SchoolZone.moscow.day(of: Date()).iso),
         "ledger.funding journal.funding.requested.v1": ("\"ended\":false", "\"ended\":true"),
