@@ -13,9 +13,11 @@ struct OrderButton: Encodable, Sendable, Equatable {
     let meal: String
     /// The value submitted: `yes` to order, `no` to cancel.
     let wanted: String
-    /// The labels of the two buttons: for this day, and for every day from it on. A day on which he may stay at home has only the first.
+    /// The labels of the two buttons: for this day, and for every day from it on.
     let title: String
-    let standing: String?
+    let standing: String
+    /// Whether only the first button is offered, as on a day on which the child may stay at home.
+    let isForOneDay: Bool
 
     init?(_ place: Place, _ day: Day, _ rules: OrderRules?, _ zone: SchoolZone, _ visit: Visit) {
         guard rules?.ofShift(place.shift).isOpen(day, at: visit.now, in: zone) == true, place.bill == nil,
@@ -27,7 +29,8 @@ struct OrderButton: Encodable, Sendable, Equatable {
         let isOrder = !place.order.isWanted || !place.isAtSchool
         wanted = isOrder ? "yes" : "no"
         title = isOrder ? place.mayStayHome ? visit.tr("Comes to school: order") : visit.tr("Order") : visit.tr("Cancel this day")
-        standing = place.mayStayHome ? nil : isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")
+        standing = isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")
+        isForOneDay = place.mayStayHome
     }
 }
 
