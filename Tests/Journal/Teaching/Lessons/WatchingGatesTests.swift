@@ -32,10 +32,12 @@ import Testing
         try await school.database.transaction { try WhenGatesChange.remember(Received(silence), in: $0) }
     }
 
-    @Test("only for a pupil with a valid card; until Access has told of his cards, a passage shows that he has one")
+    @Test("only for a pupil with a valid card; while cards arrive, a passage shows that he has one, and before that all have")
     func cards() async throws {
         try await school.open()
         try await school.tellPassage(of: school.egor)
+        try await expect(isAlarmed())
+        try await school.tellCard(of: school.egor)
         try await expect(!isAlarmed())
         try await school.tellPassage(of: school.masha, daysAgo: 2)
         try await expect(isAlarmed())

@@ -19,7 +19,7 @@ struct WatchingGates: Sendable {
 
     init(of schools: [UUID], over pupils: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
         let silent: SQL = "array(select device_id from gate_silence where school_id = any(\(schools)) and not ended)"
-        // Until Access has told of a pupil's cards, as during an upgrade, a passage shows that he has one.
+        // During an upgrade everybody has a card until the first one arrives. After that, a passage shows that a pupil has one.
         let rows: [(UUID?, UUID?)] = try transaction.rows(
             """
             with working as materialized (
@@ -32,7 +32,8 @@ struct WatchingGates: Sendable {
             where exists (select from working)
                 and coalesce(
                     (select bool_or(is_active and (valid_until < \(day)) is not true) from gate_card where person_id = pupil),
-                    exists (select from gate_passage where person_id = pupil and not ended and not is_by_hand offset 0))
+                    not exists (select from gate_card)
+                        or exists (select from gate_passage where person_id = pupil and not ended and not is_by_hand offset 0))
                 and (cardinality(\(silent)) = 0
                     or not exists (select from gate_passage where person_id = pupil and device_id = any(\(silent)) offset 0))
             """, as: UUID?.self, UUID?.self)
