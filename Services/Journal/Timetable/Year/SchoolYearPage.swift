@@ -121,7 +121,6 @@ extension SchoolYearPage {
         let read = try await database.read { tx in try Reading(school: school, today: visit.today, in: tx) }
         let calendar = read.calendar
         let ringing = read.ringing
-        let begin = read.begin
         title = visit.tr("School year")
         let entered = ComingYear(toEnterIn: calendar, today: visit.today)
         year = "\(entered.year)/\(entered.year + 1)"
@@ -134,7 +133,7 @@ extension SchoolYearPage {
         nextYear = Routes.address("/journal/schools/{school}/school-year/next", school)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
 
-        let stored = calendar.terms.filter { $0.ends >= begin }
+        let stored = calendar.terms.filter { $0.ends >= read.begin }
         proposal =
             calendar.terms.isEmpty || ringing.plans.isEmpty
             ? visit.tr("These are the terms and bells of most schools. Check them, and save the terms and the bells.")
@@ -176,16 +175,20 @@ extension SchoolYearPage {
         classes = read.classes.map {
             ClassBox(id: "late-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: late.contains($0.id))
         }
-        // LS-10: the school decides, and knows what it does.
-        let sometimesLate: [UUID] =
-            read.secondShift.map(\.id) + coming.filter { $0.shift > 1 }.flatMap(\.classIDs)
-            + ringing.shiftChanges.filter { visit.today < $0.first && $0.shift > 1 }.map(\.classID)
-        let young = read.classes.filter { sometimesLate.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
+        let young: [String] = Self.classesThatShouldLearnEarly(read, hours: coming, today: visit.today)
         warning = young.isEmpty ? nil : visit.tr("These grades should learn in the first shift: %@.", young.joined(separator: ", "))
         let isPlanned: Bool = ringing.shiftChanges.contains { visit.today < $0.first && $0.shift == 2 }
         let lacksBells: Bool = (isPlanned || !read.secondShift.isEmpty) && !ringing.hasBells(ofShift: 2)
         missingBells = lacksBells ? visit.tr("The second shift has no bells yet, so its lessons show the times of the first.") : nil
         folds = Self.folds(read, terms: known, week: week, planned: plannedShifts, hasWarning: !young.isEmpty || lacksBells, visit)
+    }
+
+    /// Returns the second shift's classes whose grade should learn in the first. The school decides, and is only warned (LS-10).
+    private static func classesThatShouldLearnEarly(_ read: Reading, hours: [ClassHours], today: Day) -> [String] {
+        let sometimesLate: [UUID] =
+            read.secondShift.map(\.id) + hours.filter { $0.shift > 1 }.flatMap(\.classIDs)
+            + read.ringing.shiftChanges.filter { today < $0.first && $0.shift > 1 }.map(\.classID)
+        return read.classes.filter { sometimesLate.contains($0.id) && [1, 5, 9, 11].contains($0.name.grade) }.map(\.name.text)
     }
 
     private static func bellLines(_ rings: [Int: SchoolBells.Bell], _ form: FormRenderer) -> [Line] {
