@@ -65,8 +65,7 @@ enum MarkSums {
                 count(*) filter (where is_first)::integer as firsts
             from (
                 select lesson_subject collate "C" as subject,
-                    case when mark.value in \(WorkMark.numbers) and lesson.number <> \(ClubLessons.number)
-                        then mark.value::integer end as number,
+                    case when mark.value in \(WorkMark.numbers) then mark.value::integer end as number,
                     case when mark.lesson_id in (select lesson_id from mark where \(own) and attempt > 1) then (
                         select case when \(WorkMark.isReplaced) then 0
                             else \(LessonWork.joinedTenths) * 6 / \(WorkMark.sharers) end from \(rule))
@@ -76,7 +75,7 @@ enum MarkSums {
                     mark.attempt = 1 and \(LessonWork.joinedTenths) > 0 as is_first
                 from (select * from mark where \(own) \(isAsked)) mark
                 cross join lateral (
-                    select school_id, number, weight, tenths from lesson where id = mark.lesson_id offset 0) lesson
+                    select school_id, weight, tenths from lesson where id = mark.lesson_id and \(ClubLessons.isOfClass) offset 0) lesson
                 \(LessonWork.joined) offset 0) counted
             group by subject
             """

@@ -80,7 +80,7 @@ struct SubjectAbsences {
         let rows: [(String, Day, Int, UUID?)] = try tx.rows(
             """
             select subject, day, number, group_id from lesson
-            where day between \(from) and \(to) and number <> \(ClubLessons.number) and \(WrittenLesson.isOf(schoolClass))
+            where day between \(from) and \(to) and \(WrittenLesson.isOf(schoolClass))
             """, as: String.self, Day.self, Int.self, UUID?.self)
         var found: [String: [Lesson]] = [:]
         for (subject, day, number, group) in rows {

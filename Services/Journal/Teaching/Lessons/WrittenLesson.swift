@@ -123,7 +123,7 @@ package struct WrittenLesson: Sendable, Equatable {
         try found(
             """
             \(columns) where class_id = \(schoolClass) and group_id is not distinct from \(group) and subject = \(subject)
-                and day between \(from) and \(to) and number <> \(ClubLessons.number)
+                and day between \(from) and \(to)
             order by day, number
             """, in: transaction)
     }

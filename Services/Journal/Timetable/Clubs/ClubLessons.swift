@@ -11,8 +11,16 @@ package enum ClubLessons {
     /// Who keeps such a journal; classes and their parts have the gradebook.
     package static let kinds: Set<GroupKind> = [.club, .course, .supplementary]
 
-    /// No bell rings for them: this number comes after the last one.
+    /// The number of a day's first meeting, which comes after that of the last bell. Further meetings take the next numbers.
     static let number = 15
+
+    /// The condition that the row `lesson` stands in a class's journal, and not in that of a group of one of the ``kinds``.
+    ///
+    /// A query that selects lessons by class needs none. `offset 0` keeps the planner from reading the groups of all schools.
+    static let isOfClass: SQL = """
+        not exists (select from study_group keeper
+            where keeper.id = lesson.class_id and keeper.kind in ('club', 'course', 'supplementary') offset 0)
+        """
 
     static func key(_ group: UUID, _ day: Day) -> LessonKey { LessonKey(classID: group, day: day, number: number) }
 

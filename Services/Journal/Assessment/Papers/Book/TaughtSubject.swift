@@ -67,7 +67,7 @@ extension TaughtSubject {
         let period = shown.period
         let begin = timetable.calendar.notBeforeHorizon(period.starts)
         let lessons = try WrittenLesson.of(schoolClass, from: begin, to: period.ends, in: tx).values
-            .filter { $0.number != ClubLessons.number }.sorted { ($0.day, $0.number) < ($1.day, $1.number) }
+            .sorted { ($0.day, $0.number) < ($1.day, $1.number) }
         let groupIDs = Set(lessons.compactMap(\.groupID) + timetable.partIDs(of: schoolClass)).sorted()
         let groups = try tx.records(
             "select id, kind, title, class_ids from study_group where id = any(\(groupIDs))", as: Group.self)

@@ -22,14 +22,14 @@ enum PupilEntries {
         guard people.count > 1 else {
             return """
                 (select * from \(table) entry where \(isWanted) offset 0) mark cross join lateral (
-                    select * from lesson where id = mark.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
+                    select * from lesson where id = mark.lesson_id and \(ClubLessons.isOfClass) offset 0) lesson
                 \(LessonWork.joined)
                 """
         }
         // Classmates share their lessons, and each is looked up once.
         return """
             (select lesson_id, array_agg(entry) as entries from \(table) entry where \(isWanted) group by lesson_id) own
-            cross join lateral (select * from lesson where id = own.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
+            cross join lateral (select * from lesson where id = own.lesson_id and \(ClubLessons.isOfClass) offset 0) lesson
             cross join lateral unnest(own.entries) mark \(LessonWork.joined)
             """
     }
@@ -38,7 +38,7 @@ enum PupilEntries {
     static func absences(of people: [UUID], from: Day, to: Day) -> SQL {
         """
         (select * from attendance where person_id = any(\(people)) and lesson_day between \(from) and \(to) and state <> 'present') attendance
-        cross join lateral (select * from lesson where id = attendance.lesson_id and number <> \(ClubLessons.number) offset 0) lesson
+        cross join lateral (select * from lesson where id = attendance.lesson_id and \(ClubLessons.isOfClass) offset 0) lesson
         """
     }
 }

@@ -115,7 +115,7 @@ struct ClassAbsences: Sendable {
         static func all(in classes: [UUID], days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [NotedDay] {
             let lessons: SQL = """
                 select id, class_id, group_id, day, number from lesson
-                where day between \(days.lowerBound) and \(days.upperBound) and number <> \(ClubLessons.number)
+                where day between \(days.lowerBound) and \(days.upperBound)
                 """
             // What several classes have together stands in the journal of the first, which may not be asked for.
             return try tx.records(

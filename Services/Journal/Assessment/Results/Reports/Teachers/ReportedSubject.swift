@@ -159,7 +159,7 @@ final class ReportedSubject: Sendable {
             cross join lateral (
                 select subject, group_id, array_agg((day - date '1970-01-01') * \(LessonShares.hours)::integer + number) as lessons
                 from lesson
-                where class_id = asked.journal and day between asked.starts and asked.ends and number <> \(ClubLessons.number)
+                where class_id = asked.journal and day between asked.starts and asked.ends
                 group by subject, group_id) held
             """, as: UUID.self, UUID.self, String.self, [Int].self)
         {
