@@ -15,6 +15,8 @@ public struct SchoolDays: Sendable, Equatable {
     private var shifts: [ShiftOfClasses] = []
     /// All periods at home, those of single pupils included. A page must show only the ones that concern its reader.
     public private(set) var homePeriods: [HomePeriod] = []
+    /// The subjects that pupils take apart from their classes.
+    public private(set) var curricula: Curricula = Curricula()
     /// When Journal published this calendar; nil if it did not say.
     public private(set) var publishedAt: Date?
 
@@ -36,6 +38,7 @@ public struct SchoolDays: Sendable, Equatable {
         }
         shifts = event.shifts ?? []
         homePeriods = event.homePeriods ?? []
+        curricula = Curricula(event.ownSubjects ?? [])
         publishedAt = event.at
     }
 

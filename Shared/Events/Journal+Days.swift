@@ -25,7 +25,7 @@ public struct DaysOfClasses: Codable, Sendable, Equatable {
 
 /// Which days are school days for which classes: Monday to Friday within the terms, with lists of exceptions.
 ///
-/// It also says who stays at home on which days, and in which shift a class learns.
+/// It also says who stays at home on which days, who takes which subject apart from his class, and in which shift a class learns.
 public struct SchoolDaysChanged: VersionedEvent {
     public static let name = "journal.school-days.changed.v1"
 
@@ -46,14 +46,16 @@ public struct SchoolDaysChanged: VersionedEvent {
     public let cancelledDays: [DaysOfClasses]?
     /// The shifts of classes. The last rule that holds counts, and a class without one is in the first shift; nil when there are none.
     public let shifts: [ShiftOfClasses]?
+    /// The subjects that pupils take apart from their classes, in the same years as `homePeriods`; nil when there are none.
+    public let ownSubjects: [OwnSubject]?
     /// When Journal published this version; nil from an older publisher.
     public let at: Date?
     public let ended: Bool
 
     public init(
         schoolID: UUID, version: Int64, terms: [TermDays], daysOff: [Day] = [], workingDays: [Day] = [], classDays: [DaysOfClasses] = [],
-        homePeriods: [HomePeriod]? = nil, cancelledDays: [DaysOfClasses]? = nil, shifts: [ShiftOfClasses]? = nil, at: Date? = nil,
-        ended: Bool = false
+        homePeriods: [HomePeriod]? = nil, cancelledDays: [DaysOfClasses]? = nil, shifts: [ShiftOfClasses]? = nil,
+        ownSubjects: [OwnSubject]? = nil, at: Date? = nil, ended: Bool = false
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -64,6 +66,7 @@ public struct SchoolDaysChanged: VersionedEvent {
         self.homePeriods = homePeriods
         self.cancelledDays = cancelledDays
         self.shifts = shifts
+        self.ownSubjects = ownSubjects
         self.at = at
         self.ended = ended
     }
@@ -85,6 +88,11 @@ public struct SchoolDaysChanged: VersionedEvent {
             ],
             cancelledDays: [DaysOfClasses(classIDs: [Example.schoolClass], days: [monday + 9])],
             shifts: [ShiftOfClasses(classIDs: [Example.schoolClass], shift: 2, weekdays: [2, 4], first: monday, last: Example.lastDay)],
+            ownSubjects: [
+                OwnSubject(
+                    pupilIDs: [Example.otherChild], classID: Example.schoolClass, subject: "Алгебра", way: .individually,
+                    groupID: Example.group, first: monday + 14, last: Example.lastDay)
+            ],
             at: Example.moment, ended: false)
     }
 }

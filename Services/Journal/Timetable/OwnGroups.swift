@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -21,13 +22,14 @@ package struct OwnGroups: Sendable {
 
     func stays(of pupil: UUID) -> [GroupPeople.Learner] { stays[pupil] ?? [] }
 
-    /// Whether a pupil attends a group's lessons on a day; a nil `part` is the whole class.
+    /// Whether a pupil attends a group's lessons on a day; a nil `part` is the whole class. His own curriculum comes first.
     ///
     /// A pupil who is in no group of a divided subject yet gets the lessons of all its groups: an extra lesson is
     /// better than a false free hour.
     func learns(
         _ pupil: UUID, in part: SchoolTimetable.Part?, _ subject: String, of schoolClass: UUID, on day: Day, by timetable: SchoolTimetable
     ) -> Bool {
+        if timetable.curricula.exempts(pupil, from: subject, in: part?.id, on: day) { return false }
         guard let part else { return true }
         let own = stays[pupil] ?? []
         func isIn(_ part: SchoolTimetable.Part) -> Bool { part.isWhole || own.contains { $0.groupID == part.id && $0.isThere(on: day) } }

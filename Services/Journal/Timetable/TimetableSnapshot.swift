@@ -8,7 +8,7 @@ import Synchronization
 ///
 /// Every use first reads the school's stamp, which `stamp_timetable.sql` changes in the transaction that changes a
 /// source. So a snapshot is never stale, a transaction sees its own changes, and copies of the service agree. It holds
-/// no names, and of pupils only the identifiers in their periods at home.
+/// no names, and of pupils only the identifiers in their periods at home and curricula.
 ///
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {

@@ -1,4 +1,4 @@
--- revision 5
+-- revision 6
 -- Gives a school's timetable a new stamp whenever a table that `TimetableSnapshot` reads changes, in the transaction of the change.
 --
 -- A stamp is random, so neither a rollback nor a restore brings an old one back with other data. Writers never wait for each other here:
@@ -40,6 +40,7 @@ create or replace trigger stamps_timetable after insert or update or delete on w
 create or replace trigger stamps_timetable after insert or update or delete on timetable_line for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on lesson_change for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on home_period for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on own_subject for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on club_hours for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_offer for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_period for each row execute function stamp_timetable();

@@ -18,6 +18,8 @@ struct SchoolDaysDraft: Sendable {
     let grades: [UUID: Int]
     /// The periods at home that the school has entered and not withdrawn.
     var entered: [EnteredPeriod]
+    /// The subjects that pupils take apart from their classes.
+    let ownSubjects: [OwnSubject]
     /// The holidays that follow from the terms of single grades.
     private(set) var termHolidays: [HomePeriod] = []
     private(set) var shifts: [ShiftOfClasses] = []
@@ -39,6 +41,7 @@ struct SchoolDaysDraft: Sendable {
         classes = try present + Directory.classes(ended.sorted(), in: transaction)
         grades = Dictionary(classes.map { ($0.id, $0.name.grade) }) { $1 }
         entered = try EnteredPeriod.standing(at: timetable.school, in: transaction)
+        ownSubjects = try Curricula.read(school: timetable.school, in: transaction)
         for line in lines where ended.contains(line.group) {
             if let last = line.until { lastDays[line.group] = max(last, lastDays[line.group] ?? last) }
         }
@@ -86,11 +89,13 @@ struct SchoolDaysDraft: Sendable {
         let working: Set<Day> = Set(calendar.unusual.filter { $0.value.worksAs.map { $0 <= 5 } ?? false }.keys).subtracting(holidays)
         let daysOff: [Day] = holidays.union(calendar.unusual.keys).subtracting(working).sorted()
         let periods: [HomePeriod] = homePeriods.filter { (first ?? $0.last) <= $0.last }
+        let own: [OwnSubject] = ownSubjects.filter { (first ?? $0.last) <= $0.last }
         func made(classDays: [DaysOfClasses], cancelled: [DaysOfClasses]) -> SchoolDaysChanged {
             SchoolDaysChanged(
                 schoolID: school, version: version, terms: calendar.general.map { TermDays(first: $0.starts, last: $0.ends) },
                 daysOff: daysOff, workingDays: working.sorted(), classDays: classDays, homePeriods: periods.isEmpty ? nil : periods,
-                cancelledDays: cancelled.isEmpty ? nil : cancelled, shifts: shifts.isEmpty ? nil : shifts, at: now)
+                cancelledDays: cancelled.isEmpty ? nil : cancelled, shifts: shifts.isEmpty ? nil : shifts,
+                ownSubjects: own.isEmpty ? nil : own, at: now)
         }
         let days: SchoolDays = SchoolDays(made(classDays: Self.grouped(weekendDays, since: first), cancelled: []))
         func onSchoolDays(_ daysByClass: [UUID: [Day]]) -> [DaysOfClasses] {

@@ -1,0 +1,34 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+extension Curricula {
+    /// Reads the curricula that some pupils have had at any school. A school's timetable has its own without a statement.
+    package static func of(_ pupils: [UUID], in tx: borrowing Transaction) throws -> Curricula {
+        pupils.isEmpty ? Curricula() : try Curricula(rows("person_id = any(\(pupils))", in: tx))
+    }
+
+    /// Reads a school's records, for `TimetableSnapshot` alone.
+    static func read(school: UUID, in tx: borrowing Transaction) throws -> [OwnSubject] { try rows("school_id = \(school)", in: tx) }
+
+    private static func rows(_ condition: SQL, in tx: borrowing Transaction) throws -> [OwnSubject] {
+        try tx.records(
+            """
+            select array_agg(person_id order by person_id) as pupil_ids, class_id, subject, way, group_id, from_on, until_on
+            from own_subject where \(condition) group by from_on, until_on, subject, class_id, way, group_id
+            order by from_on, until_on, subject, class_id, way, group_id
+            """
+        ) { row in
+            try OwnSubject(
+                pupilIDs: row["pupil_ids"], classID: row["class_id"], subject: row["subject"],
+                way: StudyWay(rawValue: row["way"]) ?? .notStudied, groupID: row["group_id"], first: row["from_on"], last: row["until_on"])
+        }
+    }
+}
+
+extension SchoolTimetable {
+    /// The subjects that the school's pupils take apart from their classes, in all years.
+    package var curricula: Curricula { schoolDays.curricula }
+}
