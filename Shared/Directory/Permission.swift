@@ -159,7 +159,7 @@ extension Permission {
     public static let takeMoneyOut = Permission("takeMoneyOut", topic: .money, guardians: .legalOnly)
     /// AC-12: a charge was a mistake, says who paid or who sold.
     public static let askRefund = Permission(
-        "askRefund", topic: .money, wholeSchool: [.cashier, .accountant], guardians: .granted)
+        "askRefund", topic: .money, wholeSchool: [.cashier, .accountant], guardians: .granted, staff: true)
     /// AC-02: a parent pays with a bank card, and a member of staff into his own account.
     public static let topUpByCard = Permission("topUpByCard", topic: .money, guardians: .granted, staff: true)
     /// A member of staff reads his own account for meals.

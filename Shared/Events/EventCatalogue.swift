@@ -34,6 +34,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
                 MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
+                UnpaidDuesChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -143,6 +144,7 @@ public enum EventCatalogue {
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
+                UnpaidDuesChanged.self,
             ]
         ),
     ]

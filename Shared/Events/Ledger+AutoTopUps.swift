@@ -11,7 +11,7 @@ public enum AutoTopUpStep: String, DescribedEnum {
     /// The next debit would exceed the month's cap.
     case capReached
     /// Ledger's database went back in time and may have lost a stop, so the payer must confirm. With a cause, an order has
-    /// suspended the rule instead, and cancelling that order resumes it.
+    /// suspended the rule instead, and cancelling that order resumes it. With an intervention, money has left the account unspent.
     case paused
     case ended
 }
@@ -38,6 +38,16 @@ public enum AutoTopUpCause: String, DescribedEnum {
     case termsChanged
 }
 
+/// What somebody has done that pauses or ends an automatic top-up, which replaces only money that was spent.
+public enum AutoTopUpIntervention: String, DescribedEnum {
+    case chargeback, cardRefund, cashOut, familyTransfer
+    /// The accountant moved a payment to another account.
+    case paymentMoved
+    /// The cash desk or a payment system took a top-up back.
+    case topUpCancelled
+    case stoppedBySchool
+}
+
 /// A step of an automatic top-up, for its payer alone.
 public struct AutoTopUpStepped: Event {
     public static let name = "ledger.auto-top-up.stepped.v1"
@@ -58,11 +68,13 @@ public struct AutoTopUpStepped: Event {
     /// Of a warning: the debit is not made before.
     public let dueAt: Date?
     public let cause: AutoTopUpCause?
+    /// Why it is paused until the payer confirms, or has ended. Such a step has no `cause`.
+    public let intervention: AutoTopUpIntervention?
     public let at: Date
 
     public init(
         stepID: UUID, step: AutoTopUpStep, personID: UUID, payerID: UUID, schoolID: UUID, amount: Money, below: Money,
-        card: String? = nil, dueAt: Date? = nil, cause: AutoTopUpCause? = nil, at: Date
+        card: String? = nil, dueAt: Date? = nil, cause: AutoTopUpCause? = nil, intervention: AutoTopUpIntervention? = nil, at: Date
     ) {
         self.stepID = stepID
         self.step = step
@@ -74,6 +86,7 @@ public struct AutoTopUpStepped: Event {
         self.card = card
         self.dueAt = dueAt
         self.cause = cause
+        self.intervention = intervention
         self.at = at
     }
 
@@ -83,7 +96,7 @@ public struct AutoTopUpStepped: Event {
         AutoTopUpStepped(
             stepID: Example.topUp, step: .refused, personID: Example.child, payerID: Example.guardian,
             schoolID: Example.school, amount: Money(kopecks: 100_000), below: Money(kopecks: 30_000), card: "4477",
-            dueAt: Example.later, cause: .notEnoughMoney, at: Example.moment)
+            dueAt: Example.later, cause: .notEnoughMoney, intervention: .cashOut, at: Example.moment)
     }
 }
 

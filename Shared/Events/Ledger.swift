@@ -266,10 +266,12 @@ public struct TopUpPosted: Event {
     public let by: UUID?
     public let postedAt: Date
     public let account: AccountState
+    /// The chargeback whose money comes back because it was undone. Nobody has paid anew then.
+    public let chargebackID: UUID?
 
     public init(
         topUpID: UUID, personID: UUID, amount: Money, method: TopUpMethod, receipt: String? = nil, by: UUID? = nil,
-        postedAt: Date, account: AccountState
+        postedAt: Date, account: AccountState, chargebackID: UUID? = nil
     ) {
         self.topUpID = topUpID
         self.personID = personID
@@ -279,6 +281,7 @@ public struct TopUpPosted: Event {
         self.by = by
         self.postedAt = postedAt
         self.account = account
+        self.chargebackID = chargebackID
     }
 
     public var aggregate: UUID { topUpID }
@@ -286,7 +289,7 @@ public struct TopUpPosted: Event {
     public static var example: TopUpPosted {
         TopUpPosted(
             topUpID: Example.topUp, personID: Example.child, amount: Money(kopecks: 50_000), method: .cashDesk,
-            receipt: "ПКО-118", by: Example.accountant, postedAt: Example.moment, account: .example)
+            receipt: "ПКО-118", by: Example.accountant, postedAt: Example.moment, account: .example, chargebackID: Example.refund)
     }
 }
 
