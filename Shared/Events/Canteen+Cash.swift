@@ -47,3 +47,55 @@ public struct CashSaleChanged: VersionedEvent {
             what: "Обед № 2", portions: [.example], soldAt: Example.moment)
     }
 }
+
+/// Cash that a child hands over at a till for the family's share of a sale of which the budget pays the rest.
+///
+/// Ledger puts it on his account, from which the sale's own charge takes it. The supplier keeps the cash.
+/// Only `version` and `ended` ever change.
+public struct CashShareChanged: VersionedEvent {
+    /// What the cash pays of one line of the sale.
+    public struct Part: Codable, Sendable, Equatable {
+        /// None for the buffet's goods.
+        public let portions: SoldPortions?
+        public let amount: Money
+
+        public init(portions: SoldPortions?, amount: Money) {
+            self.portions = portions
+            self.amount = amount
+        }
+    }
+
+    public static let name = "canteen.cash-share.changed.v1"
+
+    public let saleID: UUID
+    /// 1 when the cash is taken, 2 when it is given back.
+    public let version: Int64
+    public let personID: UUID
+    /// The school that served the sale.
+    public let schoolID: UUID
+    public let day: Day
+    public let parts: [Part]
+    /// The cashier.
+    public let by: UUID
+    /// True when the sale was undone and the cash given back.
+    public let ended: Bool
+
+    public init(saleID: UUID, personID: UUID, schoolID: UUID, day: Day, parts: [Part], by: UUID, isUndone: Bool = false) {
+        self.saleID = saleID
+        version = isUndone ? 2 : 1
+        self.personID = personID
+        self.schoolID = schoolID
+        self.day = day
+        self.parts = parts
+        self.by = by
+        ended = isUndone
+    }
+
+    public var aggregate: UUID { saleID }
+
+    public static var example: CashShareChanged {
+        CashShareChanged(
+            saleID: Example.sale, personID: Example.child, schoolID: Example.school, day: Example.day,
+            parts: [Part(portions: .example, amount: Money(kopecks: 500))], by: Example.cashier)
+    }
+}

@@ -43,7 +43,7 @@ public enum EventCatalogue {
                 PupilChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
-                CompensationChanged.self, CashSaleChanged.self, NewYearMealsChanged.self,
+                CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, NewYearMealsChanged.self,
             ]),
         Publisher(
             service: "access",
@@ -96,7 +96,7 @@ public enum EventCatalogue {
             people.filter { $0 != PersonChanged.self } + [
                 TransferChanged.self, TillChanged.self, BansChanged.self, EnrolmentChanged.self, ChargesQueried.self, FundingRequested.self,
                 CertificateTyped.self, CertificatePrinted.self, PersonErased.self, MealCategoryChanged.self, MealEntitlementChanged.self,
-                CompensationChanged.self, CashSaleChanged.self, DebitWarningQueued.self,
+                CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, DebitWarningQueued.self,
                 YearChangeChanged.self, TripPlaceChanged.self,
             ]
         ),

@@ -26,9 +26,12 @@ public struct MoneyMoved: Event {
     public let by: UUID?
     public let at: Date
     public let account: AccountState
+    /// True for a `cancelledTopUp` by which the accountant took off a bank payment that was not meant for this child.
+    public let isMisdirected: Bool?
 
     public init(
-        movementID: UUID, personID: UUID, kind: MovementKind, amount: Money, by: UUID? = nil, at: Date, account: AccountState
+        movementID: UUID, personID: UUID, kind: MovementKind, amount: Money, by: UUID? = nil, at: Date, account: AccountState,
+        isMisdirected: Bool? = nil
     ) {
         self.movementID = movementID
         self.personID = personID
@@ -37,6 +40,7 @@ public struct MoneyMoved: Event {
         self.by = by
         self.at = at
         self.account = account
+        self.isMisdirected = isMisdirected
     }
 
     public var aggregate: UUID { account.accountID }
@@ -44,6 +48,6 @@ public struct MoneyMoved: Event {
     public static var example: MoneyMoved {
         MoneyMoved(
             movementID: Example.topUp, personID: Example.child, kind: .familyTransfer, amount: Money(kopecks: -20_000),
-            by: Example.guardian, at: Example.moment, account: .example)
+            by: Example.guardian, at: Example.moment, account: .example, isMisdirected: false)
     }
 }

@@ -361,12 +361,14 @@ public struct Charge: Command {
     public let benefit: MealBenefit?
     /// The school that served it, whose supplier is paid; none: the benefit's school, or else the child's present one.
     public let schoolID: UUID?
+    /// The cash that was taken for it. That is published by itself too; here it lets Ledger book it before the charge.
+    public let cash: CashShareChanged?
 
     public init(
         chargeID: UUID, saleID: UUID, attempt: Int, personID: UUID, amount: Money, kind: PurchaseKind, what: String,
         tillID: UUID? = nil, by: UUID? = nil, soldAt: Date, expiresAt: Date? = nil, offlineDay: Day? = nil,
         allowanceID: UUID? = nil, mealDay: Day? = nil, portions: [SoldPortions]? = nil, benefit: MealBenefit? = nil,
-        schoolID: UUID? = nil
+        schoolID: UUID? = nil, cash: CashShareChanged? = nil
     ) {
         self.chargeID = chargeID
         self.saleID = saleID
@@ -385,6 +387,7 @@ public struct Charge: Command {
         self.portions = portions
         self.benefit = benefit
         self.schoolID = schoolID
+        self.cash = cash
     }
 
     public var aggregate: UUID { saleID }
@@ -394,7 +397,7 @@ public struct Charge: Command {
             chargeID: Example.charge, saleID: Example.sale, attempt: 1, personID: Example.child,
             amount: Money(kopecks: 10_450), kind: .personal, what: "Обед № 2", tillID: Example.till, by: Example.cashier,
             soldAt: Example.moment, expiresAt: Example.later, offlineDay: Example.day, allowanceID: Example.allowance,
-            mealDay: Example.day, portions: [.example], benefit: .example, schoolID: Example.school)
+            mealDay: Example.day, portions: [.example], benefit: .example, schoolID: Example.school, cash: .example)
     }
 }
 

@@ -30,6 +30,7 @@ import Testing
         "ledger.certificate-claims journal.certificate.typed.v1": "keeps every number, and orders requests by their moments",
         "ledger.certificate-claims identity.certificate.printed.v1": "keeps every number",
         "ledger.cash-sales canteen.cash-sale.changed.v1": "books a sale and its undoing once each",
+        "ledger.cash-sales canteen.cash-share.changed.v1": "books the cash and its return once each",
         "ledger.erasures identity.person.erased.v1": "deletes",
         "access.erasures identity.person.erased.v1": "deletes",
         "canteen.erasures identity.person.erased.v1": "deletes",
