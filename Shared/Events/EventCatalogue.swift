@@ -57,6 +57,7 @@ public enum EventCatalogue {
                 ClassDayChanged.self, LessonRecorded.self, MarkChanged.self, AttendanceChanged.self,
                 RemarkChanged.self, CommentChanged.self, DiaryTransferred.self, GroupChanged.self, AbsenceNoteChanged.self,
                 ResultChanged.self, ControlWorkRequestChanged.self, GradebookReminderChanged.self,
+                PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self,
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
@@ -116,6 +117,7 @@ public enum EventCatalogue {
             people + [
                 TransferChanged.self, PersonErased.self, GroupChanged.self, ClassDayChanged.self, AbsenceNoteChanged.self, YearChangeChanged.self,
                 TripPlaceChanged.self, AttendanceChanged.self,
+                PickupChanged.self, PickupPermissionChanged.self,
             ]
         ),
         (
@@ -142,6 +144,7 @@ public enum EventCatalogue {
                 MealEntitlementEnding.self, MealsRecounted.self, AutoTopUpStepped.self,
                 StudyCertificateReady.self, ParentRightsEnded.self, SeatsLost.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
+                PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
                 UnpaidDuesChanged.self,
