@@ -18,6 +18,7 @@ final class TimetableSnapshot: Sendable {
     let lines: [TimetableLine]
     /// The same lines with the ends that are stored.
     let storedLines: [TimetableLine]
+    let subjects: SubjectSettings
     let clubs: ClubTimetable
     let days: SchoolDaysDraft
     private let whole: SchoolTimetable
@@ -57,6 +58,7 @@ final class TimetableSnapshot: Sendable {
         var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
         for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
         for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
+        subjects = try SubjectSettings.read(school: school, taught: Set(stored.map(\.subject)), in: transaction)
         self.lines = lines
         self.days = days
         storedLines = stored

@@ -35,6 +35,8 @@ create or replace trigger stamps_timetable after insert or update or delete on c
 create or replace trigger stamps_timetable after insert or update or delete on shift_change for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on class_hours for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on term for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on subject_setting
+    for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on unusual_day for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on week_count for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on timetable_line for each row execute function stamp_timetable();
