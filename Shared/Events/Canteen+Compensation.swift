@@ -15,12 +15,15 @@ public struct CompensationChanged: VersionedEvent {
     public let month: Day
     /// What is to be paid, after corrections and with an earlier overpayment withheld.
     public let amount: Money
+    /// What the month's own days come to with all later corrections, on whichever list those stand; it may be below zero.
+    /// A child's sums add up to all that the family is owed for closed months. None from an older Canteen.
+    public let owed: Money?
     /// True when nothing is due any more: the month was opened again by a restore.
     public let ended: Bool
 
     public init(
         compensationID: UUID, version: Int64, schoolID: UUID, personID: UUID, month: Day, amount: Money,
-        ended: Bool = false
+        ended: Bool = false, owed: Money? = nil
     ) {
         self.compensationID = compensationID
         self.version = version
@@ -28,6 +31,7 @@ public struct CompensationChanged: VersionedEvent {
         self.personID = personID
         self.month = month
         self.amount = amount
+        self.owed = owed
         self.ended = ended
     }
 
@@ -36,6 +40,6 @@ public struct CompensationChanged: VersionedEvent {
     public static var example: CompensationChanged {
         CompensationChanged(
             compensationID: Example.mealEntitlement, version: 1, schoolID: Example.school, personID: Example.child,
-            month: Example.day - (Example.day.day - 1), amount: Money(kopecks: 235_256))
+            month: Example.day - (Example.day.day - 1), amount: Money(kopecks: 235_256), owed: Money(kopecks: 184_844))
     }
 }

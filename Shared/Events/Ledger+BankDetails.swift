@@ -20,13 +20,18 @@ public struct BankDetailsChanged: VersionedEvent {
     public let kpp: String?
     /// In which payment codes are written, as `windows-1251`; none is `utf-8`.
     public let encoding: String?
+    /// The budget classification code (КБК) of a payee at the Treasury; none for others.
+    public let kbk: String?
+    /// The code of the payee's municipality (ОКТМО), which goes with `kbk`.
+    public let oktmo: String?
     public let ended: Bool
     /// Who has just entered them on a page; none for the operator's command, and when they are told again.
     public var changedBy: UUID?
 
     public init(
         schoolID: UUID, version: Int64, payee: String, account: String, bank: String, bic: String, correspondent: String,
-        inn: String? = nil, kpp: String? = nil, encoding: String? = nil, ended: Bool = false, changedBy: UUID? = nil
+        inn: String? = nil, kpp: String? = nil, encoding: String? = nil, ended: Bool = false, changedBy: UUID? = nil,
+        kbk: String? = nil, oktmo: String? = nil
     ) {
         self.schoolID = schoolID
         self.version = version
@@ -38,6 +43,8 @@ public struct BankDetailsChanged: VersionedEvent {
         self.inn = inn
         self.kpp = kpp
         self.encoding = encoding
+        self.kbk = kbk
+        self.oktmo = oktmo
         self.ended = ended
         self.changedBy = changedBy
     }
@@ -48,6 +55,6 @@ public struct BankDetailsChanged: VersionedEvent {
         BankDetailsChanged(
             schoolID: Example.school, version: 3, payee: "ООО «Школьное питание»", account: "40702810500000000001",
             bank: "ПАО Сбербанк", bic: "044525225", correspondent: "30101810400000000225", inn: "7707083893", kpp: "770701001",
-            encoding: "windows-1251", ended: false, changedBy: Example.teacher)
+            encoding: "windows-1251", ended: false, changedBy: Example.teacher, kbk: "00000000000000000130", oktmo: "45382000")
     }
 }

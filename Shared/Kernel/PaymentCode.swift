@@ -30,10 +30,13 @@ public struct PaymentCode: Sendable, Equatable {
     ///   - personalAccount: the payer's account with the payee: the child's account number.
     ///   - sum: nil leaves it to the payer.
     ///   - encoding: what the payers' banks read.
+    ///   - kbk: the budget classification code of a payee at the Treasury, 20 signs.
+    ///   - oktmo: the code of his municipality, 8 or 11 digits.
     /// - Throws: ``Refused`` with the field's name.
     public init(
         payee: String, account: String, bank: String, bic: String, correspondent: String = "0", inn: String? = nil,
-        kpp: String? = nil, purpose: String, personalAccount: String, sum: Money? = nil, encoding: Encoding = .utf8
+        kpp: String? = nil, purpose: String, personalAccount: String, sum: Money? = nil, encoding: Encoding = .utf8,
+        kbk: String? = nil, oktmo: String? = nil
     ) throws(Refused) {
         self.encoding = encoding
         func digits(_ name: String, _ value: String, _ counts: Int...) throws(Refused) -> (String, String) {
@@ -59,6 +62,11 @@ public struct PaymentCode: Sendable, Equatable {
         fields.append(try text("Purpose", purpose, most: 210))
         if let inn { fields.append(try digits("PayeeINN", inn, 10, 12)) }
         if let kpp { fields.append(try digits("KPP", kpp, 9)) }
+        if let kbk {
+            guard kbk.count == 20 else { throw .field("CBC") }
+            fields.append(try text("CBC", kbk, most: 20))
+        }
+        if let oktmo { fields.append(try digits("OKTMO", oktmo, 8, 11)) }
         fields.append(try text("PersAcc", personalAccount, most: 20))
         self.fields = fields
     }
