@@ -62,7 +62,11 @@ package struct SchoolTimetable: Sendable, Equatable {
     /// The grade of each class, by its ID.
     let grades: [UUID: Int]
     /// Everybody whom its lines and changes name; `TeacherNames` reads their names.
-    let teacherIDs: [UUID]
+    var teacherIDs: [UUID]
+    /// The school's groups with journals of their own. Each can be asked about in place of a class.
+    package var clubs: ClubTimetable = .empty
+    /// The numbers of meetings outside the weekly hours, by group and day.
+    var addedMeetings: [UUID: [Day: Set<Int>]] = [:]
     /// By class, in the order of the week; what several classes have together stands at each of them.
     private let lines: [UUID: [TimetableLine]]
     /// The groups that are not a whole class.
@@ -201,9 +205,10 @@ package struct SchoolTimetable: Sendable, Equatable {
         var found: [AlikeDays] = []
         // The places in `found`, by the lines and the bells that hold.
         var places: [UsualDays.Key: Int] = [:]
+        let isClub: Bool = clubs.group(schoolClass) != nil
         for day in days where calendar.notBeforeHorizon(day) == day {
             let isChanged: Bool = changes[day]?.contains { classes(of: $0.group).contains(schoolClass) } ?? false
-            if isChanged || closedDays.closure(of: schoolClass, on: day) != nil || ringing.variant(on: day) != nil {
+            if isClub || isChanged || closedDays.closure(of: schoolClass, on: day) != nil || ringing.variant(on: day) != nil {
                 found.append(AlikeDays(slots: slots(of: schoolClass, on: day), days: [day]))
             } else if let weekday = calendar.weekday(followedOn: day) {
                 let holding: UsualDays.Key = UsualDays.Key(
@@ -230,6 +235,7 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// What the timetable alone says.
     private func usual(of schoolClass: UUID, on day: Day) -> [Slot] {
+        if let club = clubs.group(schoolClass) { return usualSlots(of: club, on: day) }
         guard let weekday = calendar.weekday(followedOn: day) else { return [] }
         let own: [TimetableLine] = lines[schoolClass] ?? []
         let holding: [Int] = holding(among: own, on: day, following: weekday)
@@ -262,7 +268,8 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// When a lesson of a class begins and ends.
     package func bell(_ number: Int, of schoolClass: UUID, on day: Day) -> Bell? {
-        ringing.bells(of: schoolClass, on: day, following: calendar.weekday(followedOn: day) ?? day.weekday)[number]
+        guard number < ClubLessons.number else { return hours(ofMeeting: number, of: schoolClass, on: day) }
+        return ringing.bells(of: schoolClass, on: day, following: calendar.weekday(followedOn: day) ?? day.weekday)[number]
     }
 
     /// What the school calls the bells that ring on this day alone.
@@ -383,6 +390,7 @@ package struct SchoolTimetable: Sendable, Equatable {
 
     /// What a class learned as a whole at any time of the school year of a day, in the alphabet; of a group, what that learned.
     package func subjects(of schoolClass: UUID, part: UUID? = nil, inYearWith day: Day) -> [String] {
+        if let club = clubs.group(schoolClass) { return [club.subject] }
         let year = calendar.studyYear(with: day)
         let own = (lines[schoolClass] ?? []).filter { $0.group == part ?? schoolClass && $0.holds(within: year) }
         return Set(own.map(\.subject)).sorted()

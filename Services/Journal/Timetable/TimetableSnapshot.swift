@@ -44,7 +44,8 @@ final class TimetableSnapshot: Sendable {
         let stored = try TimetableLine.read(school: school, in: transaction)
         let lines = try Self.ending(stored, of: school, with: calendar.scheduledTurn, in: transaction)
         let changes = try LessonChange.read(school: school, in: transaction)
-        let parts = try Self.parts(of: Array(Set(lines.map(\.group) + changes.map(\.group))), in: transaction)
+        let ofClasses: [LessonChange] = changes.filter { $0.held.number < ClubLessons.number }
+        let parts = try Self.parts(of: Array(Set(lines.map(\.group) + ofClasses.map(\.group))), in: transaction)
         let bare: SchoolTimetable = SchoolTimetable(school: school, calendar, bells, lines: lines, changes: changes, parts: parts)
         let days: SchoolDaysDraft = try SchoolDaysDraft(bare, lines: lines, in: transaction)
         let whole: SchoolTimetable = SchoolTimetable(
@@ -62,10 +63,14 @@ final class TimetableSnapshot: Sendable {
         self.lines = lines
         self.days = days
         storedLines = stored
-        clubs = try ClubTimetable.read(school: school, calendar, whole.closedDays, in: transaction)
-        self.whole = whole
-        narrowed = own.mapValues { timetable($0.lines, $0.changes) }
-        empty = timetable([], [])
+        let clubs: ClubTimetable = try ClubTimetable.read(school: school, calendar, whole.closedDays, changes: changes, in: transaction)
+        let empty: SchoolTimetable = timetable([], []).including(clubs, naming: [])
+        var narrowed: [UUID: SchoolTimetable] = own.mapValues { timetable($0.lines, $0.changes).including(clubs, naming: []) }
+        for club in clubs.groups { narrowed[club.id] = (narrowed[club.id] ?? empty).including(clubs, naming: [club]) }
+        self.clubs = clubs
+        self.whole = whole.including(clubs, naming: clubs.groups)
+        self.narrowed = narrowed
+        self.empty = empty
     }
 
     private static func ending(

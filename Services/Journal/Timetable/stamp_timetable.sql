@@ -13,6 +13,9 @@ begin
         schools := array(select school_id from bell_variant where id in (old.variant_id, new.variant_id));
     when 'club_hours', 'course_period', 'programme_time' then
         schools := array(select school_id from study_group where id in (old.group_id, new.group_id));
+    when 'study_group_teacher' then
+        schools := array(
+            select school_id from study_group where id in (old.group_id, new.group_id) and kind in ('club', 'course', 'supplementary'));
     when 'programme_group' then
         schools := array(select school_id from study_group where id in (old.id, new.id));
     else
@@ -52,6 +55,8 @@ create or replace trigger stamps_timetable after insert or update of applied_on,
     for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update of school_id, grade, ended or delete on directory_class
     for each row execute function stamp_timetable();
--- A group's version changes with each of its pupils, and says nothing about its lessons.
-create or replace trigger stamps_timetable after insert or update of school_id, kind, title, class_ids, ended or delete on study_group
+create or replace trigger stamps_timetable after insert or update or delete on study_group_teacher
     for each row execute function stamp_timetable();
+-- A group's version changes with each of its pupils, and says nothing about its lessons.
+create or replace trigger stamps_timetable after insert or update of school_id, kind, purpose, title, subject, class_ids, ended or delete
+    on study_group for each row execute function stamp_timetable();

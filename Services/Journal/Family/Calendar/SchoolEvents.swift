@@ -43,8 +43,8 @@ enum SchoolEvents {
                 childDays, remote: remote, in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
-        let clubs = (from...to).flatMap(own.meetings(on:)).map { meeting -> ICalendar.Event in
-            let isOff: Bool = childDays.isKept(from: meeting)
+        let clubs = (from...to).flatMap(own.plan(on:)).map { meeting -> ICalendar.Event in
+            let isOff: Bool = meeting.isCancelled || childDays.isKept(from: meeting)
             return ICalendar.Event(
                 id: meeting.id.text,
                 time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),

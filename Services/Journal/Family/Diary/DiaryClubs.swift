@@ -27,22 +27,20 @@ struct DiaryClubs: Sendable {
     ///
     /// - Parameter time: the time of day now.
     func rows(on day: Day, at time: TimeOfDay, _ days: ChildDays, _ visit: Visit) -> [Row] {
-        let meetings = own.meetings(on: day)
+        let meetings = own.plan(on: day)
         let planned = meetings.map { meeting -> Row in
             // A mark shows that he was there before the period was entered.
-            if days.isKept(from: meeting), cells[meeting.id]?.mark == nil {
+            if meeting.isCancelled || days.isKept(from: meeting), cells[meeting.id]?.mark == nil {
                 return Row(title: meeting.group.title, detail: visit.tr("cancelled"), sign: nil, isNow: false, isOff: true)
             }
-            let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }]
+            let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }, meeting.change?.remark]
             return row(meeting.group, lesson: meeting.id, words, isNow: meeting.isRunning(at: time, on: visit.today))
         }
-        let unplanned = own.groups.compactMap { group -> Row? in
-            guard let lessons = written[group.id] else { return nil }
-            let lesson = ClubLessons.key(group.id, day).lessonID
-            guard lessons[lesson] != nil, own.belongs(to: group.id, on: day), !meetings.contains(where: { $0.id == lesson }) else {
-                return nil
+        let unplanned: [Row] = own.groups.filter { own.belongs(to: $0.id, on: day) }.flatMap { group -> [Row] in
+            let lessons: [WrittenLesson] = (written[group.id] ?? [:]).values.filter { lesson in
+                lesson.day == day && !meetings.contains { $0.id == lesson.id }
             }
-            return row(group, lesson: lesson, [], isNow: false)
+            return lessons.sorted { $0.number < $1.number }.map { row(group, lesson: $0.id, [], isNow: false) }
         }
         return planned + unplanned
     }

@@ -11,7 +11,7 @@ import Web
 struct ClubHoursForm {
     struct Fields: Inputs {
         let times = Input.line(
-            "times", .tr("When it meets"), maximumLength: 200,
+            "times", .tr("When it meets"), maximumLength: 400,
             hint: .tr("Like this: Wed 15:00–15:45, Fri 15:00–15:45. Leave it empty when the group meets no more.")
         ).converted(
             .tr("Write it like this: Wed 15:00–15:45, Fri 15:00–15:45."), read: { WeeklyTime.read($0) }, written: { WeeklyTime.typed($0) }

@@ -20,10 +20,14 @@ package struct Roll: Sendable {
         self.init(try Directory.stays(inClasses: [id], in: transaction), members: nil)
     }
 
-    /// The roll of a group that takes its pupils from classes. Nobody is in it while he is in none of those classes.
+    /// The roll of a group. Nobody is in a part of some classes while he is in none of those classes.
     ///
     /// - Parameter includingComing: whether orders for later days count; such a roll is no ground for a right.
     init(of group: GroupRecord, today: Day, includingComing: Bool = false, in transaction: borrowing Transaction) throws {
+        guard group.kind.takesWholeClasses || group.kind == .subgroup else {
+            self.init(try GroupPeople.learners(of: [group.id], in: transaction), ended: [])
+            return
+        }
         self.init(
             try Directory.stays(inClasses: group.classIDs, includingComing: includingComing, in: transaction),
             members: group.kind.takesWholeClasses ? nil : try Self.memberships([group.id], today: today, in: transaction))

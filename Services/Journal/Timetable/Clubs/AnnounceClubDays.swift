@@ -28,10 +28,10 @@ package struct AnnounceClubDays {
         let known = Dictionary(rows.map { id, version, lessons in (id, (version: version, lessons: lessons.value)) }) { $1 }
         var changed: [ClassDayChanged] = []
         for day in from...to {
-            let meetings = Dictionary(grouping: timetable.meetings(on: day) { !$0.isClosed }, by: \.group.id)
+            let meetings = Dictionary(grouping: timetable.plan(on: day) { !$0.isClosed }, by: \.group.id)
             for group in groups {
                 let id = UUID.derived(from: group, "day \(day)")
-                let lessons = (meetings[group] ?? []).map(Self.slot)
+                let lessons = try (meetings[group] ?? []).map { try Self.slot($0, in: transaction) }
                 guard lessons != known[id]?.lessons ?? [] else { continue }
                 let version = (known[id]?.version ?? 0) + 1
                 changed.append(
@@ -42,9 +42,13 @@ package struct AnnounceClubDays {
         try outbox.publish(changed, in: transaction)
     }
 
-    private static func slot(_ meeting: ClubTimetable.Meeting) -> LessonSlot {
-        LessonSlot(
-            lessonID: meeting.id, number: ClubLessons.number, startsAt: meeting.time.starts, endsAt: meeting.time.ends,
-            subject: meeting.group.title, room: meeting.room, isCancelled: false, isClub: true, groupID: meeting.group.id)
+    private static func slot(_ meeting: ClubTimetable.Meeting, in transaction: borrowing Transaction) throws -> LessonSlot {
+        let substitutes: [PersonRecord] =
+            meeting.change?.kind == .replaced ? Array(try Directory.people(meeting.teachers, in: transaction).values) : []
+        let teacher: String? = substitutes.isEmpty ? nil : substitutes.map(\.name.initials).sortedByName().joined(separator: ", ")
+        return LessonSlot(
+            lessonID: meeting.id, number: meeting.number, startsAt: meeting.time.starts, endsAt: meeting.time.ends,
+            subject: meeting.group.title, room: meeting.room, teacher: teacher, isCancelled: meeting.isCancelled, isClub: true,
+            groupID: meeting.group.id)
     }
 }

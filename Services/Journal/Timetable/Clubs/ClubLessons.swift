@@ -8,11 +8,13 @@ import Web
 /// Lessons of the second half of the day: clubs, courses, supplementary education (JR-08). They are written down like any others, for the
 /// group in place of a class.
 package enum ClubLessons {
-    /// Who keeps such a journal; classes and their parts have the gradebook.
+    /// The kinds of groups that have a journal of their own.
     package static let kinds: Set<GroupKind> = [.club, .course, .supplementary]
 
     /// The number of a day's first meeting, which comes after that of the last bell. Further meetings take the next numbers.
     static let number = 15
+    /// The numbers that the meetings of one day can have.
+    static let numbers: Range<Int> = number..<number + 14
 
     /// The condition that the row `lesson` stands in a class's journal, and not in that of a group of one of the ``kinds``.
     ///

@@ -28,6 +28,19 @@ package struct ClubTimetable: Sendable, Equatable {
         let isClosed: Bool
         /// The classes from which its pupils come; empty for all of the school.
         let classIDs: [UUID]
+        /// The subject under which its lessons are recorded.
+        package let subject: String
+        package let purpose: GroupPurpose
+        /// All its appointments, ended and coming ones included.
+        var teachers: [GroupPeople.Teacher] = []
+
+        /// The title with the subject, unless the title names it already.
+        package var heading: String { title.folded.contains(subject.folded) ? title : "\(title) · \(subject)" }
+
+        func teacherIDs(on day: Day) -> [UUID] { Set(teachers.filter { $0.isThere(on: day) }.map(\.personID)).sorted() }
+
+        /// Whether the group was closed before a day. Closing ends its appointments and leaves its hours.
+        func isOver(on day: Day) -> Bool { isClosed && !teachers.contains { day <= ($0.until ?? day - 1) } }
     }
 
     package struct Meeting: Sendable {
@@ -37,13 +50,17 @@ package struct ClubTimetable: Sendable, Equatable {
         /// 0 for the group's first meeting of the day.
         let index: Int
         package let time: WeeklyTime
-        let room: String?
+        var room: String?
+        /// What is otherwise on this day than in the weekly hours.
+        var change: LessonChange?
 
-        /// Stays the same when the hour or the room changes. A day's first meeting has the identifier of its lesson in the journal.
-        var id: UUID {
-            let lesson = ClubLessons.key(group.id, day).lessonID
-            return index == 0 ? lesson : .derived(from: lesson, "meeting \(index)")
-        }
+        var number: Int { ClubLessons.number + index }
+        var key: LessonKey { LessonKey(classID: group.id, day: day, number: number) }
+        /// The identifier of its lesson in the journal. It stays the same when the hour or the room changes.
+        var id: UUID { key.lessonID }
+        var isCancelled: Bool { change?.isCancelled == true }
+        /// Who holds it: a substitute, or else the group's teachers of that day.
+        var teachers: [UUID] { change?.now.teachers ?? group.teacherIDs(on: day) }
 
         /// `15:00–15:45`.
         var hours: String { "\(time.starts.text)–\(time.ends.text)" }
@@ -51,7 +68,13 @@ package struct ClubTimetable: Sendable, Equatable {
         func isRunning(at moment: TimeOfDay, on today: Day) -> Bool { day == today && time.starts <= moment && moment < time.ends }
     }
 
-    let groups: [Group]
+    package static let empty: ClubTimetable = ClubTimetable(picking: [])
+
+    package let groups: [Group]
+    /// The places in ``groups``, by identifier.
+    private let places: [UUID: Int]
+    /// The changes of single meetings, by group.
+    private let changes: [UUID: [LessonChange]]
     /// By group, the earliest first.
     package let hours: [UUID: [Hours]]
     /// By school.
@@ -66,20 +89,35 @@ package struct ClubTimetable: Sendable, Equatable {
 
     /// Reads the tables, for `TimetableSnapshot` alone.
     static func read(
-        school: UUID, _ calendar: SchoolCalendar, _ closedDays: ClosedDays, in transaction: borrowing Transaction
+        school: UUID, _ calendar: SchoolCalendar, _ closedDays: ClosedDays, changes: [LessonChange], in transaction: borrowing Transaction
     ) throws -> ClubTimetable {
-        let groups = try transaction.records(
+        var groups: [Group] = try transaction.records(
             """
-            select id, school_id, title, ended, class_ids from study_group
+            select id, school_id, title, ended, class_ids, subject, kind, purpose from study_group
             where school_id = \(school) and kind = any(\(ClubLessons.kinds.map(\.rawValue))) order by title, id
             """
-        ) { try Group(id: $0["id"], schoolID: $0["school_id"], title: $0["title"], isClosed: $0["ended"], classIDs: $0["class_ids"]) }
+        ) { row in
+            let kind: GroupKind = try GroupKind(rawValue: row["kind"]) ?? .club
+            return try Group(
+                id: row["id"], schoolID: row["school_id"], title: row["title"], isClosed: row["ended"], classIDs: row["class_ids"],
+                subject: row["subject"], purpose: GroupPurpose(stored: row["purpose"], kind: kind) ?? .club)
+        }
+        let teachers: [UUID: [GroupPeople.Teacher]] = Dictionary(
+            grouping: try GroupPeople.teachers(of: groups.map(\.id), in: transaction), by: \.groupID)
+        for place in groups.indices { groups[place].teachers = teachers[groups[place].id] ?? [] }
         let hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
-        return ClubTimetable(groups: groups, hours: hours, calendars: [school: calendar], closedDays: [school: closedDays])
+        return ClubTimetable(
+            groups: groups, hours: hours, calendars: [school: calendar], closedDays: [school: closedDays],
+            changes: Dictionary(grouping: changes.filter { $0.held.number >= ClubLessons.number }, by: \.group))
     }
 
-    private init(groups: [Group], hours: [UUID: [Hours]], calendars: [UUID: SchoolCalendar], closedDays: [UUID: ClosedDays]) {
+    private init(
+        groups: [Group], hours: [UUID: [Hours]], calendars: [UUID: SchoolCalendar], closedDays: [UUID: ClosedDays],
+        changes: [UUID: [LessonChange]]
+    ) {
         self.groups = groups
+        places = Dictionary(groups.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { first, _ in first })
+        self.changes = changes
         self.hours = hours
         self.calendars = calendars
         self.closedDays = closedDays
@@ -91,14 +129,16 @@ package struct ClubTimetable: Sendable, Equatable {
         var hours: [UUID: [Hours]] = [:]
         var calendars: [UUID: SchoolCalendar] = [:]
         var closedDays: [UUID: ClosedDays] = [:]
+        var changes: [UUID: [LessonChange]] = [:]
         for (id, timetable) in picked where !groups.contains(where: { $0.id == id }) {
-            guard let group = timetable.groups.first(where: { $0.id == id }) else { continue }
+            guard let group = timetable.group(id) else { continue }
             groups.append(group)
             hours[id] = timetable.hours[id]
+            changes[id] = timetable.changes[id]
             calendars[group.schoolID] = timetable.calendars[group.schoolID]
             closedDays[group.schoolID] = timetable.closedDays[group.schoolID]
         }
-        self.init(groups: groups, hours: hours, calendars: calendars, closedDays: closedDays)
+        self.init(groups: groups, hours: hours, calendars: calendars, closedDays: closedDays, changes: changes)
     }
 
     private static func hours(of groups: [UUID], in transaction: borrowing Transaction) throws -> [UUID: [Hours]] {
@@ -135,17 +175,34 @@ package struct ClubTimetable: Sendable, Equatable {
         return Dictionary(grouping: clubs + courses + programmes, by: \.group).mapValues { $0.map(\.hours) }
     }
 
-    /// The meetings of a day, in the order in which they begin.
-    func meetings(on day: Day, where fits: (Group) -> Bool) -> [Meeting] {
-        groups.filter(fits).flatMap { group -> [Meeting] in
-            let held = (hours[group.id] ?? []).filter { $0.hold(on: day) }.flatMap { hours in
-                let followed = weekday(followedOn: day, by: group, hours.source)
-                return hours.times.filter { $0.weekday == followed }.map { (time: $0, hours: hours) }
-            }
-            return held.enumerated().map { index, one in
-                Meeting(group: group, source: one.hours.source, day: day, index: index, time: one.time, room: one.hours.room)
-            }
-        }.sorted { ($0.time.starts, $0.group.title) < ($1.time.starts, $1.group.title) }
+    package func group(_ id: UUID) -> Group? { places[id].map { groups[$0] } }
+
+    /// The meetings that are held on a day, in the order in which they begin.
+    func meetings(on day: Day, where fits: (Group) -> Bool) -> [Meeting] { plan(on: day, where: fits).filter { !$0.isCancelled } }
+
+    /// The same with those that are cancelled.
+    func plan(on day: Day, where fits: (Group) -> Bool) -> [Meeting] {
+        let usual: [Meeting] = groups.filter(fits).flatMap { usualMeetings(of: $0, on: day) }
+        return usual.map(changed).sorted { ($0.time.starts, $0.group.title) < ($1.time.starts, $1.group.title) }
+    }
+
+    /// What a group's weekly hours alone say about a day.
+    func usualMeetings(of group: Group, on day: Day) -> [Meeting] {
+        let held = (hours[group.id] ?? []).filter { $0.hold(on: day) }.flatMap { hours in
+            let followed = weekday(followedOn: day, by: group, hours.source)
+            return hours.times.filter { $0.weekday == followed }.map { (time: $0, hours: hours) }
+        }
+        return held.enumerated().map { index, one in
+            Meeting(group: group, source: one.hours.source, day: day, index: index, time: one.time, room: one.hours.room)
+        }
+    }
+
+    private func changed(_ usual: Meeting) -> Meeting {
+        guard let change = changes[usual.group.id]?.first(where: { $0.home == usual.key.dayAndNumber }) else { return usual }
+        var meeting: Meeting = usual
+        meeting.change = change
+        meeting.room = change.now.rooms.isEmpty ? nil : change.now.rooms.joined(separator: ", ")
+        return meeting
     }
 
     /// The weekday whose hours a group keeps on a day; nil when it does not meet.

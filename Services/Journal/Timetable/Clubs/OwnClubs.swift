@@ -23,5 +23,8 @@ package struct OwnClubs: Sendable {
 
     func belongs(to group: UUID, on day: Day) -> Bool { stays.contains { $0.groupID == group && $0.isThere(on: day) } }
 
+    /// The day's meetings with those that are cancelled.
+    func plan(on day: Day) -> [ClubTimetable.Meeting] { timetable.plan(on: day) { belongs(to: $0.id, on: day) } }
+
     package func meetings(on day: Day) -> [ClubTimetable.Meeting] { timetable.meetings(on: day) { belongs(to: $0.id, on: day) } }
 }

@@ -27,7 +27,7 @@ package struct WeeklyTime: Sendable, Hashable, Codable {
     // MARK: - Typed
 
     /// How many times a week a group can meet.
-    private static let maximumCount = 7
+    private static let maximumCount = 14
 
     /// The times as the text that ``read(_:)`` parses.
     package static func typed(_ times: [WeeklyTime]) -> String {
