@@ -19,6 +19,12 @@ public struct LearningDay: Sendable, Equatable {
     /// The period that keeps the pupils at home on this day, or lets them stay there. A period includes its weekends.
     public let homePeriod: HomePeriod?
 
+    /// Whether a pupil who is taught at home has individual subjects. He then takes his other subjects as any classmate does (HM-7).
+    public internal(set) var hasOwnLessons: Bool = false
+
+    /// Whether a pupil is taught at home and has no individual subject yet, so that he only follows his class's topics and homework.
+    public var followsClassFromHome: Bool { lessons == .atHome && !hasOwnLessons }
+
     public var isSchoolDay: Bool { lessons != .noSchoolDay }
 
     /// Whether lessons are held and recorded, in whatever place.

@@ -55,7 +55,11 @@ public struct SchoolDays: Sendable, Equatable {
             } else {
                 period?.kind == .remote ? .remote : .atSchool
             }
-        return LearningDay(lessons: lessons, homePeriod: period)
+        var learning: LearningDay = LearningDay(lessons: lessons, homePeriod: period)
+        if let pupil, period?.kind == .taughtAtHome {
+            learning.hasOwnLessons = curricula.subjects(of: pupil).contains { $0.way == .individually && $0.holds(on: day) }
+        }
+        return learning
     }
 
     /// Returns the shift in which a class learns on a day, counted from 1.
