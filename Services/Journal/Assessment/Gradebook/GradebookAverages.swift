@@ -16,6 +16,8 @@ struct GradebookAverages: Sendable {
     /// The marks that count in a pupil's average and stand in none of these lessons, as those of his former class do.
     private var brought: [UUID: [WorkMark]] = [:]
     let rules: AssessmentRules
+    /// Whether the gradebook has averages at all: a club and a subject without marks have none.
+    private(set) var isShown: Bool = false
 
     /// No averages: a substitute knows his lesson alone.
     init(rules: AssessmentRules) { self.rules = rules }
@@ -28,12 +30,14 @@ struct GradebookAverages: Sendable {
         cells: [UUID: [UUID: LessonCells]], today: Day, in tx: borrowing Transaction
     ) throws {
         rules = try AssessmentRules.of(school: learners.school, in: tx)
+        isShown = learners.hasAverage(in: subject, period)
+        guard isShown else { return }
         var placed: [UUID: [(position: Position, addend: Average.Addend)]] = [:]
         var counted: [UUID] = []
         for lesson in lessons {
             guard let own = cells[lesson.id], !own.values.contains(where: \.hasRetake) else { continue }
             counted.append(lesson.id)
-            for (pupil, cell) in own {
+            for (pupil, cell) in own where learners.counts(for: pupil, from: lesson.day, to: lesson.day) {
                 for (place, mark) in cell.marks {
                     let tenths: Int = (lesson.works[place] ?? lesson.work).tenths
                     for given in mark.given {
@@ -46,8 +50,8 @@ struct GradebookAverages: Sendable {
                 }
             }
         }
-        let others: [UUID: [WorkMark]] = try learners.marks(
-            in: subject, of: period, besides: counted, today: today, in: tx)
+        let others: [UUID: [WorkMark]] = try learners.marks(in: subject, of: period, besides: counted, today: today, in: tx)
+            .filter { learners.counts(for: $0.key, from: period.starts, to: period.ends) }
         let shown: Set<UUID> = Set(lessons.map(\.id))
         brought = others.mapValues { own in
             own.filter { !shown.contains($0.lessonID) && !$0.isHomework && ($0.addend != nil || $0.isReplaced) }

@@ -7,7 +7,7 @@ import Postgres
 import Web
 
 /// Saves the form of a lesson. If one cell is invalid, nothing is saved and the form is shown again as typed.
-package struct GradebookForm {
+package struct GradebookForm: Sendable {
     package static let inputs = LessonInputs()
     let database: Database
     let outbox: Outbox
@@ -29,88 +29,101 @@ package struct GradebookForm {
         case refused(FieldErrors)
     }
 
-    package func save(_ visit: Visit) async throws -> Answer {
-        let (learners, rules) = try await database.read { tx in
-            let learners = try Learners(visit, in: tx)
-            return (learners, try AssessmentRules.of(school: learners.school, in: tx))
-        }
-        let place = try learners.place(visit)
-        let inputs = Self.inputs
-        let reader = try await visit.formReader()
-        let form = reader.form
-        var reading = LessonEntries(whole: reader, on: place.day, by: rules)
-        if learners.home.name.grade == 1 { reading.refuseMarks(visit) }
-        let typed = reading
-        guard typed.errors.messages.isEmpty else {
-            return .page(try await GradebookPage(for: visit, database, at: place, typed: form, errors: typed.errors), .unprocessableContent)
-        }
-        let outcome = try await database.transaction { [outbox] tx -> Outcome in
-            let timetable = try learners.timetable(in: tx)
-            let (day, number) = place
-            let there = timetable.plan(of: learners.classID, on: day).filter { $0.number == number && learners.allow($0) }
-            guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }
-            let key = slot.key(in: learners.classID, on: day)
-            let lock = try LessonLock(visit, learners.home, timetable.calendar, day, in: tx)
-            if let errors = lock.refusal(form, visit) { return .refused(errors) }
-            try key.lock(in: tx)
-            // Somebody may have cancelled it while we waited.
-            if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
-            let written = try WrittenLesson.find(key.lessonID, in: tx)
-            let known = try LessonCells.of(key.lessonID, in: tx)
-            let pupils = try learners.at(key, in: tx).pupils
-            let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
-            if begins > visit.now, let question = EarlyMarks.question(reader, typed, known: known, when: EarlyMarks.when(begins, visit)) {
-                return .refused(question)
-            }
-            if let errors = try lock.refusal(form, changing: typed.cells, known, of: key.lessonID, in: tx) { return .refused(errors) }
-            var merge = LessonMerge(reader)
-            let offer = TakenOffer(reader)
-            let topic = merge.value(of: inputs.topic, now: written?.topic) ?? offer?.topic
-            let own = merge.value(of: inputs.homework, now: written?.homework)
-            let homework = own ?? offer?.homework
-            let minutes = merge.value(of: inputs.minutes, now: written?.minutes) ?? (own == nil ? offer?.minutes : nil)
-            let due = merge.value(of: inputs.due, now: written?.due)
-            var works = merge.works(of: written)
-            if let offer { works = offer.naming(works, hasMarks: known.values.contains { $0.marks[LessonWork.first] != nil }) }
-            var cells: [Int: [UUID: CellEntry]] = [:]
-            for (place, entries) in typed.cells {
-                // Cells of people who were not in the class that day are ignored.
-                for pupil in pupils.map(\.id) {
-                    guard let entry = entries[pupil] else { continue }
-                    let now = known[pupil]?.entry(of: place).text ?? ""
-                    if entry != .empty, entry.text != now, try learners.learnsElsewhere(pupil, on: day, in: tx) {
-                        return .refused(FieldErrors(inputs.cells.cell(pupil, place: place), Learners.onlyErased(visit)))
-                    }
-                    if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
-                }
-            }
-            guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
-            cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, timetable, in: tx).explain($0) }
-            if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
-            let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
-            try RecordLesson(
-                slot: key, school: learners.school, subject: slot.subject, topic: topic, homework: homework, due: due,
-                works: Dictionary(uniqueKeysWithValues: works.map { ($0, .init(work: $1, cells: cells[$0] ?? [:])) }),
-                teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
-            ).run(at: visit.now, in: tx, outbox: outbox)
-            if minutes != written?.minutes { try tx.execute("update lesson set homework_minutes = \(minutes) where id = \(key.lessonID)") }
-            // Whoever writes in it after it has begun knows who is not there.
-            if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
-            if reader[inputs.fromKeypad] == true {
-                return .saved(learners.keypadAddress(day, number, query: ["saved": 1], fragment: "plan"))
-            }
-            return .saved(
-                learners.only == nil
-                    ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.groupID, isSaved: true)
-                    : learners.address(day, number, isSaved: true))
+    package func save(_ visit: Visit) async throws -> Answer { try await save(visit, at: nil, leadingTo: nil) { $0 } }
+
+    /// - Parameters:
+    ///   - given: the lesson, where the path does not name it.
+    ///   - next: where a saved form leads; nil for the lesson's page.
+    ///   - shown: makes the page on which a refused form comes back.
+    func save(
+        _ visit: Visit, at given: (day: Day, number: Int)?, leadingTo next: String?, shown: (GradebookPage) throws -> some Page
+    ) async throws -> Answer {
+        let reader: FormReader = try await visit.formReader()
+        let (place, outcome) = try await database.transaction { tx -> ((day: Day, number: Int), Outcome) in
+            var learners: Learners = try Learners(visit, in: tx)
+            let place: (day: Day, number: Int) = try given ?? learners.place(visit)
+            if given != nil { learners.open(place.number, on: place.day) }
+            return (place, try write(reader, learners, at: place, in: tx))
         }
         switch outcome {
-        case .saved(let address): return .seeOther(address)
+        case .saved(let address): return .seeOther(next ?? address)
         case .refused(let errors):
-            return .page(try await GradebookPage(for: visit, database, at: place, typed: form, errors: errors), .unprocessableContent)
+            let page: GradebookPage = try await GradebookPage(for: visit, database, at: place, typed: reader.form, errors: errors)
+            return .page(try shown(page), .unprocessableContent)
         case .undecided(let fields):
-            return .page(try await GradebookPage(for: visit, database, at: place, typed: form, undecided: fields), .conflict)
+            let page: GradebookPage = try await GradebookPage(for: visit, database, at: place, typed: reader.form, undecided: fields)
+            return .page(try shown(page), .conflict)
         }
+    }
+
+    private func write(
+        _ reader: FormReader, _ learners: Learners, at place: (day: Day, number: Int), in tx: borrowing Transaction
+    ) throws -> Outcome {
+        let inputs = Self.inputs
+        let visit = reader.visit
+        let form = reader.form
+        let timetable = learners.timetable
+        let (day, number) = place
+        let there = timetable.plan(of: learners.classID, on: day).filter { $0.number == number && learners.allow($0) }
+        guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }
+        let key = slot.key(in: learners.classID, on: day)
+        let lock = try LessonLock(visit, learners, day, in: tx)
+        try key.lock(in: tx)
+        // Somebody may have cancelled it while we waited.
+        if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
+        let written = try WrittenLesson.find(key.lessonID, in: tx)
+        let known = try LessonCells.of(key.lessonID, in: tx)
+        let listed: Learners = try learners.at(key, subject: slot.subject, cells: known, in: tx)
+        let pupils = listed.pupils
+        var typed = LessonEntries(whole: reader, on: day, by: try AssessmentRules.of(school: learners.school, in: tx))
+        typed.check(by: try LessonMarking(listed, slot.subject, on: day, in: tx), known: known, visit)
+        guard typed.errors.messages.isEmpty else { return .refused(typed.errors) }
+        if let errors = lock.refusal(form, visit) { return .refused(errors) }
+        let begins = visit.zone.date(day, timetable.bell(number, of: learners.classID, on: day)?.starts ?? .midnight)
+        if begins > visit.now, let question = EarlyMarks.question(reader, typed, known: known, when: EarlyMarks.when(begins, visit)) {
+            return .refused(question)
+        }
+        if let errors = try lock.refusal(form, changing: typed.cells, known, of: key.lessonID, in: tx) { return .refused(errors) }
+        var merge = LessonMerge(reader)
+        let offer = TakenOffer(reader)
+        let topic = merge.value(of: inputs.topic, now: written?.topic) ?? offer?.topic
+        let own = merge.value(of: inputs.homework, now: written?.homework)
+        let homework = own ?? offer?.homework
+        let minutes = merge.value(of: inputs.minutes, now: written?.minutes) ?? (own == nil ? offer?.minutes : nil)
+        let due = merge.value(of: inputs.due, now: written?.due)
+        var works = merge.works(of: written)
+        if let offer { works = offer.naming(works, hasMarks: known.values.contains { $0.marks[LessonWork.first] != nil }) }
+        var cells: [Int: [UUID: CellEntry]] = [:]
+        for (place, entries) in typed.cells {
+            // Cells of people who were not in the class that day are ignored.
+            for pupil in pupils.map(\.id) {
+                guard let entry = entries[pupil] else { continue }
+                let now = known[pupil]?.entry(of: place).text ?? ""
+                if entry != .empty, entry.text != now, try learners.learnsElsewhere(pupil, on: day, in: tx) {
+                    return .refused(FieldErrors(inputs.cells.cell(pupil, place: place), Learners.onlyErased(visit)))
+                }
+                if merge.isWanted(inputs.cells.cell(pupil, place: place).name, now: now) { cells[place, default: [:]][pupil] = entry }
+            }
+        }
+        guard merge.undecided.isEmpty else { return .undecided(merge.undecided) }
+        cells[LessonWork.first] = try cells[LessonWork.first].map { try NotesOfLesson(key, pupils, timetable, in: tx).explain($0) }
+        if let errors = Self.nameless(works, cells, known, visit) { return .refused(errors) }
+        let name = try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name
+        try RecordLesson(
+            slot: key, school: learners.school, subject: slot.subject, topic: topic, homework: homework, due: due,
+            works: Dictionary(uniqueKeysWithValues: works.map { ($0, .init(work: $1, cells: cells[$0] ?? [:])) }),
+            teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
+        ).run(at: visit.now, in: tx, outbox: outbox)
+        if minutes != written?.minutes { try tx.execute("update lesson set homework_minutes = \(minutes) where id = \(key.lessonID)") }
+        // Whoever writes in it after it has begun knows who is not there.
+        if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
+        if reader[inputs.fromKeypad] == true {
+            return .saved(learners.keypadAddress(day, number, query: ["saved": 1], fragment: "plan"))
+        }
+        return .saved(
+            learners.only == nil
+                ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.addressedGroup, isSaved: true)
+                : learners.address(day, number, isSaved: true))
     }
 
     /// Returns an error for each additional work that has marks but no title; nil if there is none.

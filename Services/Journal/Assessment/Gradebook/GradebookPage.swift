@@ -89,6 +89,7 @@ package struct GradebookPage: Page {
     package static let template = "gradebook/show"
     package let title: String
     package let section = "gradebook"
+    let heading: String
     let className: String
     let subject: String
     let openDay: String
@@ -130,6 +131,11 @@ package struct GradebookPage: Page {
     let time: HomeworkTime
     /// What a period at home means for the lesson; nil for an ordinary one.
     let atHome: LessonAtHome.Shown?
+    /// Nil for a lesson of a class.
+    let meeting: OpenMeeting?
+    let showsAverage: Bool
+    /// Why no pupil of the lesson gets marks from 1 to 5; nil if any does.
+    let markLimit: String?
 }
 
 extension GradebookPage {
@@ -144,18 +150,22 @@ extension GradebookPage {
     package static let query = Query()
 
     package init(
-        for visit: Visit, _ database: Database, at given: (day: Day, number: Int)? = nil, typed: Form? = nil,
-        errors: FieldErrors = FieldErrors(),
-        undecided: Set<String> = [], linkErrors: FieldErrors? = nil
+        for visit: Visit, _ database: Database, at given: (day: Day, number: Int)? = nil, on near: Day? = nil, typed: Form? = nil,
+        errors: FieldErrors = FieldErrors(), undecided: Set<String> = [], linkErrors: FieldErrors? = nil
     ) async throws {
         let linkForm: FormRenderer = try await FormRenderer(for: visit, errors: linkErrors)
         let (inputs, reader) = (GradebookForm.inputs, typed.map { FormReader($0, for: visit) })
-        let day = given?.day ?? visit.query(Self.query.day) ?? visit.today
+        let named: Day? = given?.day ?? near ?? visit.query(Self.query.day)
+        let day = named ?? visit.today
         let asked = given?.number ?? visit.query(Self.query.number)
         let wanted = visit.queryReader.soughtName(Self.query.subject) ?? reader?[inputs.subject]
         let read = try await database.read(keepingPlans: true) { tx -> Reading in
             var learners = try Learners(visit, in: tx)
-            let timetable = try learners.timetable(in: tx)
+            // A group without hours, or without a meeting in sight, opens today's.
+            if learners.journal != nil, learners.only == nil, named != nil || !learners.timetable.clubs.meets(learners.id, near: day) {
+                learners.open(asked ?? ClubLessons.number, on: day)
+            }
+            let timetable = learners.timetable
             guard day == visit.today || timetable.calendar.notBeforeHorizon(day) == day else { throw Learners.ofEarlierYear }
             guard
                 let (key, slot) = timetable.lesson(
@@ -172,7 +182,7 @@ extension GradebookPage {
             let open = try term.open ?? WrittenLesson.find(key.lessonID, in: tx)
             let others: [UUID] = (term.before + term.after).map(\.id)
             let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(others + [key.lessonID], in: tx)
-            learners = try learners.at(key, cells: cells[key.lessonID] ?? [:], in: tx)
+            learners = try learners.at(key, subject: slot.subject, cells: cells[key.lessonID] ?? [:], in: tx)
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term,
@@ -181,20 +191,26 @@ extension GradebookPage {
                 isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
                 standing: try LessonStanding(
-                    key, slot.subject, learners, timetable.calendar, term, cells: cells, visit, in: tx),
+                    key, slot.subject, learners, term, cells: cells, visit, in: tx),
                 releases: try Releases(
-                    of: learners.pupils.map(\.id), from: term.before.first?.day ?? key.day, to: term.after.last?.day ?? key.day, in: tx),
+                    of: learners.counted(from: key.day, to: key.day), from: term.before.first?.day ?? key.day,
+                    to: term.after.last?.day ?? key.day, in: tx),
+                marking: try LessonMarking(learners, slot.subject, on: key.day, in: tx),
                 offer: try PlanOffer(key, slot.subject, timetable, today: visit.today, in: tx),
                 load: try HomeworkLoad(key, slot.subject, due: open?.due, learners, in: tx))
         }
         title = visit.tr("Gradebook")
+        heading = read.learners.heading(read.slot.subject)
+        meeting = OpenMeeting(read.key, read.learners, isRecorded: read.open != nil, visit)
+        showsAverage = read.standing.averages.isShown
+        markLimit = read.marking.common?.words(visit)
         className = read.learners.title
         subject = read.slot.subject
         openDay = visit.format.longDate(read.key.day)
         openNumber = read.slot.number
         atHome = read.home.shown(linkAt: LessonLinkForm.address(of: read.key, read.learners), isKeypad: false, linkForm)
         func address(_ day: Day, _ number: Int) -> String {
-            TeacherAddress.gradebook(read.key.classID, read.slot.subject, day, number, group: read.key.groupID)
+            TeacherAddress.gradebook(read.key.classID, read.slot.subject, day, number, group: read.key.addressedGroup)
         }
         columns = read.term.before.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
         laterColumns = read.term.after.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
@@ -213,7 +229,7 @@ extension GradebookPage {
         }
         let places = OpenWorks.places(of: read.open, reader)
         let openCells = read.cells[read.key.lessonID] ?? [:]
-        let lessonKey = "\(read.key.day)/\(read.key.number)"
+        let lessonKey = RemarkForm.name(of: read.key)
         rows = read.learners.pupils.enumerated().map { index, pupil in
             let field = inputs.cells.cell(pupil.id).name
             var (value, was) = shown(field, openCells[pupil.id]?.entry.text ?? "")
@@ -237,7 +253,8 @@ extension GradebookPage {
                 was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
                 remarks: Routes.address("/journal/children/{child}/remarks", pupil.id, query: ["lesson": lessonKey]),
-                history: Routes.address("/journal/children/{child}/written-marks", pupil.id, query: ["subject": read.slot.subject]),
+                history: read.learners.counts(for: pupil.id, from: read.key.day, to: read.key.day)
+                    ? Routes.address("/journal/children/{child}/written-marks", pupil.id, query: ["subject": read.slot.subject]) : nil,
                 average: read.standing.averages.average(of: pupil.id).text(visit.language) ?? "",
                 explained: read.standing.averages.explanation(of: pupil.id, visit.language),
                 isLong: value.count > 3,
@@ -271,7 +288,7 @@ extension GradebookPage {
             isSubstitute: read.learners.only != nil, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
         keypad = read.learners.keypadAddress(read.key.day, read.slot.number)
-        hasRemarks = read.learners.only == nil
+        hasRemarks = read.learners.hasRemarks
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         early = EarlyMarks(reader, errors)
         alarm =
@@ -282,7 +299,8 @@ extension GradebookPage {
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
         if rows.contains(where: { $0.brought != nil }) { broughtTitle = visit.tr("From other gradebooks") }
         if !read.learners.awaited.isEmpty { awaited = read.learners.awaited.map(\.listedName).joined(separator: ", ") }
-        if hasRemarks { tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, subject, visit) }
+        guard read.learners.only == nil else { return }
+        tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, purpose: read.learners.purpose, subject, visit)
     }
 
     /// What stands there now beside what he typed, field by field in the order of the page.
@@ -364,6 +382,7 @@ extension GradebookPage {
         let writers: LastWriters?
         let standing: LessonStanding
         let releases: Releases
+        let marking: LessonMarking
         let offer: PlanOffer
         let load: HomeworkLoad
 

@@ -35,7 +35,8 @@ struct LessonAtHome: Sendable {
     init(
         _ key: LessonKey, _ slot: SchoolTimetable.Slot, _ pupils: [ChildRecord], _ timetable: SchoolTimetable, in tx: borrowing Transaction
     ) throws {
-        let own: [UUID] = slot.part?.classIDs ?? [key.classID]
+        let ofMembers: [UUID] = key.isMeeting ? Set(pupils.filter { $0.schoolID == timetable.school }.compactMap(\.classID)).sorted() : []
+        let own: [UUID] = ofMembers.isEmpty ? slot.part?.classIDs ?? [key.classID] : ofMembers
         let classes: [UUID: UUID] = pupils.reduce(into: [:]) { found, pupil in
             found[pupil.id] = own.first { $0 == pupil.classID } ?? key.classID
         }

@@ -8,6 +8,8 @@ struct LessonEntries {
     /// The cells that were changed, by the work's place and pupil.
     private(set) var cells: [Int: [UUID: CellEntry]] = [:]
     private(set) var errors = FieldErrors()
+    /// The cells that hold neither a mark nor a sign.
+    private var unread: [(pupil: UUID, place: Int)] = []
 
     /// Parses the cells that were changed.
     ///
@@ -28,6 +30,7 @@ struct LessonEntries {
                     cells[place, default: [:]][pupil] = entry
                 }
             } catch {
+                if error != .commentTooLong { unread.append((pupil, place)) }
                 errors[cell] =
                     switch error {
                     case .absentWithWords: visit.tr("Behind an absence only a mark can stand, as in «н 4».")
@@ -60,12 +63,17 @@ struct LessonEntries {
         self.errors = errors
     }
 
-    /// Adds a validation error to every cell with a numeric mark: the first grade is assessed in words only.
-    mutating func refuseMarks(_ visit: Visit) {
+    /// Adds an error to every cell with a mark that its pupil cannot get. An error in such a pupil's cell never asks for a mark.
+    mutating func check(by marking: LessonMarking, known: [UUID: LessonCells], _ visit: Visit) {
+        let inputs = GradebookForm.inputs.cells
+        for (pupil, place) in unread {
+            if let limit = marking.limits[pupil] { errors[inputs.cell(pupil, place: place)] = limit.words(visit) }
+        }
         for (place, entries) in cells {
-            for (pupil, entry) in entries where entry.marks?.parts.joined().contains(where: { MarkValue($0)?.scale == .five }) == true {
-                let cell = GradebookForm.inputs.cells.cell(pupil, place: place)
-                errors[cell] = visit.tr("The first grade has no marks: write a comment instead.")
+            for (pupil, entry) in entries {
+                let now: CellEntry = known[pupil]?.entry(of: place) ?? .empty
+                guard let limit = marking.limit(brokenBy: entry, of: pupil, replacing: now) else { continue }
+                errors[inputs.cell(pupil, place: place)] = limit.words(visit)
             }
         }
     }

@@ -32,7 +32,7 @@ package enum LessonLinkForm {
 
     static func address(of key: LessonKey, _ learners: Learners) -> String {
         if let only = learners.only { return Routes.address("/journal/lessons/{lesson}/link", only.heldID) }
-        if let group = key.groupID {
+        if let group = key.addressedGroup {
             return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/link", group, key.day, key.number)
         }
         return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/link", key.classID, key.day, key.number)
@@ -60,7 +60,7 @@ package enum LessonLinkForm {
                 return learners.keypadAddress(key.day, key.number, query: ["saved": 1], fragment: "plan")
             }
             return learners.only == nil
-                ? TeacherAddress.gradebook(key.classID, lesson.slot.subject, key.day, key.number, group: key.groupID, isSaved: true)
+                ? TeacherAddress.gradebook(key.classID, lesson.slot.subject, key.day, key.number, group: key.addressedGroup, isSaved: true)
                 : learners.address(key.day, key.number, isSaved: true)
         }
         return .seeOther(next)

@@ -48,14 +48,14 @@ struct LessonStanding: Sendable {
 
     /// - Parameter cells: those of the term's lessons, by lesson and pupil.
     init(
-        _ key: LessonKey, _ subject: String, _ learners: Learners, _ calendar: SchoolCalendar, _ term: TermLessons,
+        _ key: LessonKey, _ subject: String, _ learners: Learners, _ term: TermLessons,
         cells: [UUID: [UUID: LessonCells]], _ visit: Visit, in tx: borrowing Transaction
     ) throws {
         self.key = key
         self.subject = subject
-        let period = StudyPeriods(calendar, grade: learners.home.name.grade, today: visit.today).period(on: key.day)
+        let period = learners.period(on: key.day, today: visit.today)
         self.period = period
-        group = learners.part
+        group = learners.addressedGroup
         isSubstitute = learners.only != nil
         averages =
             try learners.only != nil
@@ -64,7 +64,7 @@ struct LessonStanding: Sendable {
                 of: learners, in: subject, period, lessons: term.written, cells: cells, today: visit.today, in: tx)
         planned = try ControlWork.planned(for: key, subject, in: tx)
         carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
-        lock = try LessonLock(visit, learners.home, calendar, key.day, in: tx)
+        lock = try LessonLock(visit, learners, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
         taskCount = try ExtraHomework.of(key, in: tx).count
     }
@@ -78,7 +78,7 @@ struct LessonStanding: Sendable {
         let results = TeacherAddress.results(key.classID, group: group, query: query)
         return Shown(
             planned: planned, carried: carried,
-            controlWorks: isSubstitute ? nil : works, results: isSubstitute ? nil : results,
+            controlWorks: isSubstitute || key.isMeeting ? nil : works, results: isSubstitute ? nil : results,
             register: TeacherAddress.register(key.classID, group: group, query: query),
             pdf: TeacherAddress.printedRegister(key.classID, group: group, query: ["period": period.key, "subject": subject]), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,

@@ -37,6 +37,8 @@ package struct LessonsPage: Page {
     let hasToday: Bool
     /// Today's meetings of the teacher's clubs and courses.
     let meetings: [Lesson]
+    /// The lessons and the meetings together, in the order in which they begin.
+    let schedule: [Lesson]
     let isFree: Bool
     /// Why the school has no lessons on a free day: holidays with their end, or no timetable.
     let whyFree: String?
@@ -88,33 +90,28 @@ extension LessonsPage {
         saved = visit.isAsked(.saved) ? visit.tr("Recorded: everybody was there.") : nil
         title = visit.tr("Gradebook")
         self.day = visit.format.longDate(day)
-        today = own.lessons.filter { $0.key.day == day }.map { lesson in
+        let ofDay: [OwnLessons.Lesson] = own.lessons.filter { $0.key.day == day }
+        schedule = ofDay.map { lesson in
             let slot = lesson.slot
             let time = lesson.bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? ""
-            let number = visit.tr("Lesson %@", String(slot.number))
+            let number = lesson.key.isMeeting ? "" : visit.tr("Lesson %@", String(slot.number))
             let detail = [number, time, slot.room.map { visit.tr("room %@", $0) }, ChangeNote(slot, on: day, visit)?.words]
             let words = detail.compactMap(\.self).filter { !$0.isEmpty }.joined(separator: ", ")
             return Self.shown(lesson, words, own.missing(in: lesson), visit)
         }
+        today = zip(ofDay, schedule).filter { $0.0.club == nil }.map(\.1)
+        meetings = zip(ofDay, schedule).filter { $0.0.club != nil }.map(\.1)
         hasToday = !today.isEmpty
-        meetings = own.meetings.map { meeting in
-            let address = Routes.address("/journal/groups/{group}/journal", meeting.group.id, query: ["day": day])
-            return Lesson(
-                title: meeting.group.title,
-                detail: [meeting.hours, meeting.room.map { visit.tr("room %@", $0) }].compactMap(\.self).joined(separator: ", "),
-                address: address, keypad: address, isNow: meeting.isRunning(at: visit.zone.timeOfDay(of: visit.now), on: visit.today),
-                missing: nil, roll: nil)
-        }
         isFree = today.isEmpty && meetings.isEmpty
         whyFree = isFree ? own.whyFree : nil
         tomorrow = (today.isEmpty && day == visit.today ? own.following : []).map { lesson in
             let room = lesson.slot.room.map { visit.tr("room %@", $0) }
-            return [lesson.bell?.starts.text, "\(lesson.name) \(lesson.slot.subject)", room].compactMap(\.self)
+            return [lesson.bell?.starts.text, lesson.title, room].compactMap(\.self)
                 .joined(separator: ", ")
         }
         waiting = own.lessons.filter { $0.key.day < day }.reversed().compactMap { lesson in
             let missing = own.missing(in: lesson).filter { $0 != .homework }
-            let detail = visit.tr("%@, lesson %@", visit.format.date(lesson.key.day), lesson.slot.number)
+            let detail = lesson.key.dayAndHour(lesson.bell, visit)
             return missing.isEmpty ? nil : Self.shown(lesson, detail, missing, visit)
         }
         hasWaiting = !waiting.isEmpty
@@ -157,7 +154,7 @@ extension LessonsPage {
             }
         }
         return Lesson(
-            title: "\(lesson.name) \(lesson.slot.subject)", detail: detail, address: lesson.address, keypad: lesson.keypad,
+            title: lesson.title, detail: detail, address: lesson.address, keypad: lesson.keypad,
             isNow: isToday && hasBegun && lesson.bell.map { time < $0.ends } ?? false,
             missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")),
             roll: hasBegun && lesson.mayWrite && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)

@@ -11,23 +11,28 @@ struct OwnLessons: Sendable {
         let slot: SchoolTimetable.Slot
         /// The name of the class or group: `7 «Б»`; `7 «Б», 1 группа`.
         let name: String
-        let grade: Int
+        /// False in the first grade, and in a club or course that is no pupil's subject.
+        let needsHomework: Bool
         let key: LessonKey
         let bell: SchoolTimetable.Bell?
         /// Whether the user is a regular teacher of the lesson; a substitute reaches it by a separate address.
         let isOwn: Bool
         /// False once the lesson is locked for the user, because its period is closed or it is too old.
         let mayWrite: Bool
+        /// The club or course whose meeting it is.
+        var club: ClubTimetable.Group?
+
+        var title: String { club?.heading ?? "\(name) \(slot.subject)" }
 
         var keypad: String {
             isOwn
-                ? TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.groupID)
+                ? TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup)
                 : Routes.address("/journal/lessons/{lesson}/keypad", key.lessonID)
         }
 
         var address: String {
             isOwn
-                ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.groupID)
+                ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.addressedGroup)
                 : Routes.address("/journal/lessons/{lesson}", key.lessonID)
         }
     }
@@ -39,14 +44,12 @@ struct OwnLessons: Sendable {
         var className: ClassName?
     }
 
-    /// The lessons, sorted by start time.
+    /// The lessons and the meetings of clubs and courses, sorted by start time.
     let lessons: [Lesson]
     /// The lessons of the day after the range, sorted by start time.
     let following: [Lesson]
     /// Why the teacher's schools have no lessons on the last day of the range; nil if one of them has some.
     let whyFree: String?
-    /// The meetings of the teacher's clubs and courses on the last day of the range.
-    let meetings: [ClubTimetable.Meeting]
     let gradebooks: [Gradebook]
     /// The titles of the gradebooks that are not the teacher's yet, by the day from which they will be.
     let coming: [Day: [String]]
@@ -65,9 +68,10 @@ struct OwnLessons: Sendable {
     /// What is still to be written about a lesson.
     func missing(in lesson: Lesson) -> [Part] {
         let known = written[lesson.key.lessonID]
-        // The first grade has no homework.
+        // An extended-day group keeps a list of its own.
+        guard lesson.club?.purpose != .extendedDay else { return [] }
         let parts: [(part: Part, isWritten: Bool?)] = [
-            (.topic, known?.hasTopic), (.homework, lesson.grade == 1 ? true : known?.hasHomework), (.roll, known?.isCalled),
+            (.topic, known?.hasTopic), (.homework, lesson.needsHomework ? known?.hasHomework : true), (.roll, known?.isCalled),
         ]
         return parts.filter { $0.isWritten != true }.map(\.part)
     }
@@ -79,7 +83,6 @@ extension OwnLessons {
         let today = visit.today
         var lessons: [Lesson] = []
         var gradebooks: [Gradebook] = []
-        var meetings: [ClubTimetable.Meeting] = []
         var reasons: [String?] = []
         var coming: [Day: [String]] = [:]
         var otherClubs: [GroupRecord] = []
@@ -119,7 +122,8 @@ extension OwnLessons {
                         guard !lessons.contains(where: { $0.key == key }) else { continue }
                         lessons.append(
                             Lesson(
-                                slot: slot, name: Self.name(of: schoolClass, slot.part), grade: schoolClass.name.grade, key: key,
+                                slot: slot, name: Self.name(of: schoolClass, slot.part), needsHomework: schoolClass.name.grade != 1,
+                                key: key,
                                 bell: timetable.bell(slot.number, of: schoolClass.id, on: day),
                                 isOwn: MayWrite(powers, slot.part?.id ?? schoolClass.id).allows(slot), mayWrite: lock.mayWrite))
                     }
@@ -128,20 +132,42 @@ extension OwnLessons {
             let clubs: [GroupRecord] = try Directory.groups(ofSchool: school, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
             otherClubs += clubs.filter { !powers.may(.enterLessons, $0.id) }
             gradebooks += clubs.filter { powers.may(.enterLessons, $0.id) }.map(Self.gradebook(ofClub:))
-            meetings += try ClubTimetable.of(school: school, in: tx).meetings(on: to) { !$0.isClosed && powers.may(.enterLessons, $0.id) }
+            lessons += Self.meetings(of: viewer.personID, on: from...(to + 1), timetable, powers) { home, day in
+                guard let record = classes.first(where: { $0.id == home }), let own = periods[record.name.grade] else { return true }
+                return LessonLock(visit, record, day, in: own.period(on: day), locks, rules) { powers.may(.closePeriods, home) }.mayWrite
+            }
         }
-        let appointments: [GroupPeople.Teacher] = try GroupPeople.teachers(of: meetings.map(\.group.id) + otherClubs.map(\.id), in: tx)
+        let appointments: [GroupPeople.Teacher] = try GroupPeople.teachers(of: otherClubs.map(\.id), in: tx)
             .filter { $0.personID == viewer.personID }
         self.coming = coming.merging(Self.firstDays(of: otherClubs, appointments, after: today), uniquingKeysWith: +)
-        // A head may write for every club.
-        let taught = appointments.filter { $0.isThere(on: to) }.map(\.groupID)
-        self.meetings = meetings.filter { taught.contains($0.group.id) }
         lessons.sort { Self.order($0) < Self.order($1) }
         following = lessons.filter { $0.key.day > to }
         self.lessons = lessons.filter { $0.key.day <= to }
         whyFree = reasons.contains(nil) ? nil : reasons.first ?? nil
         self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
+    }
+
+    /// Returns the meetings that a teacher holds, as a group's own teacher or as a substitute.
+    ///
+    /// - Parameter mayWrite: whether a class's day is still open; asked for a meeting that is a pupil's subject.
+    private static func meetings(
+        of teacher: UUID, on days: ClosedRange<Day>, _ timetable: SchoolTimetable, _ powers: GroupPowers, mayWrite: (UUID, Day) -> Bool
+    ) -> [Lesson] {
+        var found: [Lesson] = []
+        for club in timetable.clubs.groups where !club.isClosed {
+            for day in days {
+                for slot in timetable.slots(of: club.id, on: day) where slot.teachers.contains(teacher) {
+                    let home: UUID? = timetable.curricula.all.first { $0.groupID == club.id && $0.holds(on: day) }?.classID
+                    found.append(
+                        Lesson(
+                            slot: slot, name: club.title, needsHomework: home.map { timetable.grades[$0] != 1 } ?? false,
+                            key: slot.key(in: club.id, on: day), bell: timetable.bell(slot.number, of: club.id, on: day),
+                            isOwn: powers.may(.enterLessons, club.id), mayWrite: home.map { mayWrite($0, day) } ?? true, club: club))
+                }
+            }
+        }
+        return found
     }
 
     private static func name(of schoolClass: ClassRecord, _ part: SchoolTimetable.Part?) -> String {

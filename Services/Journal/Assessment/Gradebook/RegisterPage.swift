@@ -38,6 +38,7 @@ package struct RegisterPage: Page {
     package static let template = "register/show"
     package let title: String
     package let section = "gradebook"
+    let heading: String
     let className: String
     let subject: String
     let period: String
@@ -52,6 +53,9 @@ package struct RegisterPage: Page {
     let broughtTitle: String?
     let lessons: [Lesson]
     let isEmpty: Bool
+    let showsAverage: Bool
+    /// False for a club or course in which nobody has a result or awaits one.
+    let showsResult: Bool
     /// The names of the pupils who have too few marks to be assessed; nil once the period is over.
     let few: String?
     /// The names of the pupils who still owe a mark.
@@ -72,19 +76,22 @@ extension RegisterPage {
         let learners = read.learners
         let period = read.period
         func address(_ lesson: WrittenLesson) -> String {
-            TeacherAddress.gradebook(learners.classID, read.subject, lesson.day, lesson.number, group: learners.part)
+            TeacherAddress.gradebook(learners.classID, read.subject, lesson.day, lesson.number, group: learners.addressedGroup)
         }
         title = visit.tr("Register")
+        heading = learners.heading(read.subject)
+        showsAverage = read.averages.isShown
+        showsResult = learners.home != nil || !read.results.isEmpty
         className = learners.title
         subject = read.subject
         self.period = period.title(visit)
         periods = PeriodSwitch.pager(read.periods, period, visit) {
-            TeacherAddress.register(learners.classID, group: learners.part, query: ["period": $0, "subject": read.subject])
+            TeacherAddress.register(learners.classID, group: learners.addressedGroup, query: ["period": $0, "subject": read.subject])
         }
-        gradebook = TeacherAddress.gradebook(learners.classID, read.subject, nil, nil, group: learners.part)
-        tabs = GradebookTab.register.row(learners.classID, group: learners.part, read.subject, visit)
+        gradebook = TeacherAddress.gradebook(learners.classID, read.subject, nil, nil, group: learners.addressedGroup)
+        tabs = GradebookTab.register.row(learners.classID, group: learners.part, purpose: learners.purpose, read.subject, visit)
         pdf = TeacherAddress.printedRegister(
-            learners.classID, group: learners.part, query: ["period": period.key, "subject": read.subject])
+            learners.classID, group: learners.addressedGroup, query: ["period": period.key, "subject": read.subject])
         columns = read.lessons.flatMap { lesson in
             lesson.works.sorted { $0.key < $1.key }.map { _, work in
                 Column(
@@ -117,7 +124,12 @@ extension RegisterPage {
             let names = learners.pupils.filter { !learners.roll.hasGone($0.id, by: visit.today) && isMeant($0) }.map(\.listedName)
             return names.isEmpty || read.lessons.isEmpty || period.ends < visit.today ? nil : names.joined(separator: ", ")
         }
-        few = names { read.averages.average(of: $0.id).count < read.averages.rules.fewestMarks }
+        few = names { pupil in
+            let isMarked: Bool = read.averages.isShown && pupil.className?.grade != 1
+            return isMarked && learners.counts(for: pupil.id, from: visit.today, to: period.ends)
+                && !learners.isExempt(pupil.id, from: read.subject, on: visit.today)
+                && read.averages.average(of: pupil.id).count < read.averages.rules.fewestMarks
+        }
         owing = names { read.averages.owing.contains($0.id) }
     }
 
@@ -133,21 +145,24 @@ extension RegisterPage {
     /// The gradebook and the period that a request asks for, if the reader writes there.
     struct Choice {
         let learners: Learners
-        let plan: ClassPlan
+        let periods: StudyPeriods
         let subject: String
         let period: StudyPeriods.Period
 
         init(_ visit: Visit, in tx: borrowing Transaction) throws {
             let learners = try Learners(visit, in: tx)
-            let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
-            let plan = try ClassPlan(learners.home, learners.timetable(in: tx), today: visit.today)
-            let periods = plan.periods
-            let period = periods.period(visit.query(query.period)) ?? periods.period(on: visit.today)
-            let then = plan.during(period.year)
-            let taught = (learners.part.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))
+            let periods = learners.periods(today: visit.today)
+            let period = periods.period(visit.query(query.period)) ?? learners.period(on: visit.today, today: visit.today)
+            let taught: [String]
+            if let journal = learners.journal {
+                taught = [journal.group.subject]
+            } else {
+                let then: ClassPlan = ClassPlan(try learners.schoolClass(), learners.timetable, today: visit.today).during(period.year)
+                taught = (learners.part.map { then.subjects(of: $0) } ?? then.subjects).filter(learners.allow(subject:))
+            }
             let asked = visit.queryReader.soughtName(query.subject)
-            guard let subject = asked ?? taught.first, may.allows(subject: subject) else { throw Problem.notFound }
-            (self.learners, self.plan, self.subject, self.period) = (learners, plan, subject, period)
+            guard let subject = asked ?? taught.first, learners.allow(subject: subject) else { throw Problem.notFound }
+            (self.learners, self.periods, self.subject, self.period) = (learners, periods, subject, period)
         }
     }
 
@@ -170,9 +185,9 @@ extension RegisterPage {
             let period = chosen.period
             var learners = chosen.learners
             self.subject = subject
-            periods = chosen.plan.periods
+            periods = chosen.periods
             self.period = period
-            let first = chosen.plan.timetable.calendar.notBeforeHorizon(period.starts)
+            let first = learners.timetable.calendar.notBeforeHorizon(period.starts)
             lessons = try WrittenLesson.held(
                 learners.classID, group: learners.part, subject: subject, from: first, to: period.ends, in: tx)
             cells = try LessonCells.of(lessons.map(\.id), in: tx)
@@ -181,7 +196,7 @@ extension RegisterPage {
             lastDay = max(end, lessons.map(\.day).max() ?? end)
             learners = try learners.listing(roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys)), in: tx)
             self.learners = learners
-            let people = learners.pupils.map(\.id)
+            let people = learners.counted(from: period.starts, to: period.ends)
             averages = try GradebookAverages(
                 of: learners, in: subject, period, lessons: lessons, cells: cells, today: visit.today, in: tx)
             let part = period.part

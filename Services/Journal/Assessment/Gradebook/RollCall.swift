@@ -28,7 +28,9 @@ package struct RollCall {
         let key = lesson.key
         let number = lesson.slot.number
         guard lesson.isOwn else { return Routes.address("/journal/lessons/{lesson}/roll", key.lessonID) }
-        if let group = key.groupID { return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/roll", group, key.day, number) }
+        if let group = key.addressedGroup {
+            return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/roll", group, key.day, number)
+        }
         return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/roll", key.classID, key.day, number)
     }
 
@@ -52,7 +54,7 @@ package struct RollCall {
         let address = try await database.transaction { [outbox] tx -> String in
             let learners = try Learners(visit, in: tx)
             let (day, number) = try learners.place(visit)
-            let timetable = try learners.timetable(in: tx)
+            let timetable = learners.timetable
             guard let slot = timetable.slots(of: learners.classID, on: day).first(where: { $0.number == number && learners.allow($0) })
             else { throw Problem.notFound }
             let key = slot.key(in: learners.classID, on: day)
@@ -62,9 +64,10 @@ package struct RollCall {
             let absent = try tx.first(
                 "select person_id from attendance where lesson_id = \(key.lessonID) and state in ('absent', 'excused') limit 1",
                 as: UUID.self)
-            guard absent == nil, try LessonLock(visit, learners.home, timetable.calendar, day, in: tx).mayWrite else {
+            guard absent == nil, try LessonLock(visit, learners, day, in: tx).mayWrite else {
                 return learners.only == nil
-                    ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.groupID) : learners.address(day, number)
+                    ? TeacherAddress.gradebook(key.classID, slot.subject, day, number, group: key.addressedGroup)
+                    : learners.address(day, number)
             }
             if try WrittenLesson.find(key.lessonID, in: tx) == nil {
                 try RecordLesson(

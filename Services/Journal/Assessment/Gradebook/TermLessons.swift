@@ -38,7 +38,7 @@ extension TermLessons {
         around open: LessonKey, _ subject: String, _ learners: Learners, _ timetable: SchoolTimetable, _ visit: Visit,
         where own: (SchoolTimetable.Slot) -> Bool, in transaction: borrowing Transaction
     ) throws {
-        let term = StudyPeriods(timetable.calendar, grade: learners.home.name.grade, today: visit.today).period(on: open.day)
+        let term = learners.period(on: open.day, today: visit.today)
         let written = try WrittenLesson.held(
             open.classID, group: open.groupID, subject: subject, from: timetable.calendar.notBeforeHorizon(term.starts), to: term.ends,
             in: transaction

@@ -1,4 +1,6 @@
 import Directory
+import Foundation
+import Kernel
 import Messaging
 import Postgres
 import Web
@@ -7,11 +9,17 @@ import Web
 package enum ClubRoutes {
     package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let group = RouteSubject.group(parameter: "group")
-        book.page("/journal/groups/{group}/journal", .enterLessons, about: group, inputs: ClubJournalPage.openDay.and(Input.saved)) {
-            try await ClubJournalPage(for: $0, database)
+        book.page("/journal/groups/{group}/journal", .enterLessons, about: group, inputs: OpenMeeting.otherDay.and(Input.saved)) { visit in
+            // A program that names no day means today, and a teacher her nearest meeting.
+            let day: Day? = visit.query(OpenMeeting.otherDay) ?? (visit.wantsJSON ? visit.today : nil)
+            return try ClubJournalPage(await GradebookPage(for: visit, database, on: day), visit)
         }
-        book.post("/journal/groups/{group}/journal/{day}", .enterLessons, about: group, inputs: ClubJournalForm.inputs) {
-            try await ClubJournalForm(database: database, outbox: outbox).save($0)
+        let lesson = GradebookForm.inputs.and(LessonLock.correction)
+        book.post("/journal/groups/{group}/journal/{day}", .enterLessons, about: group, inputs: lesson) { visit in
+            guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
+            let saved: String = Routes.address("/journal/groups/{group}/journal", try visit.uuid("group"), query: ["day": day, "saved": 1])
+            return try await GradebookForm(database: database, outbox: outbox)
+                .save(visit, at: (day, ClubLessons.number), leadingTo: saved) { try ClubJournalPage($0, visit) }
         }
         book.page("/journal/children/{child}/clubs", .seeMarks, about: .child(parameter: "child")) {
             try await ClubsOfChildPage(for: $0, database)

@@ -50,7 +50,7 @@ struct GiveMarks {
                     Self.inputs.lesson, visit.tr("This group has no gradebook of a class: write the marks into its own journal."))
             }
             guard places.home.name.grade != 1 else {
-                throw FieldErrors(Self.inputs.lesson, visit.tr("The first grade has no marks: write a comment instead."))
+                throw FieldErrors(Self.inputs.lesson, visit.tr("The first grade has no marks."))
             }
             let key = try Self.lesson(reader, assigned, places, visit, in: tx)
             let lock = try LessonLock(visit, places.home, places.calendar, key.day, in: tx)
@@ -112,7 +112,7 @@ struct GiveMarks {
                 marks.append((pupil.id, ""))
             } else if let mark = CellMarks.value(typed), rules.gives(mark) || known[pupil.id]?.value == mark {
                 if pupil.className?.grade == 1, MarkValue(mark)?.scale == .five {
-                    errors[field] = visit.tr("The first grade has no marks: write a comment instead.")
+                    errors[field] = visit.tr("The first grade has no marks.")
                 }
                 marks.append((pupil.id, mark))
             } else {

@@ -103,8 +103,8 @@ struct CarriedHomework: Sendable {
     static func notices(
         for key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
     ) throws -> [String] {
-        let timetable: SchoolTimetable = try learners.timetable(in: tx)
-        guard let turn = turn(before: key.day...key.day, timetable.calendar) else { return [] }
+        let timetable: SchoolTimetable = learners.timetable
+        guard !key.isMeeting, let turn = turn(before: key.day...key.day, timetable.calendar) else { return [] }
         let before: LessonKey? = timetable.step(from: key, by: -1) { slot in
             slot.subject == subject && (slot.part == nil || key.groupID == nil || slot.part?.id == key.groupID)
         }

@@ -15,6 +15,7 @@ enum FormerLesson {
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
             let timetable: SchoolTimetable = snapshot.timetable().ofGradebooks.seen { false }
             let begin: Day = timetable.calendar.firstDay(ofYearBegunBy: visit.today)
+            if let meeting = meeting(lesson, of: teacher, since: begin, timetable, today: visit.today) { return meeting }
             for line in snapshot.lines where line.teachers.contains(teacher) {
                 let first: Day = max(begin, line.from ?? begin)
                 guard let last = line.until, first <= last, last < visit.today,
@@ -30,6 +31,25 @@ enum FormerLesson {
                     let content: LessonChange.Content = .init(subject: slot.subject, teachers: slot.teachers, rooms: slot.rooms)
                     return LessonChange(lesson: lesson, group: line.group, home: place, held: place, was: content, now: content)
                 }
+            }
+        }
+        return nil
+    }
+
+    /// The same for a club or course to which she is no longer appointed.
+    private static func meeting(
+        _ lesson: UUID, of teacher: UUID, since begin: Day, _ timetable: SchoolTimetable, today: Day
+    ) -> LessonChange? {
+        for appointment in timetable.clubs.groups.flatMap(\.teachers) where appointment.personID == teacher {
+            let group: UUID = appointment.groupID
+            let first: Day = max(begin, appointment.from ?? begin)
+            guard let last = appointment.until, first <= last, last < today else { continue }
+            for day in first...last {
+                let slots: [SchoolTimetable.Slot] = timetable.slots(of: group, on: day)
+                guard let slot = slots.first(where: { $0.change == nil && $0.key(in: group, on: day).lessonID == lesson }) else { continue }
+                let place: LessonChange.Place = LessonChange.Place(day: day, number: slot.number)
+                let content: LessonChange.Content = .init(subject: slot.subject, teachers: slot.teachers, rooms: slot.rooms)
+                return LessonChange(lesson: lesson, group: group, home: place, held: place, was: content, now: content)
             }
         }
         return nil

@@ -7,10 +7,13 @@ enum GradebookTab: CaseIterable, Sendable {
 
     /// Returns the row of tabs with this one open.
     ///
-    /// - Parameter group: nil for the whole class.
-    func row(_ schoolClass: UUID, group: UUID?, _ subject: String, _ visit: Visit) -> LinkRow {
+    /// - Parameters:
+    ///   - group: nil for the whole class.
+    ///   - purpose: that of a group with a journal of its own, which `schoolClass` then names.
+    func row(_ schoolClass: UUID, group: UUID?, purpose: GroupPurpose? = nil, _ subject: String, _ visit: Visit) -> LinkRow {
+        let group: UUID? = purpose == nil ? group : schoolClass
         let query: TeacherAddress.Query = ["subject": subject]
-        let links: [LinkRow.Link] = Self.allCases.map { tab in
+        let links: [LinkRow.Link] = Self.allCases.filter { $0 == self || $0.isOffered(for: purpose) }.map { tab in
             let address: String =
                 switch tab {
                 case .lessons: TeacherAddress.gradebook(schoolClass, subject, nil, nil, group: group)
@@ -22,6 +25,14 @@ enum GradebookTab: CaseIterable, Sendable {
             return LinkRow.Link(tab.title(visit), address, isCurrent: tab == self)
         }
         return LinkRow(visit.tr("Gradebook"), links)
+    }
+
+    private func isOffered(for purpose: GroupPurpose?) -> Bool {
+        switch self {
+        case .lessons, .register, .plan: true
+        case .controlWorks: purpose == nil
+        case .results: purpose != .club && purpose != .extendedDay
+        }
     }
 
     private func title(_ visit: Visit) -> String {

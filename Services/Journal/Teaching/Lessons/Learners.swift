@@ -6,15 +6,21 @@ import Kernel
 import Postgres
 import Web
 
-/// The pupils whose lessons a gradebook page records: a class, a subgroup, or several classes together.
+/// The pupils whose lessons a gradebook page records: a class, a subgroup, several classes together, a club or a course.
 package struct Learners: Sendable {
     let school: UUID
     /// The group's ID; for a whole class, the class's ID.
     let id: UUID
-    /// The class in whose journal the lessons stand.
-    let home: ClassRecord
-    var classID: UUID { home.id }
-    /// The ID of the subgroup or merged group; nil for a whole class.
+    /// The class whose periods and closings hold; nil for a club or course that is no pupil's own subject.
+    let home: ClassRecord?
+    /// The class, club or course in whose journal the lessons stand.
+    let classID: UUID
+    /// Nil for a class and its parts.
+    private(set) var journal: GroupJournal?
+    /// Their timetable, as far back as the reader may look.
+    private(set) var timetable: SchoolTimetable
+    let subjects: SubjectSettings
+    /// The ID of the subgroup or merged group; nil for a whole class, a club or a course.
     let part: UUID?
     /// The display name: `7 «Б»`; `7 «Б», 1 группа`; `10А + 10Б`.
     let title: String
@@ -30,31 +36,80 @@ package struct Learners: Sendable {
     private let group: GroupRecord
     private let today: Day
 
+    var grade: Int? { home?.name.grade }
+    var purpose: GroupPurpose? { journal?.group.purpose }
+    var isOfOneClass: Bool { journal == nil && group.classIDs.count <= 1 }
+    /// The group that the addresses of their pages name; nil for a whole class.
+    var addressedGroup: UUID? { journal == nil ? part : id }
+    /// Whether the user writes to the families: a substitute does not, nor does anybody about another school's children.
+    var hasRemarks: Bool { only == nil && (group.kind != .supplementary || pupils.allSatisfy { $0.schoolID == school }) }
+
     /// Reads the class or group that the path names by `{class}` or `{group}`, or by a substitute's `{lesson}`.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         only = try (try? visit.uuid("lesson")).flatMap { try Self.single($0, visit, in: transaction) }
         let id = try only?.group ?? (try? visit.uuid("class")) ?? visit.uuid("group")
         guard let group = try Directory.group(id, in: transaction) else { throw Problem.notFound }
-        // Who comes from all of the school has no place in a class's journal.
-        guard let home = try Directory.schoolClass(group.classIDs.first ?? id, in: transaction) else { throw Problem.notFound }
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: group.schoolID, in: transaction)
+        let may: MayWrite = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
         self.id = id
         self.group = group
+        self.may = may
         today = visit.today
         school = group.schoolID
-        self.home = home
-        part = group.kind == .wholeClass ? nil : id
-        title = Self.title(group.kind == .subgroup || group.kind == .wholeClass ? home.name : nil, part: part == nil ? nil : group.title)
+        subjects = snapshot.subjects
+        if let club = snapshot.clubs.group(id) {
+            let own: GroupJournal = try GroupJournal(club, snapshot.timetable(only: id), in: transaction)
+            let day: Day = only?.held.day ?? (try? visit.parameter("day")).flatMap { Day($0) } ?? visit.today
+            home = try own.homeClass(on: day).flatMap { try Directory.schoolClass($0, in: transaction) }
+            classID = id
+            part = nil
+            title = group.title
+            journal = own
+            timetable = snapshot.timetable(only: id).adding(meetings: own.meetings, of: id)
+        } else {
+            guard let home = try Directory.schoolClass(group.classIDs.first ?? id, in: transaction) else { throw Problem.notFound }
+            self.home = home
+            classID = home.id
+            part = group.kind == .wholeClass ? nil : id
+            title = Self.title(group.kind == .merged ? nil : home.name, part: group.kind == .wholeClass ? nil : group.title)
+            timetable = snapshot.timetable(only: home.id).ofGradebooks.seen { may.isHead }
+        }
         roll = try Roll(of: group, today: visit.today, in: transaction)
         pupils = try Directory.childrenBySurname(Array(roll.pupils(from: visit.today, to: visit.today)), in: transaction)
-        may = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
+        if only == nil, let named = try? place(visit) { open(named.number, on: named.day) }
     }
+
+    /// Lets a club or course meet outside its hours. It changes nothing for a class.
+    mutating func open(_ number: Int, on day: Day) {
+        guard var opened = journal else { return }
+        opened.open(number, on: day, timetable, today: today)
+        journal = opened
+        timetable = timetable.adding(meetings: opened.meetings.suffix(1), of: id)
+    }
+
+    /// Returns the class in whose journal the lessons stand, for the pages that a club or course does not have.
+    func schoolClass() throws -> ClassRecord {
+        guard journal == nil, let home else { throw Problem.notFound }
+        return home
+    }
+
+    /// Whether the marks given here count as a pupil's subject on any of some days. In a course they do only by his own curriculum.
+    func counts(for pupil: UUID, from first: Day, to last: Day) -> Bool {
+        journal?.ownSubjects.contains { $0.first <= last && first <= $0.last && $0.pupilIDs.contains(pupil) } ?? true
+    }
+
+    /// Returns the listed pupils for whom it is a subject. Only their other marks, results and releases are shown here.
+    func counted(from first: Day, to last: Day) -> [UUID] { pupils.map(\.id).filter { counts(for: $0, from: first, to: last) } }
+
+    /// Whether a pupil's own curriculum takes him out of his class's lessons of a subject.
+    func isExempt(_ pupil: UUID, from subject: String, on day: Day) -> Bool {
+        journal == nil && timetable.curricula.exempts(pupil, from: subject, in: part, on: day)
+    }
+
+    /// Returns the heading of their gradebook: `7 «Б» Биология`, `Шахматы`.
+    func heading(_ subject: String) -> String { journal?.group.heading ?? "\(title) \(subject)" }
 
     static let ofEarlierYear = Problem(.notFound, "The class had other pupils then: the deputy head opens the journals of past years")
-
-    /// Their class's timetable, as far back as the reader may look.
-    func timetable(in transaction: borrowing Transaction) throws -> SchoolTimetable {
-        try SchoolTimetable.of(school: school, only: classID, in: transaction).ofGradebooks.seen { may.isHead }
-    }
 
     /// The same class or group with other pupils listed.
     func listing(_ people: Set<UUID>, in transaction: borrowing Transaction) throws -> Learners {
@@ -65,17 +120,23 @@ package struct Learners: Sendable {
     }
 
     /// Returns a copy that lists one lesson's pupils: the members on its day, and anybody with an entry in it.
-    /// A pupil who left that afternoon has such an entry.
+    /// A pupil who left that afternoon has such an entry. Whoever takes the subject elsewhere is left out (HM-8).
     ///
     /// - Parameter cells: the lesson's cells by pupil, if they have been read already.
     func at(
-        _ lesson: LessonKey, cells: [UUID: LessonCells]? = nil, in transaction: borrowing Transaction
+        _ lesson: LessonKey, subject: String, cells: [UUID: LessonCells]? = nil, in transaction: borrowing Transaction
     ) throws -> Learners {
         let written = try (cells ?? LessonCells.of(lesson.lessonID, in: transaction)).keys
-        let members: Set<UUID> = try withoutClassesAtHome(roll.pupils(from: lesson.day, to: lesson.day), from: lesson, in: transaction)
+        guard journal == nil else {
+            return try listing(Set(Directory.members(of: id, on: lesson.day, in: transaction).map(\.id)).union(written), in: transaction)
+        }
+        func taking(_ roll: Roll) -> Set<UUID> {
+            roll.pupils(from: lesson.day, to: lesson.day).filter { !isExempt($0, from: subject, on: lesson.day) }
+        }
+        let members: Set<UUID> = try withoutClassesAtHome(taking(roll), from: lesson, in: transaction)
         guard lesson.day > today else { return try listing(members.union(written), in: transaction) }
         let ahead: Roll = try Roll(of: group, today: today, includingComing: true, in: transaction)
-        let expected: Set<UUID> = try withoutClassesAtHome(ahead.pupils(from: lesson.day, to: lesson.day), from: lesson, in: transaction)
+        let expected: Set<UUID> = try withoutClassesAtHome(taking(ahead), from: lesson, in: transaction)
         var then: Learners = try listing(members.intersection(expected).union(written), in: transaction)
         let coming: [UUID] = expected.subtracting(members).subtracting(written).sorted()
         then.awaited = coming.isEmpty ? [] : try Directory.childrenBySurname(coming, in: transaction)
@@ -85,7 +146,7 @@ package struct Learners: Sendable {
     /// Leaves out the pupils whose class is on holidays or suspended while a joint lesson goes on for the others.
     private func withoutClassesAtHome(_ pupils: Set<UUID>, from lesson: LessonKey, in tx: borrowing Transaction) throws -> Set<UUID> {
         guard group.classIDs.count > 1 else { return pupils }
-        let closedDays: ClosedDays = try timetable(in: tx).closedDays
+        let closedDays: ClosedDays = timetable.closedDays
         let away: [UUID] = group.classIDs.filter { closedDays.closure(of: $0, on: lesson.day) != nil }
         guard !away.isEmpty, away.count < group.classIDs.count, !closedDays.wasHeld(lesson.lessonID) else { return pupils }
         return pupils.subtracting(try Directory.pupils(ofClasses: away, on: lesson.day, in: tx).values.joined().map(\.id))
@@ -94,7 +155,7 @@ package struct Learners: Sendable {
     /// Whether a pupil counts at another school on a lesson's day, as after a leaving that was dated back.
     /// A new entry here would count in that school's results.
     func learnsElsewhere(_ pupil: UUID, on day: Day, in transaction: borrowing Transaction) throws -> Bool {
-        guard roll.hasGone(pupil, by: day) else { return false }
+        guard group.kind != .supplementary, roll.hasGone(pupil, by: day) else { return false }
         return try Directory.stays(ofPupils: [pupil], in: transaction).contains {
             $0.schoolID != school && $0.includes(day)
         }
@@ -111,10 +172,13 @@ package struct Learners: Sendable {
     /// Whether the lesson belongs to this class or group and the user may write in it.
     func allow(_ slot: SchoolTimetable.Slot) -> Bool {
         guard slot.part?.id == part else { return false }
-        guard let only else { return may.allows(slot) }
+        guard let only else { return allow(subject: slot.subject) }
         // A slot has no day, so the caller looks for an unchanged lesson on its day alone.
         return slot.change.map { $0.lesson == only.lesson } ?? (only.isNothing && slot.number == only.held.number)
     }
+
+    /// Whether the user may write in their gradebook of a subject. A club has one, which is open to all its teachers.
+    func allow(subject: String) -> Bool { journal.map { $0.group.subject == subject && may.allowsAny } ?? may.allows(subject: subject) }
 
     /// The day and number of the lesson that the request's path names.
     func place(_ visit: Visit) throws -> (day: Day, number: Int) {
@@ -129,21 +193,23 @@ package struct Learners: Sendable {
     func address(_ day: Day, _ number: Int, isSaved: Bool = false) -> String {
         let query: TeacherAddress.Query = ["saved": isSaved ? 1 : nil]
         if let only { return Routes.address("/journal/lessons/{lesson}", only.heldID, query: query) }
-        if part == nil { return Routes.address("/journal/classes/{class}/lessons/{day}/{number}", id, day, number, query: query) }
+        if addressedGroup == nil { return Routes.address("/journal/classes/{class}/lessons/{day}/{number}", id, day, number, query: query) }
         return Routes.address("/journal/groups/{group}/lessons/{day}/{number}", id, day, number, query: query)
     }
 
     /// The keypad of one of their lessons.
     func keypadAddress(_ day: Day, _ number: Int, query: TeacherAddress.Query = [:], fragment: String? = nil) -> String {
         if let only { return Routes.address("/journal/lessons/{lesson}/keypad", only.heldID, query: query, fragment: fragment) }
-        return TeacherAddress.keypad(id, day, number, group: part, query: query, fragment: fragment)
+        return TeacherAddress.keypad(id, day, number, group: addressedGroup, query: query, fragment: fragment)
     }
 
     /// The page with the extra homework of one of their lessons.
     func homeworkAddress(_ day: Day, _ number: Int, isSaved: Bool = false) -> String {
         let query: TeacherAddress.Query = ["saved": isSaved ? 1 : nil]
         if let only { return Routes.address("/journal/lessons/{lesson}/homework", only.heldID, query: query) }
-        if part == nil { return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/homework", id, day, number, query: query) }
+        if addressedGroup == nil {
+            return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/homework", id, day, number, query: query)
+        }
         return Routes.address("/journal/groups/{group}/lessons/{day}/{number}/homework", id, day, number, query: query)
     }
 

@@ -22,6 +22,9 @@ package struct MayWrite: Sendable {
     /// Whether the user is a head of the school, who may also open the class's gradebooks of earlier years.
     var isHead: Bool { powers.may(.closePeriods, schoolClass) }
 
+    /// Whether the user may write in at least one subject.
+    var allowsAny: Bool { powers.may(.enterLessons, schoolClass) }
+
     package func allows(subject: String) -> Bool { powers.may(.enterLessons, schoolClass, teaching: subject) }
 
     func allows(_ slot: SchoolTimetable.Slot) -> Bool { allows(subject: slot.subject) }

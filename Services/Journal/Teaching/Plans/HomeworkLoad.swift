@@ -99,10 +99,11 @@ struct HomeworkLoad: Sendable {
         let timetable = try SchoolTimetable.of(school: learners.school, in: tx)
         let next = timetable.step(from: key, by: 1) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }
         due = named ?? next?.day
-        grade = learners.home.name.grade
-        rest = HomeworkNorms.rest(given: key.day, due: due, grade: grade, timetable, of: key.classID)
+        grade = learners.grade ?? 0
+        // The norms are those of a class's lessons.
+        rest = key.isMeeting ? nil : HomeworkNorms.rest(given: key.day, due: due, grade: grade, timetable, of: key.classID)
         // The first of two lessons in a row gives nothing to take home.
-        guard let due, due > key.day else { return }
+        guard let due, due > key.day, !key.isMeeting else { return }
         let classes = timetable.classes(of: learners.id)
         // Homework without a day of its own is due if its lesson is the last before that day's. A class may have been divided between them.
         let before = classes.flatMap { schoolClass in

@@ -21,6 +21,8 @@ struct PlanYear: Sendable {
     let year: Int
     /// Whether the school's terms reach into the spring. Until they do, nobody can say that lessons are lacking.
     let isComplete: Bool
+    /// The clubs and courses without weekly hours, whose coming meetings nobody can count.
+    let withoutHours: Set<UUID>
     /// How each gradebook follows its plan; the value is nil for one that has dropped its plan.
     private var uses: [Book: PlanUse?] = [:]
     private var own: [Book: [PlanLesson]] = [:]
@@ -38,10 +40,13 @@ struct PlanYear: Sendable {
         of classes: [UUID], _ timetable: SchoolTimetable, with day: Day, subject: String? = nil, withUnplanned: Bool = false, today: Day,
         in tx: borrowing Transaction
     ) throws {
-        let first = timetable.calendar.firstDay(ofYearWith: day)
-        let last = Day(year: first.year + 1, month: 6, day: 30) ?? first
+        // An organisation without terms teaches in summer too.
+        let isAllYear: Bool = timetable.calendar.terms.isEmpty && classes.contains { timetable.clubs.group($0) != nil }
+        let first = isAllYear ? timetable.calendar.firstDay(ofYearBegunBy: day) : timetable.calendar.firstDay(ofYearWith: day)
+        let last = Day(year: first.year + 1, month: isAllYear ? 8 : 6, day: isAllYear ? 31 : 30) ?? first
         year = first.year
-        isComplete = timetable.calendar.terms.contains { $0.starts <= last && $0.ends >= last - 75 }
+        isComplete = isAllYear || timetable.calendar.terms.contains { $0.starts <= last && $0.ends >= last - 75 }
+        withoutHours = Set(classes.filter { timetable.clubs.group($0) != nil && timetable.clubs.hours[$0] == nil })
         let ofSubject: SQL = subject.map { "subject = \($0)" } ?? "true"
         let unplanned = withUnplanned && subject != nil ? classes : []
         var uses: [Book: PlanUse?] = [:]
@@ -108,7 +113,8 @@ struct PlanYear: Sendable {
             }
             let key: LessonKey = LessonKey(classID: book.classID, day: lesson.day, number: lesson.number, groupID: book.groupID)
             guard !isOff, !isChanged, !timetable.isDropped(key.lessonID, of: book.id, on: lesson.day) else { continue }
-            if let twin = lessons.filter({ $0.day == lesson.day && !recorded.contains($0) }).min() { lessons.remove(twin) }
+            let twin: PlanLesson? = lessons.filter { $0.day == lesson.day && !recorded.contains($0) }.min()
+            if let twin, !key.isMeeting { lessons.remove(twin) }
             lessons.insert(lesson)
         }
         own[book] = lessons.sorted()
@@ -150,7 +156,9 @@ struct PlanYear: Sendable {
     func course(of book: Book) -> PlanCourse? { use(of: book).map { PlanCourse($0, lessons(of: book)) } }
 
     /// How many lessons a course lacks.
-    func shortage(of course: PlanCourse, in book: Book) -> Int { isComplete && !isDivided(book) ? course.left.count : 0 }
+    func shortage(of course: PlanCourse, in book: Book) -> Int {
+        isComplete && !isDivided(book) && !withoutHours.contains(book.id) ? course.left.count : 0
+    }
 
     /// Stores how a gradebook follows a plan; nil for none.
     func save(_ use: PlanUse?, of book: Book, school: UUID, in tx: borrowing Transaction) throws {

@@ -197,6 +197,11 @@ package struct ClubTimetable: Sendable, Equatable {
         }
     }
 
+    /// Whether a group's hours give it a meeting within two weeks of a day.
+    func meets(_ group: UUID, near day: Day) -> Bool {
+        (-14...14).contains { offset in !meetings(on: day + offset) { $0.id == group }.isEmpty }
+    }
+
     private func changed(_ usual: Meeting) -> Meeting {
         guard let change = changes[usual.group.id]?.first(where: { $0.home == usual.key.dayAndNumber }) else { return usual }
         var meeting: Meeting = usual

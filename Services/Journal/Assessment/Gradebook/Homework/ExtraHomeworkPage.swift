@@ -28,6 +28,7 @@ struct ExtraHomeworkPage: Page {
     static let template = "homework/show"
     let title: String
     let section = "gradebook"
+    let heading: String
     let className: String
     let subject: String
     let day: String
@@ -62,6 +63,7 @@ extension ExtraHomeworkPage {
             )
         }
         title = visit.tr("Homework")
+        heading = lesson.learners.heading(lesson.slot.subject)
         className = lesson.learners.title
         subject = lesson.slot.subject
         day = visit.format.longDate(lesson.key.day)

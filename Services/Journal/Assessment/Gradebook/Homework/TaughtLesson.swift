@@ -15,11 +15,11 @@ struct TaughtLesson: Sendable {
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
         let learners = try Learners(visit, in: transaction)
         let (day, number) = try learners.place(visit)
-        let timetable = try learners.timetable(in: transaction)
+        let timetable = learners.timetable
         guard let found = timetable.lesson(of: learners.classID, near: day, number: number, where: { learners.allow($0) }) else {
             throw Problem.notFound
         }
-        self.learners = try learners.at(found.key, in: transaction)
+        self.learners = try learners.at(found.key, subject: found.slot.subject, in: transaction)
         key = found.key
         slot = found.slot
         next = timetable.step(from: found.key, by: 1) { $0.subject == found.slot.subject && $0.part?.id == found.slot.part?.id }?.day
@@ -29,7 +29,7 @@ struct TaughtLesson: Sendable {
     var gradebook: String {
         learners.only != nil
             ? learners.address(key.day, key.number)
-            : TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.groupID)
+            : TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.addressedGroup)
     }
 
     /// Returns the address of the page with the lesson's extra homework.
@@ -38,7 +38,7 @@ struct TaughtLesson: Sendable {
     /// The address at which a task of its extra homework is withdrawn.
     func withdrawal(of task: UUID) -> String {
         if let only = learners.only { return Routes.address("/journal/lessons/{lesson}/homework/{task}/withdrawal", only.heldID, task) }
-        if learners.part == nil {
+        if learners.addressedGroup == nil {
             return Routes.address(
                 "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/withdrawal", learners.id, key.day, key.number, task)
         }
@@ -51,7 +51,7 @@ struct TaughtLesson: Sendable {
         if let only = learners.only {
             return Routes.address("/journal/lessons/{lesson}/homework/{task}/files/{file}", only.heldID, task, file)
         }
-        if learners.part == nil {
+        if learners.addressedGroup == nil {
             return Routes.address(
                 "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/files/{file}", learners.id, key.day, key.number, task, file
             )

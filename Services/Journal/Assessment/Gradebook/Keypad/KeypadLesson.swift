@@ -15,6 +15,7 @@ struct KeypadLesson: Sendable {
     let begins: Date
     let lock: LessonLock
     let rules: AssessmentRules
+    let marking: LessonMarking
     let written: WrittenLesson?
     let cells: [UUID: LessonCells]
     let notes: NotesOfLesson
@@ -29,7 +30,7 @@ struct KeypadLesson: Sendable {
     init(_ visit: Visit, isWriting: Bool, in tx: borrowing Transaction) throws {
         let all = try Learners(visit, in: tx)
         let (day, number) = try all.place(visit)
-        let timetable = try all.timetable(in: tx)
+        let timetable = all.timetable
         let there = timetable.plan(of: all.classID, on: day).filter { $0.number == number && all.allow($0) }
         guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : GradebookForm.notHeld }
         let key = slot.key(in: all.classID, on: day)
@@ -39,10 +40,11 @@ struct KeypadLesson: Sendable {
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw GradebookForm.notHeld }
         }
         (self.timetable, self.slot, self.key) = (timetable, slot, key)
-        learners = try all.at(key, in: tx)
+        learners = try all.at(key, subject: slot.subject, in: tx)
+        marking = try LessonMarking(learners, slot.subject, on: day, in: tx)
         bell = timetable.bell(number, of: all.classID, on: day)
         begins = visit.zone.date(day, bell?.starts ?? .midnight)
-        lock = try LessonLock(visit, all.home, timetable.calendar, day, in: tx)
+        lock = try LessonLock(visit, all, day, in: tx)
         rules = try AssessmentRules.of(school: all.school, in: tx)
         written = try WrittenLesson.find(key.lessonID, in: tx)
         cells = try LessonCells.of(key.lessonID, in: tx)
@@ -66,17 +68,17 @@ struct KeypadLesson: Sendable {
 
     var freePlace: Int? { LessonWork.places.first { works[$0] == nil } }
 
-    /// Whether this mark may be given here: the first grade has no numeric marks, and not every school has a `1`.
-    func gives(_ mark: String) -> Bool { rules.gives(mark) && (learners.home.name.grade != 1 || !CellKey.numbers.contains(mark)) }
+    /// Whether this mark may be given to any pupil here; not every school has a `1`.
+    func gives(_ mark: String) -> Bool { rules.gives(mark) && marking.common?.allows(mark) != false }
 
     func name(of pupil: UUID) -> String { learners.pupils.first { $0.id == pupil }?.listedName ?? "" }
 
     func address(query: TeacherAddress.Query = [:]) -> String { learners.keypadAddress(key.day, slot.number, query: query) }
 
     func remarks(of pupil: UUID) -> String {
-        Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": "\(key.day)/\(key.number)"])
+        Routes.address("/journal/children/{child}/remarks", pupil, query: ["lesson": RemarkForm.name(of: key)])
     }
 
     /// Whether the user may write remarks about a pupil: a substitute may not, and nobody may once the pupil has left.
-    func hasRemarks(for pupil: UUID, _ visit: Visit) -> Bool { learners.only == nil && !learners.roll.hasGone(pupil, by: visit.today) }
+    func hasRemarks(for pupil: UUID, _ visit: Visit) -> Bool { learners.hasRemarks && !learners.roll.hasGone(pupil, by: visit.today) }
 }

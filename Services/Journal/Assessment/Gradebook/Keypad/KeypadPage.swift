@@ -85,11 +85,13 @@ struct KeypadPage: Page {
     let strip: Strip
     let pupils: [Pupil]
     let works: [Work]
-    /// The marks of the first row of keys: 5 to 2, or «зач» and «незач» in the first grade.
+    /// The marks of the first row of keys: 5 to 2, or «зач» and «незач» where those are not given; empty without marks.
     let keys: [Key]
     /// The keys of all numeric marks that may be given in this class.
     let numbers: [Key]
     let givesOnes: Bool
+    /// Whether the keys that need a mark are hidden, as in the first grade.
+    let isUnmarked: Bool
     let last: Last?
     let question: Question?
     /// Whether the teacher has said that marks are meant for a lesson that has not begun.
@@ -127,9 +129,9 @@ extension KeypadPage {
         let asked = sent ?? visit.queryReader
         let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
         let lesson = read.lesson
-        title = "\(lesson.learners.title) \(lesson.slot.subject)"
-        let number = visit.tr("%@, lesson %@", visit.format.date(lesson.key.day), lesson.slot.number)
-        let time: String = lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
+        title = lesson.learners.heading(lesson.slot.subject)
+        let number = lesson.key.dayAndHour(lesson.bell, visit)
+        let time: String = lesson.key.isMeeting ? number : lesson.bell.map { visit.tr("%@, until %@", number, $0.ends.text) } ?? number
         when = lesson.home.commonPeriod?.kind == .remote ? visit.tr("%@, remotely", time) : time
         address = lesson.address()
         (teacher, token) = (visit.viewer.personID, UUID.v7(at: visit.now))
@@ -138,7 +140,8 @@ extension KeypadPage {
         works = Self.works(of: lesson, chosen: asked[inputs.work], visit)
         func key(_ mark: String) -> Key { Key(value: mark, isBad: MarkValue.hasFailing(mark)) }
         numbers = CellKey.numbers.filter(lesson.gives).map(key)
-        keys = numbers.isEmpty ? ["зач", "незач"].map(key) : Array(numbers.prefix(4))
+        keys = numbers.isEmpty ? ["зач", "незач"].filter(lesson.gives).map(key) : Array(numbers.prefix(4))
+        isUnmarked = lesson.marking.common.map { $0 != .pass } ?? false
         givesOnes = lesson.gives("1")
         last = Self.last(lesson, visit)
         question = refusal.map { Self.question($0, sent) }
@@ -147,7 +150,7 @@ extension KeypadPage {
         correction = lesson.lock.field(sent?.form, FieldErrors(), visit)
         commentField = FormRenderer(for: visit, typed: nil).field(inputs.comment, pupils.first(where: \.isChosen)?.comment)
         offersRoll = read.isRollDue && !read.hints.pupils.isEmpty
-        hasRemarks = lesson.learners.only == nil
+        hasRemarks = lesson.learners.hasRemarks
         plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, visit)
         atHome = lesson.home.shown(
             linkAt: LessonLinkForm.address(of: lesson.key, lesson.learners), isKeypad: true, FormRenderer(for: visit, typed: nil))
@@ -207,13 +210,13 @@ extension KeypadPage {
             let learners = lesson.learners
             let day = lesson.key.day
             self.lesson = lesson
-            releases = try Releases(of: learners.pupils.map(\.id), from: day, to: day, in: tx)
+            releases = try Releases(of: learners.counted(from: day, to: day), from: day, to: day, in: tx)
             hints = try AwayHints(lesson, releases, visit, in: tx)
             offer = try PlanOffer(lesson.key, lesson.slot.subject, lesson.timetable, today: visit.today, in: tx)
             load = try HomeworkLoad(lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, in: tx)
             carried = try CarriedHomework.notices(for: lesson.key, lesson.slot.subject, learners, visit, in: tx)
             isRollDue = try RollCall.isDue(lesson.key, lesson.timetable, visit, in: tx)
-            let period = StudyPeriods(lesson.timetable.calendar, grade: learners.home.name.grade, today: visit.today).period(on: day)
+            let period = learners.period(on: day, today: visit.today)
             marks = learners.only == nil ? try learners.marks(in: lesson.slot.subject, of: period, today: visit.today, in: tx) : [:]
         }
 
@@ -285,7 +288,8 @@ extension KeypadPage {
 
         private func standing(of child: ChildRecord, _ visit: Visit) -> String {
             if let gone = lesson.learners.roll.departure(of: child, visit) { return gone }
-            guard lesson.learners.only == nil else { return "" }
+            let day: Day = lesson.key.day
+            guard lesson.learners.only == nil, lesson.learners.counts(for: child.id, from: day, to: day) else { return "" }
             let own = (marks[child.id] ?? []).filter { !$0.isHomework }
             guard !own.isEmpty else { return visit.tr("no marks") }
             let shown = (own.count > 6 ? "… " : "") + own.suffix(6).map(\.value).joined(separator: ", ")

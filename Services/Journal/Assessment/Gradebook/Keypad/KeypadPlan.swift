@@ -39,6 +39,7 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         tasks = learners.homeworkAddress(key.day, slot.number)
         gradebook =
-            learners.only == nil ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.groupID) : address
+            learners.only == nil
+            ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.addressedGroup) : address
     }
 }

@@ -70,8 +70,10 @@ struct PressKey {
         let now = lesson.cell(of: pupil, place: place)
         let pressed = key == .comment(nil) ? .comment(try reader.read(inputs.comment)) : key
         guard var entry = pressed.applied(to: now) else {
+            if let limit = lesson.marking.limits[pupil], limit != .pass { throw Refusal(text: limit.words(visit)) }
             throw Refusal(text: visit.tr("%@ has no mark for this work yet. Give the mark first.", lesson.name(of: pupil)))
         }
+        if let limit = lesson.marking.limit(brokenBy: entry, of: pupil, replacing: now) { throw Refusal(text: limit.words(visit)) }
         if case .sign = key { entry = lesson.notes.explain([pupil: entry])[pupil] ?? entry }
         if entry != now { try checkSeen(now, of: pupil, place: place, wanted: entry) }
         if key.mark != nil, entry.mark != now.mark, lesson.begins > visit.now, reader[inputs.ahead] != true {

@@ -40,11 +40,21 @@ package struct RemarkForm {
         return (record, timetable, try OwnGroups.of([child], in: transaction))
     }
 
+    /// Returns the text that names a lesson in a remark's form. A meeting also names its group.
+    static func name(of key: LessonKey) -> String { "\(key.day)/\(key.number)" + (key.isMeeting ? "/\(key.classID.text)" : "") }
+
     /// Returns the pupil's lesson that a text such as `2026-11-20/3` names; nil if he has no such lesson.
     static func lesson(
         _ text: String, of pupil: ChildRecord, _ timetable: SchoolTimetable, _ groups: OwnGroups
     ) -> (key: LessonKey, slot: SchoolTimetable.Slot)? {
         let parts = text.split(separator: "/")
+        if parts.count == 3, let day = Day(String(parts[0])), let number = Int(parts[1]), ClubLessons.numbers.contains(number),
+            let club = UUID(uuidString: String(parts[2])).flatMap(timetable.clubs.group),
+            groups.stays(of: pupil.id).contains(where: { $0.groupID == club.id && $0.isThere(on: day) })
+        {
+            let slot: SchoolTimetable.Slot = SchoolTimetable.Slot(number: number, subject: club.subject, rooms: [], teachers: [])
+            return (slot.key(in: club.id, on: day), slot)
+        }
         guard parts.count == 2, let day = Day(String(parts[0])), let number = Int(parts[1]), let schoolClass = pupil.classID,
             let slot = groups.own(timetable.slots(of: schoolClass, on: day), of: pupil.id, in: schoolClass, on: day, by: timetable)
                 .first(where: { $0.number == number })

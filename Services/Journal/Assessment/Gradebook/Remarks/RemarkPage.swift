@@ -122,8 +122,8 @@ extension RemarkPage {
         lesson = slot.map { key, slot in
             Lesson(
                 title: "\(record.className?.description ?? "") \(slot.subject), \(visit.format.date(key.day))",
-                address: TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.groupID),
-                keypad: TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.groupID))
+                address: TeacherAddress.gradebook(key.classID, slot.subject, key.day, key.number, group: key.addressedGroup),
+                keypad: TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup))
         }
         self.lessonKey = slot == nil ? "" : lessonKey
         done = visit.query(Self.query.done).map { visit.tr($0.words) }

@@ -23,7 +23,8 @@ enum ClassBook {
     /// The gradebook that the register's page shows, with the pupils of all classes that learn in it.
     static func register(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let chosen = try RegisterPage.Choice(visit, in: tx)
-        let shown = ClassPeriod(chosen.plan, key: chosen.period.key, today: visit.today)
+        let plan: ClassPlan = ClassPlan(try chosen.learners.schoolClass(), chosen.learners.timetable, today: visit.today)
+        let shown = ClassPeriod(plan, key: chosen.period.key, today: visit.today)
         let subjects = try TaughtSubject.all(of: shown, in: tx).filter {
             $0.subject == chosen.subject && $0.group?.id == chosen.learners.part
         }

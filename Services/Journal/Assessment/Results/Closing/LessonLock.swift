@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -27,6 +28,22 @@ package struct LessonLock: Sendable {
         try self.init(visit, schoolClass, day, in: period, locks, rules) {
             try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(schoolClass.id), on: visit.today, in: tx) == .allowed
         }
+    }
+
+    /// Creates the lock of a gradebook. Periods are closed for classes, so a club's meeting closes only while it is a pupil's subject.
+    init(_ visit: Visit, _ learners: Learners, _ day: Day, in tx: borrowing Transaction) throws {
+        if let home = learners.home, learners.journal?.ownSubjects.contains(where: { $0.holds(on: day) }) ?? true {
+            try self.init(visit, home, learners.timetable.calendar, day, in: tx)
+        } else {
+            self.init(openFor: visit)
+        }
+    }
+
+    private init(openFor visit: Visit) {
+        self.visit = visit
+        period = .never
+        closedAfter = nil
+        isHead = false
     }
 
     /// Creates the lock from locks and rules that were read once for many lessons.

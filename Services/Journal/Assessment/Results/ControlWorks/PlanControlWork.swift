@@ -10,7 +10,7 @@ import Web
 struct ControlWorkPlan: Sendable {
     /// The class, or its part that has a teacher of its own.
     let learners: Learners
-    var record: ClassRecord { learners.home }
+    var record: ClassRecord { plan.record }
     let periods: StudyPeriods
     let period: StudyPeriods.Period
     /// The subjects in which the user may write for this class or group.
@@ -39,7 +39,7 @@ struct ControlWorkPlan: Sendable {
         self.learners = learners
         let schoolClass = learners.classID
         let part = learners.part
-        let plan = try ClassPlan(learners.home, learners.timetable(in: tx), today: visit.today)
+        let plan = try ClassPlan(learners.schoolClass(), learners.timetable, today: visit.today)
         self.plan = plan
         let periods = plan.periods
         let period = periods.period(key) ?? periods.period(on: day ?? visit.today)
@@ -166,7 +166,7 @@ struct ControlWorkForms {
                 throw Problem.notFound
             }
             try tx.execute("update control_work set ended = true where id = \(work)")
-            try AnnounceClassDays(school: learners.home.schoolID).run(at: visit.now, in: tx, outbox: outbox)
+            try AnnounceClassDays(school: learners.school).run(at: visit.now, in: tx, outbox: outbox)
             return subject
         }
         return try Self.back(visit, subject)

@@ -56,12 +56,12 @@ struct SubjectResults: Sendable {
     /// Reads the results of the class or group that the request's path names.
     init(subject: String?, year: Int?, part: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
         let learners = try Learners(visit, in: tx)
-        let record = learners.home
+        let record = try learners.schoolClass()
         self.record = record
         let group = learners.part
         self.group = group
         title = learners.title
-        let plan = try ClassPlan(record, learners.timetable(in: tx), today: visit.today)
+        let plan = ClassPlan(record, learners.timetable, today: visit.today)
         let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
         let then = plan.during(year ?? plan.periods.period(on: visit.today).year)
         let subjects = (group.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))

@@ -11,6 +11,8 @@ struct NotesOfLesson: Sendable {
 
     /// - Parameter pupils: the pupils of the lesson.
     init(_ key: LessonKey, _ pupils: [ChildRecord], _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
+        // A programme's teacher does not read what parents write to another school.
+        let pupils: [ChildRecord] = pupils.filter { !key.isMeeting || $0.schoolID == timetable.school }
         let notes: [AbsenceNote] = try AbsenceNote.standing(of: pupils.map(\.id), from: key.day, to: key.day, in: tx)
             .filter { $0.term.takesIn(key.number, on: key.day) }
         let trips: [AbsenceNote] = try TripPlace.of(pupils.map(\.id), from: key.day, to: key.day, in: tx)

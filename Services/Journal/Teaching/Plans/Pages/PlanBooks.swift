@@ -13,13 +13,21 @@ import Web
 struct PlanBooks: Sendable {
     struct Entry: Sendable {
         let book: PlanYear.Book
-        let className: ClassName
+        /// Nil for a club or course.
+        let className: ClassName?
         /// The name of the class or group: `7 «Б», 1 группа`.
         let title: String
         let mayRead: Bool
         let mayChange: Bool
         /// Whether the reader teaches there.
         let isOwn: Bool
+        /// The grade whose plans it shares: that of its class or of its one pupil, and 0 for a club or course.
+        let grade: Int
+        var club: ClubTimetable.Group?
+
+        /// The class under which it is listed; nil for a club or course.
+        var shelf: UUID? { club == nil ? book.classID : nil }
+        var heading: String { club?.heading ?? "\(title) \(book.subject)" }
     }
 
     let school: UUID
@@ -37,7 +45,7 @@ struct PlanBooks: Sendable {
         let teachers = try Directory.teachers(
             of: Array(Set(classes.flatMap { [$0.id] + timetable.partIDs(of: $0.id) })).sorted(), on: today, in: tx)
         let isHead = classes.contains { powers.may(.closePeriods, $0.id) }
-        all = classes.flatMap { schoolClass in
+        let ofClasses: [Entry] = classes.flatMap { schoolClass in
             let parts = timetable.parts(of: schoolClass.id, inYearWith: today).filter { $0.classIDs.first == schoolClass.id }
             return ([nil] + parts).flatMap { (part: SchoolTimetable.Part?) in
                 timetable.subjects(of: schoolClass.id, part: part?.id, inYearWith: today).map { subject in
@@ -47,10 +55,22 @@ struct PlanBooks: Sendable {
                     return Entry(
                         book: book, className: schoolClass.name,
                         title: Learners.title(part?.classIDs.count ?? 1 == 1 ? schoolClass.name : nil, part: part?.title), mayRead: mayRead,
-                        mayChange: mayRead && (isHead || own.isEmpty || own.contains(reader)), isOwn: mayRead && own.contains(reader))
+                        mayChange: mayRead && (isHead || own.isEmpty || own.contains(reader)), isOwn: mayRead && own.contains(reader),
+                        grade: schoolClass.name.grade)
                 }
             }
         }
+        let ofClubs: [Entry] = timetable.clubs.groups.filter { !$0.isClosed }.map { club in
+            let own: [UUID] = club.teacherIDs(on: today)
+            let mayRead: Bool = powers.may(.enterLessons, club.id)
+            let home: UUID? = club.purpose == .individual ? timetable.curricula.all.first { $0.groupID == club.id }?.classID : nil
+            return Entry(
+                book: PlanYear.Book(classID: club.id, groupID: nil, subject: club.subject), className: nil, title: club.title,
+                mayRead: mayRead, mayChange: mayRead && (powers.may(.closePeriods, club.id) || own.isEmpty || own.contains(reader)),
+                isOwn: mayRead && own.contains(reader), grade: home.flatMap { timetable.grades[$0] } ?? 0, club: club)
+        }
+        // The title of an individual group names its pupil.
+        all = ofClasses + ofClubs.filter { $0.mayRead || $0.club?.purpose != .individual }
         (self.school, self.timetable, self.isHead) = (school, timetable, isHead)
     }
 }
@@ -68,7 +88,7 @@ struct PlannedBook: Sendable {
     let isHead: Bool
 
     var book: PlanYear.Book { entry.book }
-    var title: String { "\(entry.title) \(book.subject)" }
+    var title: String { entry.heading }
     var course: PlanCourse? { year.course(of: book) }
     var query: TeacherAddress.Query { ["subject": book.subject] }
 
@@ -85,17 +105,21 @@ struct PlannedBook: Sendable {
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\("plans \(books.school.text) \(subject)"), 0))")
         }
         (self.entry, isHead) = (entry, books.isHead)
-        let parallel = books.all.filter { $0.className.grade == entry.className.grade && $0.book.subject == subject }
+        let parallel = books.all.filter { $0.grade == entry.grade && $0.book.subject == subject }
         let year = try PlanYear(
             of: Set(parallel.map(\.book.classID)).sorted(), books.timetable, with: visit.today, subject: subject, withUnplanned: true,
             today: visit.today, in: tx)
         self.parallel = parallel.filter { $0.book == entry.book || !year.isDivided($0.book) }
         self.year = year
-        scope = LessonPlan.Scope(school: books.school, year: year.year, grade: entry.className.grade, subject: subject)
+        scope = LessonPlan.Scope(school: books.school, year: year.year, grade: entry.grade, subject: subject)
     }
 
     func address(line: Int? = nil, isSaved: Bool = false) -> String {
         PlanProgress.address(book.id, book.subject, line: line, isSaved: isSaved)
+    }
+
+    func name(of lesson: PlanLesson, _ visit: Visit) -> String {
+        LessonKey(classID: book.classID, day: lesson.day, number: lesson.number).dayAndHour(nil, visit)
     }
 
     func previewAddress(_ plan: UUID) -> String {

@@ -73,7 +73,7 @@ extension PlanLinePage {
             ? nil
             : form.field(
                 PlanInputs.placing.lesson, course.lessons.dropFirst(next).first ?? offered.last,
-                among: offered.map { (value: $0, title: visit.tr("%@, lesson %@", visit.format.date($0.day), $0.number)) },
+                among: offered.map { (value: $0, title: planned.name(of: $0, visit)) },
                 label: visit.tr("Put it on the lesson"), hint: visit.tr("The topics after it follow in their order."))
         joining = Routes.address("/journal/groups/{group}/plan/joins", book.id, query: query)
         joinable = number < stored.count && !course.use.joined.contains(number + 1) ? number + 1 : nil

@@ -65,8 +65,8 @@ extension PlanPage {
         let year = read.planned.year
         title = visit.tr("Lesson plan")
         heading = planned.title
-        gradebook = TeacherAddress.gradebook(book.classID, book.subject, nil, nil, group: book.groupID)
-        tabs = GradebookTab.plan.row(book.classID, group: book.groupID, book.subject, visit)
+        gradebook = TeacherAddress.gradebook(book.classID, book.subject, nil, nil, group: planned.entry.club?.id ?? book.groupID)
+        tabs = GradebookTab.plan.row(book.classID, group: book.groupID, purpose: planned.entry.club?.purpose, book.subject, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         bringing = planned.entry.mayChange ? planned.importAddress : nil
         guard let stored = read.plan, let course = planned.course,
@@ -112,6 +112,9 @@ extension PlanPage {
             return (visit.tr("To finish the plan this year, %@.", words), nil)
         }
         if year.isDivided(book) { return (nil, visit.tr("The class is divided: its groups go on with the plan.")) }
+        if year.withoutHours.contains(book.id) {
+            return (nil, visit.tr("The group has no weekly hours, so each topic gets its day when a meeting is recorded."))
+        }
         if !course.left.isEmpty {
             return (nil, visit.tr("The school has not entered all terms of the year, so the last topics have no day yet."))
         }

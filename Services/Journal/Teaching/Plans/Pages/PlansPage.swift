@@ -41,12 +41,12 @@ extension PlansPage {
             let powers = try Directory.groupPowers(of: visit.viewer, on: visit.today, in: tx)
             let schools = try powers.schools(for: .enterLessons).sorted().map { try PlanBooks(of: $0, visit, in: tx) }
             let all = schools.flatMap(\.all).filter(\.mayChange)
-            var known: Set<UUID> = []
-            let classes = all.count > Self.listedAtMost ? all.filter { known.insert($0.book.classID).inserted } : []
-            let chosen = (classes.first { $0.book.classID == visit.query(PlanInputs.shownClass) } ?? classes.first)?.book.classID
+            var known: Set<UUID?> = []
+            let classes = all.count > Self.listedAtMost ? all.filter { known.insert($0.shelf).inserted } : []
+            let chosen = classes.first { $0.book.classID == visit.query(PlanInputs.shownClass) } ?? classes.first
             let shelves = classes.map { entry in
                 let address = Routes.address("/journal/plans", query: ["class": entry.book.classID])
-                return LinkRow.Link(entry.className.description, address, isCurrent: entry.book.classID == chosen)
+                return LinkRow.Link(entry.className?.description ?? visit.tr("Clubs"), address, isCurrent: entry.book == chosen?.book)
             }
             let limits = try schools.filter(\.isHead).map { books in
                 let minutes = try tx.first("select first_grade_minutes from homework_limit where school_id = \(books.school)", as: Int.self)
@@ -59,15 +59,16 @@ extension PlansPage {
         }
     }
 
-    /// - Parameter schoolClass: nil for all.
-    private static func rows(_ books: PlanBooks, of schoolClass: UUID?, _ visit: Visit, in tx: borrowing Transaction) throws -> [Row] {
-        let entries = books.all.filter { $0.mayChange && $0.book.classID == schoolClass ?? $0.book.classID }
+    /// - Parameter chosen: a gradebook whose shelf is listed; nil for all.
+    private static func rows(_ books: PlanBooks, of chosen: PlanBooks.Entry?, _ visit: Visit, in tx: borrowing Transaction) throws -> [Row]
+    {
+        let entries = books.all.filter { $0.mayChange && $0.shelf == (chosen ?? $0).shelf }
         guard !entries.isEmpty else { return [] }
         let year = try PlanYear(
             of: Set(entries.map(\.book.classID)).sorted(), books.timetable, with: visit.today, today: visit.today, in: tx)
         return entries.filter { !year.isDivided($0.book) }.map { entry in
             let book = entry.book
-            let title = "\(entry.title) \(entry.book.subject)"
+            let title = entry.heading
             guard let progress = PlanProgress(book, of: book.classID, year, today: visit.today) else {
                 let address = Routes.address("/journal/groups/{group}/plan/new", book.id, query: ["subject": book.subject])
                 return Row(title: title, progress: nil, tag: .plain(visit.tr("no plan")), address: address)
