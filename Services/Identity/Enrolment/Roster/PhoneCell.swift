@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Tables
 
 /// A cell of a list with one phone number or several. Only the first is stored.
