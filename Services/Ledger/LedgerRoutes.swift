@@ -63,6 +63,7 @@ struct LedgerRoutes {
         addCards(to: &book)
         PayingInRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)
         AutoTopUpForms(database: database, outbox: outbox, settle: settle).add(to: &book)
+        ConsentRoutes(database: database, outbox: outbox).add(to: &book)
         RecountForm(database: database, outbox: outbox).add(to: &book)
         MealMonthRoutes(database: database, outbox: outbox).add(to: &book)
         FundingRoutes(database: database).add(to: &book)
@@ -126,6 +127,12 @@ struct LedgerRoutes {
             again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
         ) { try await chargebacks.enter($0) }
         book.askAgain(before: .post, "/ledger/schools/{school}/card-payments/{payment}/chargebacks")
+        let reversal = "/ledger/schools/{school}/card-payments/{payment}/chargebacks/{refund}/reversal"
+        book.form(
+            reversal, .topUpAtDesk, about: .school(parameter: "school"), inputs: UndoChargeback.reason,
+            again: { try await CardDeskPaymentPage(for: $0, database, settle, wrong: $1) }
+        ) { [outbox] in try await UndoChargeback.answer($0, database, outbox) }
+        book.askAgain(before: .post, reversal)
         CardDifferenceRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)
         let query = ReconciliationPage.lineCount.and(PaymentForms.credited)
         book.page("/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: query) {

@@ -27,7 +27,7 @@ extension LedgerService {
             trip_place trip_refund
             charge refund_request desk_day partner_payment partner_conflict partner_cancel register_day register_line
             register_decision statement_payment card_payment card_refund card_difference card_advance card_offset
-            auto_debit
+            auto_debit chargeback_reversal
             """,
             .unfinished: "year_change carried_service",
             .settings: """
@@ -38,7 +38,7 @@ extension LedgerService {
             organisation_movement organisation_balance allowance school_calendar known_bans known_till rolled_charges
             booked_day books_check subsidy_review certificate_told meal_category meal_entitlement told_month
             supplier_paid desk_transfer meal_transfer account_to_recount shop_standing card_recheck card_comparison
-            organisation_entry
+            organisation_entry card_advance_review
             """,
         ])
 }

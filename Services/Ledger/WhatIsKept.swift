@@ -64,7 +64,7 @@ enum WhatIsKept {
         KeptTable("card_payment", about: ["person_id"], hides: ["pay_at", "receipt"], .kept(books)),
         // The payer's address goes when it ends, which it does with his access and with the account.
         KeptTable(
-            "auto_top_up", about: ["person_id"], merely: ["by_id"], hides: ["method", "link_at"], isForGuardians: true,
+            "auto_top_up", about: ["person_id"], merely: ["by_id", "ended_by"], hides: ["method", "link_at"], isForGuardians: true,
             owner: "by_id", .kept("A consent to debits stays as the proof of them.")),
         KeptTable(
             "auto_debit", about: [], merely: ["by_id"], isForGuardians: true, owner: "by_id", where: ofAccount,
@@ -72,6 +72,8 @@ enum WhatIsKept {
         // The address in a receipt is the payer's own, and no part of the child's file.
         KeptTable("card_advance", about: ["person_id", "payer_id"], hides: ["receipt"], .deleted),
         KeptTable("card_offset", about: ["person_id", "payer_id"], hides: ["receipt"], .blanked("receipt = null")),
+        KeptTable("card_advance_review", about: [], where: ofAccount, .deleted),
+        KeptTable("chargeback_reversal", about: [], merely: ["made_by"], where: ofAccount, .kept(books)),
         KeptTable("card_difference", about: [], merely: ["ended_by"], where: ofAccount, .kept(books)),
         KeptTable("certificate", about: ["person_id"], .kept(books)),
         KeptTable("chosen_programme", about: ["person_id"], .kept(books)),

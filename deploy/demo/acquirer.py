@@ -7,7 +7,8 @@ answers 200. It remembers nothing beyond its own run.
 
 The secret may come in the environment as ACQUIRER_SECRET. With port 0 it takes a free one; the port is the first line
 it prints. Its first page lists the shops, opens new ones and leads to each shop's own cabinet. The first shop says
-that it is a test shop and, unlike a real test shop, has СБП. acquiring/controls.py lists how tests bend it.
+that it is a test shop and, unlike a real test shop, has СБП and links a card without a payment. Sums have the real
+limits, and a payment expires after an hour. acquiring/controls.py lists how tests bend it.
 """
 import argparse
 import os

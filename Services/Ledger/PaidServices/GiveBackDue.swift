@@ -27,6 +27,7 @@ struct GiveBackDue {
                 legs: [.meals(account.id, amount), .organisation(provider, -amount)]),
             at: now)
         try tx.execute("update charge set refunded = refunded + \(amount) where id = \(charge)")
+        try tx.reviewReceipts(of: account.id, after: id)
         guard let after = try tx.account(of: child, at: now) else { return id }
         try outbox.publish(
             ServiceRefunded(

@@ -25,6 +25,8 @@ class Handler(BaseHTTPRequestHandler):
     def serve(self, method: str, raw: bytes) -> None:
         try:
             with self.bank.lock:
+                for shop in self.bank.shops.values():
+                    shop.expire()
                 status, fields, text = self.answer(method, raw)
             data = text.encode()
             self.send_response(status)

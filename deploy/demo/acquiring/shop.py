@@ -1,6 +1,7 @@
 """One shop: its payments, refunds, receipts and saved methods, and what may become of them."""
 from __future__ import annotations
 
+import datetime
 import uuid
 from typing import TYPE_CHECKING
 
@@ -11,6 +12,11 @@ if TYPE_CHECKING:
 
 CARD = {"first6": "555555", "last4": "4477", "expiry_month": "12", "expiry_year": "2030", "card_type": "MasterCard"}
 MOST_RECEIPTS = 30
+# The limits of one payment, in kopecks.
+LEAST, MOST_BY_CARD, MOST_BY_SBP = 100, 35_000_000, 70_000_000
+# How long a payment stays in a status, and the reason with which it is then cancelled.
+LIVES = {"pending": (datetime.timedelta(hours=1), "expired_on_confirmation"),
+         "waiting_for_capture": (datetime.timedelta(days=7), "expired_on_capture")}
 
 
 def described(kind: str | None) -> JSON:
@@ -85,6 +91,9 @@ class Shop:
         }
         hidden = {"capture": body.get("capture", False), "total": total, "refunded": 0, "receipt": body.get("receipt"),
                   "way": (body.get("payment_method_data") or {}).get("type"), "saves": body.get("save_payment_method")}
+        way = self.methods.get(body.get("payment_method_id", ""), {}).get("type") or hidden["way"]
+        if not LEAST <= total <= (MOST_BY_SBP if way == "sbp" else MOST_BY_CARD):
+            raise invalid("Payment amount is outside the limits of the payment method", "amount.value")
         if "payment_method_id" in body:
             return self.debit(payment, hidden, body["payment_method_id"])
         if hidden["way"]:
@@ -170,6 +179,14 @@ class Shop:
         payment.pop("confirmation", None)
         self.bank.say("payment.canceled", payment)
 
+    def expire(self) -> None:
+        """Cancels the payments that their payer has not confirmed, or the shop has not captured, in time."""
+        for payment in self.payments.values():
+            if payment["status"] in LIVES and "confirmation" in payment:
+                life, reason = LIVES[payment["status"]]
+                if self.bank.time() >= datetime.datetime.fromisoformat(payment["created_at"]) + life:
+                    self.end(payment, "yoo_money", reason)
+
     # Methods that are saved without money
 
     def save_method(self, body: JSON) -> JSON:
@@ -203,6 +220,8 @@ class Shop:
         total, hidden = kopecks(body.get("amount")), self.hidden[number]
         if hidden["refunded"] + total > hidden["total"]:
             raise invalid("Refund amount exceeds payment amount", "amount.value")
+        if total < LEAST or 0 < hidden["total"] - hidden["refunded"] - total < LEAST:
+            raise invalid("A refund takes at least one rouble, and leaves nothing or at least one rouble", "amount.value")
         if not in_cabinet:
             if self.bank.spends("forbid"):
                 raise Refused(403, "forbidden", "Refunds are not allowed for this shop")
@@ -239,9 +258,9 @@ class Shop:
     # Receipts
 
     def offset(self, body: JSON) -> JSON:
-        """The receipt that offsets an advance."""
+        """The receipt that offsets an advance, or as a refund takes an offset back."""
         number, settlements = body.get("payment_id", ""), body.get("settlements") or []
-        if body.get("type") != "payment" or body.get("send") is not True or not settlements:
+        if body.get("type") not in ("payment", "refund") or body.get("send") is not True or not settlements:
             raise invalid("Type, send and settlements are required")
         if self.payments.get(number, {}).get("status") != "succeeded":
             raise invalid("Payment takes no receipt", "payment_id")
@@ -249,7 +268,7 @@ class Shop:
             raise invalid("Too many receipts for this payment", "payment_id")
         total = sum(kopecks(settlement.get("amount"), "settlements.amount") for settlement in settlements)
         self.check_receipt(body, total)
-        return self.register_receipt(body, settlements[0].get("type"), total, None, payment_id=number)
+        return self.register_receipt(body, settlements[0].get("type"), total, None, payment_id=number, type=body["type"])
 
     def register_receipt(self, data: JSON, settlement: str, total: int, owner: JSON | None, **of: str) -> JSON:
         fails, waits = self.bank.spends("failReceipts"), self.bank.trouble["slowReceipts"]

@@ -63,6 +63,12 @@ struct StatementLine: Equatable {
     var isForLesson = false
     /// What a correction is about and why it was made.
     var corrected: Corrected?
+    /// What tells a movement of card money from an ordinary payment or refund.
+    var cardOrigin: CardOrigin?
+
+    enum CardOrigin: String {
+        case debit, chargeback, undoneChargeback
+    }
 
     struct Corrected: Codable, Sendable, Equatable {
         let subject: String
@@ -196,7 +202,8 @@ extension Transaction {
                 case when t.kind = 'charge' and t.purchase = 'service'
                     then exists (select from service_due d where d.id = t.sale_id and d.period like '____-__-__') else false end as is_for_lesson,
                 coalesce(paid.budget, 0) as budget, paid.categories,
-                case when t.kind = 'correction' then (select to_jsonb(c) from correction c where c.id = t.id) end as corrected
+                case when t.kind = 'correction' then (select to_jsonb(c) from correction c where c.id = t.id) end as corrected,
+                case when t.method = 'bankCard' then \(Self.cardOrigin) end as card_origin
             from account_line t
             left join lateral (\(Self.budget(of: "t.id", when: "t.kind = 'charge' and t.amount + t.moved > 0"))) paid on true
             left join transfer r on r.reverses = t.id
@@ -205,14 +212,15 @@ extension Transaction {
             select c.id, 'refusal', c.purchase, null, c.reason, c.decided_at,
                 coalesce(c.business_on, c.decided_at::date), c.what, null, c.by_id, c.device_id, c.sale_id, false, false,
                 c.amount, null, null, null, null, null, 0, 0, null,
-                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, 0, null, null
+                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, 0, null, null, null
             from charge c
             where c.account_id = \(accountID) and c.payee_id is null and c.state = 'declined'
                 and c.decided_at >= \(from) and c.decided_at < \(until)
             union all
             select c.id, 'subsidised', c.purchase, null, null, c.decided_at, c.business_on, c.what, null, c.by_id, c.device_id,
                 c.sale_id, false, false, 0, null, null, null, null, null, c.refunded, c.subsidised, null,
-                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, c.budget, paid.categories, null
+                (select k.name from known_till k where k.id = c.device_id), null, null, c.sold_at, false, c.budget, paid.categories, null,
+                null
             from charge c
             left join lateral (\(Self.budget(of: "c.id", when: "c.budget > 0"))) paid on true
             where c.account_id = \(accountID) and c.state = 'posted' and c.payee_id is null and c.subsidised + c.budget = c.amount
@@ -244,10 +252,19 @@ extension Transaction {
                 keeper: row["keeper_number"], saleID: row["sale_id"], chargeID: row["original_id"], otherChild: row["other_child_id"],
                 isOffline: row["offline"], isReversed: row["is_reversed"], subsidised: row["subsidised"], budget: row["budget"],
                 categories: row["categories"], refunded: row["refunded"], amount: row["moved"], balance: row["balance"], isForLesson: row["is_for_lesson"],
-                corrected: corrected)
+                corrected: corrected, cardOrigin: row["card_origin", as: String?.self].flatMap(StatementLine.CardOrigin.init))
         }.compactMap(\.self)
         return AccountStatement(opening: opening, lines: lines)
     }
+
+    /// The ``StatementLine/CardOrigin`` of the line `t`.
+    private static let cardOrigin: SQL = """
+        case when t.kind = 'return' then (select r.origin from card_refund r where r.account_id = t.line_of and r.transfer_id = t.id)
+            else coalesce(
+                (select 'undoneChargeback' from chargeback_reversal u where u.transfer_id = t.id),
+                (select (select 'debit' from auto_debit d where d.id = p.id) from card_payment p where p.transfer_id = t.id))
+        end
+        """
 
     /// The query of what the budget paid of a charge, and by which categories.
     private static func budget(of charge: SQL, when condition: SQL) -> SQL {

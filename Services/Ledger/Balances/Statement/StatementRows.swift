@@ -88,6 +88,9 @@ struct StatementRows {
         case .refund(.service, askedBy: nil): visit.tr("Given back: %@", goods(.service))
         case .refund(let purchase, _): visit.tr("Refund: %@", goods(purchase))
         case .topUp(.cashDesk): visit.tr("Top-up at the cash desk")
+        case .topUp where line.cardOrigin == .debit: visit.tr("Automatic top-up")
+        case .topUp where line.cardOrigin == .undoneChargeback: visit.tr("Disputed payment restored")
+        case .returned where line.cardOrigin == .chargeback: visit.tr("Payment disputed at the bank")
         case .topUp(.bankCard) where line.what == TopUp.sbp: visit.tr("Top-up through SBP")
         case .topUp(.bankCard): visit.tr("Top-up by bank card")
         case .topUp(.terminal): visit.tr("Top-up at a terminal")
@@ -144,8 +147,8 @@ struct StatementRows {
             parts.append(line.happening == .payout ? visit.tr("order no. %@", receipt) : visit.tr("receipt no. %@", receipt))
         }
         if line.isOffline { parts.append(visit.tr("sold without a connection on %@", visit.date(line.day))) }
-        if let by = line.by, line.happening != .charge(.service) {
-            let named = who(by, isStaff: line.happening.isOfStaff, keeper: line.keeper)
+        if let by = line.by, line.happening != .charge(.service), line.cardOrigin != .debit {
+            let named = who(by, isStaff: line.happening.isOfStaff || line.cardOrigin != nil, keeper: line.keeper)
             parts.append(by == visit.viewer.personID ? visit.tr("made by you") : named)
         }
         if line.isReversed { parts.append(visit.tr("given back later")) }

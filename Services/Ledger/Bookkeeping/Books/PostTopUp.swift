@@ -17,6 +17,13 @@ struct TopUp: Equatable {
     var what = ""
     var receipt: String?
     var by: UUID?
+    /// The chargeback that it undoes, and the account of the acquirer that got that money.
+    var chargeback: UndoneChargeback?
+
+    struct UndoneChargeback: Equatable {
+        let id: UUID
+        let source: UUID
+    }
 }
 
 /// Which account to lock.
@@ -45,7 +52,7 @@ extension Transaction {
     /// - Returns: the account afterwards.
     @discardableResult
     func post(_ topUp: TopUp, to account: Account, _ outbox: Outbox, at now: Date) throws -> Account {
-        let source = OrganisationAccount(topUp.method).id(of: account.schoolID)
+        let source = topUp.chargeback?.source ?? OrganisationAccount(topUp.method).id(of: account.schoolID)
         try execute(
             """
             with mine as (
@@ -69,7 +76,7 @@ extension Transaction {
         try outbox.publish(
             TopUpPosted(
                 topUpID: topUp.id, personID: account.personID, amount: topUp.amount, method: topUp.method,
-                receipt: topUp.receipt, by: topUp.by, postedAt: now, account: after.state),
+                receipt: topUp.receipt, by: topUp.by, postedAt: now, account: after.state, chargebackID: topUp.chargeback?.id),
             in: self)
         return after
     }

@@ -11,13 +11,29 @@ extension Transaction {
             """
             update auto_top_up
             set state = case when state = 'linking' then state else 'paused' end, intervention = \(intervention.rawValue),
-                is_pause_untold = is_pause_untold or state <> 'paused', check_at = agreed_at
+                is_untold = is_untold or state <> 'paused'
             where account_id = \(account) and state <> 'ended'
             """)
         try execute(
             """
             update auto_debit set state = 'dropped', reason = \(intervention.rawValue), next_at = null
             where account_id = \(account) and state in ('announced', 'warned')
+            """)
+    }
+
+    /// Ends the consents of a payer who has disputed a payment to the account at his bank. The account must be locked.
+    func endAutoTopUps(of account: UUID, disputedBy payer: UUID, at now: Date) throws {
+        // Lost debits are recognised by the method, so it stays until they were looked for.
+        try execute(
+            """
+            with ended as (
+                update auto_top_up
+                set state = 'ended', intervention = 'chargeback', is_untold = state <> 'linking', ended_at = \(now), check_at = null,
+                    receipt_email = null, link_at = null, method = case when lost_from is not null then method end
+                where account_id = \(account) and by_id = \(payer) and state <> 'ended' returning id
+            )
+            update auto_debit set state = 'dropped', reason = 'chargeback', next_at = null
+            where account_id = \(account) and top_up_id in (select id from ended) and state in ('announced', 'warned')
             """)
     }
 }

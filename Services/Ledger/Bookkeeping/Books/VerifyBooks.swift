@@ -259,11 +259,21 @@ struct VerifyBooks {
                 order by service_id, account_id, period limit 1
                 """),
         Claim(
+            text: "an undone chargeback brought back what it had taken",
+            firstBreach: """
+                select format('chargeback %s', u.refund_id)
+                from chargeback_reversal u
+                left join transfer taken on taken.id = u.return_id left join transfer back on back.id = u.transfer_id
+                where (back.amount, back.account_id) is distinct from (taken.amount, taken.account_id)
+                order by u.refund_id limit 1
+                """),
+        Claim(
             text: "of a top-up no more went back than it was, and all that cards got back was asked for by somebody",
             firstBreach: """
                 select found.words from (
                     select t.id, format('top-up %s of %s gave back %s', t.id, t.amount, sum(r.amount)) as words
                     from transfer r join transfer t on t.id = r.returns
+                    where not exists (select from chargeback_reversal u where u.return_id = r.id)
                     group by t.id having t.kind <> 'topUp' or sum(r.amount) > t.amount
                     union all
                     select coalesce(r.id, asked.id), format('return %s', coalesce(r.id, asked.id))

@@ -42,6 +42,7 @@ struct ReverseCash {
                 returned: .init(topUpID: topUp, method: .cashDesk),
                 legs: [.meals(account.id, -receipt.amount), .organisation(desk, receipt.amount)]),
             at: now)
+        try tx.pauseAutoTopUps(of: Account.id(of: receipt.child), because: .topUpCancelled)
         try tx.say(.cancelledTopUp, id, of: receipt.child, -receipt.amount, by: by, outbox, at: now)
         try tx.tell(receipt.child, outbox, at: now)
     }

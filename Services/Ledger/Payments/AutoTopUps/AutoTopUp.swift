@@ -44,6 +44,8 @@ struct AutoTopUp: Equatable, Sendable {
     let cause: AutoTopUpCause?
     /// When it ends, while an order about the pupil or the payer keeps it from holding.
     var suspendedUntil: Date?
+    /// What has paused or ended it; nil for a pause after a restore, and for an end that has a `cause`.
+    var intervention: AutoTopUpIntervention?
 
     /// Whether it is agreed and has a saved method.
     var stands: Bool { state == .active || state == .paused }
@@ -59,7 +61,8 @@ extension AutoTopUp: Record {
             state: State(rawValue: row["state"]) ?? .ended, isBySBP: row["by_sbp"], method: row["method"],
             card: row["card"], linkAt: row["link_at"], refusals: row["refusals"], lostFrom: row["lost_from"],
             cause: row["cause", as: String?.self].flatMap(AutoTopUpCause.init),
-            suspendedUntil: row["suspended_until"])
+            suspendedUntil: row["suspended_until"],
+            intervention: row["intervention", as: String?.self].flatMap(AutoTopUpIntervention.init))
     }
 }
 
@@ -68,7 +71,7 @@ extension AutoTopUp {
         try tx.records(
             """
             select id, account_id, person_id, by_id, school_id, shop, below, amount, cap, fee, terms, agreed_at,
-                receipt_email, state, by_sbp, method, card, link_at, refusals, lost_from, cause, suspended_until
+                receipt_email, state, by_sbp, method, card, link_at, refusals, lost_from, cause, suspended_until, intervention
             from auto_top_up where \(condition) order by agreed_at, id
             """, as: AutoTopUp.self)
     }
@@ -94,9 +97,10 @@ extension AutoTopUp {
 
     /// The payer's yes after a pause.
     static func resume(of payer: UUID, for child: UUID, in tx: borrowing Transaction) throws {
+        _ = try tx.lock(accounts: [Account.id(of: child)])
         try tx.execute(
             """
-            update auto_top_up set state = 'active'
+            update auto_top_up set state = 'active', intervention = null, is_untold = false
             where person_id = \(child) and by_id = \(payer) and state = 'paused'
             """)
     }
@@ -118,12 +122,38 @@ extension AutoTopUp {
         try tx.execute(
             """
             update auto_top_up set state = 'ended', cause = \(cause.rawValue), ended_at = \(now), check_at = null,
-                receipt_email = null, link_at = null, method = case when lost_from is not null then method end
+                receipt_email = null, link_at = null, method = case when lost_from is not null then method end,
+                intervention = null, is_untold = false
             where id = \(id)
             """)
         try dropUnsentDebit(cause, in: tx)
         guard stands, cause != .replaced else { return }
         try outbox.publish(news(.ended, id: .derived(from: id, "ended"), of: account, cause: cause, at: now), in: tx)
+    }
+
+    /// Ends it by an accountant's decision. Its account must be locked.
+    func stop(by accountant: UUID, in tx: borrowing Transaction, at now: Date) throws {
+        try tx.execute(
+            """
+            update auto_top_up
+            set state = 'ended', intervention = \(AutoTopUpIntervention.stoppedBySchool.rawValue), is_untold = \(stands),
+                ended_by = \(accountant), ended_at = \(now), check_at = null, receipt_email = null, link_at = null,
+                method = case when lost_from is not null then method end
+            where id = \(id) and state <> 'ended'
+            """)
+        try dropUnsentDebit(.stopped, in: tx)
+    }
+
+    /// Tells the payers of a locked account, once, of the interventions that have paused or ended their consents.
+    static func tellInterventions(on account: Account, in tx: borrowing Transaction, _ outbox: Outbox, at now: Date) throws {
+        for topUp in try all(where: "account_id = \(account.id) and is_untold and state <> 'linking'", in: tx) {
+            try tx.execute("update auto_top_up set is_untold = false where id = \(topUp.id)")
+            // A suspended consent has nothing to confirm, and its payer knows that nothing is debited.
+            guard topUp.state == .ended || topUp.state == .paused && topUp.suspendedUntil == nil else { continue }
+            let news: AutoTopUpStepped = topUp.news(
+                topUp.state == .ended ? .ended : .paused, id: .v7(at: now), of: account, intervention: topUp.intervention, at: now)
+            try outbox.publish(news, in: tx)
+        }
     }
 
     /// Drops its unsent debit and tells the payer, once, that it does not hold. Its terms and the saved method stay.
@@ -145,11 +175,12 @@ extension AutoTopUp {
     /// A step for the payer to read. Without `amount` it names what a debit takes at most.
     func news(
         _ step: AutoTopUpStep, id: UUID, of account: Account, amount: Money? = nil, dueAt: Date? = nil,
-        cause: AutoTopUpCause? = nil, at now: Date
+        cause: AutoTopUpCause? = nil, intervention: AutoTopUpIntervention? = nil, at now: Date
     ) -> AutoTopUpStepped {
         AutoTopUpStepped(
             stepID: id, step: step, personID: child, payerID: payer, schoolID: account.schoolID,
-            amount: amount ?? sums.amount + fee, below: sums.below, card: card, dueAt: dueAt, cause: cause, at: now)
+            amount: amount ?? sums.amount + fee, below: sums.below, card: card, dueAt: dueAt, cause: cause,
+            intervention: intervention, at: now)
     }
 
     /// What a debit's receipt says; nil where the school makes none.

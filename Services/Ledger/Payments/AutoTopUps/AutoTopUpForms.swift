@@ -45,10 +45,11 @@ struct AutoTopUpForms: Sendable {
         guard let sums else { throw errors }
         let fee = Money(kopecks: Int64(kopecks))
         let payer: UUID = visit.viewer.personID
+        let payee: DebitingPayee = try await database.read { try DebitingPayee(of: account, settle.shops, in: $0) }
         let consent = AgreeToAutoTopUp(
             id: reader.form.newID("automatic top-up by \(payer.text)", of: child, at: visit.now), child: child,
             payer: payer, sums: sums, fee: fee, source: source, email: email,
-            terms: AutoTopUpWords(visit: visit).terms(sums, fee: fee, account: account.number))
+            terms: AutoTopUpWords(visit: visit).terms(sums, fee: fee, account: account.number, payee: payee))
         do {
             try await database.transaction { try consent.run(settle.shops, in: $0, outbox, at: visit.now) }
         } catch let refusal as AgreeToAutoTopUp.Refused {

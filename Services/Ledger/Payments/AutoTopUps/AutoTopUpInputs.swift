@@ -27,7 +27,7 @@ struct ConsentInputs: Inputs {
     let fee: Input<Int> = Input.whole("fee", in: 0...1_000_000).or(0)
     let email: Input<String?> = Input.line(
         "email", .tr("E-mail for the receipts"), maximumLength: 128,
-        hint: .tr("We keep it while automatic top-up is on, and until its money is spent.")
+        hint: .tr("We keep it while automatic top-up is on, and while its money needs receipts.")
     ).assisted(type: "email", autocomplete: "email").optional
     let agrees: Input<Bool> = .tick("agrees")
 }

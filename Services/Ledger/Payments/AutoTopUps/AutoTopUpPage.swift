@@ -20,6 +20,8 @@ struct AutoTopUpPage: Page {
         let trouble: String?
         let agreed: String
         let terms: [String]
+        /// Why it is paused, and what a yes would lead to.
+        let pause: [String]
     }
 
     /// A card or account that the bank has not saved yet.
@@ -68,6 +70,7 @@ extension AutoTopUpPage {
         let purchases: [MoneyForecast.Purchase]
         let terms: CardTerms
         let shop: SchoolShop?
+        let payee: DebitingPayee
         /// Everybody's that have not ended, and the reader's latest.
         let topUps: [AutoTopUp]
         let debits: [AutoDebit]
@@ -81,6 +84,7 @@ extension AutoTopUpPage {
             purchases = try tx.recentPurchases(of: account.id, on: account.today)
             terms = try tx.cardTerms(of: account.schoolID)
             shop = try tx.schoolShop(of: account.schoolID, among: shops)
+            payee = try DebitingPayee(of: account, shops, in: tx)
             let latest: SQL = """
                 select last.id from auto_top_up last where last.account_id = \(account.id) and last.by_id = \(payer)
                 order by last.ended_at desc, last.agreed_at desc limit 1
@@ -117,7 +121,7 @@ extension AutoTopUpPage {
         stopPath = Routes.address("/ledger/children/{child}/auto-top-up/stop", child)
         resumePath = Routes.address("/ledger/children/{child}/auto-top-up/resumption", child)
         linking = own.first { $0.state == .linking }.map { Linking(bankAddress: $0.linkAt) }
-        ended = own.first { $0.state == .ended }?.cause.flatMap(words.sentence)
+        ended = own.first { $0.state == .ended }.flatMap { $0.cause.flatMap(words.sentence) ?? $0.intervention.map(words.sentence(about:)) }
         isTaken = read.shop?.takesPayments == true && read.terms.isOpen && read.account.isOpen
         trial = isTaken && read.shop?.isPlay == true ? visit.trialWords : nil
         isShared = read.topUps.contains { $0.payer != payer && $0.stands && $0.suspendedUntil == nil }
@@ -165,11 +169,15 @@ extension AutoTopUpPage {
         } else if read.taken + next > topUp.sums.cap, coming == nil {
             trouble = visit.tr(
                 "Another debit would exceed your limit for this month. Top up yourself, or raise the limit.")
-        } else if topUp.refusals > 0, let reason = read.debits.first(where: { $0.state == .refused })?.reason,
+        } else if topUp.state == .active, topUp.refusals > 0, let reason = read.debits.first(where: { $0.state == .refused })?.reason,
             case .onceMore(let cause) = AutoTopUpRules.Refusal(reason)
         {
             let again: String = visit.tr("We try once more on the next day, and warn you before.")
             trouble = words.sentence(cause).map { coming == nil ? "\($0) \(again)" : $0 }
+        }
+        var pause: [String] = topUp.state == .paused && !isSuspended ? [words.pause(of: topUp)] : []
+        if !pause.isEmpty, read.account.free < topUp.sums.below, read.taken + next <= topUp.sums.cap {
+            pause.append(visit.tr("The balance is low now: if you go on, we will warn you and take %@.", visit.money(next)))
         }
         return Standing(
             isPaused: topUp.state == .paused && !isSuspended, isSuspended: isSuspended,
@@ -183,7 +191,7 @@ extension AutoTopUpPage {
                     : nil
             },
             trouble: trouble, agreed: visit.tr("Your consent: %@", words.moment(topUp.agreedAt, in: zone)),
-            terms: topUp.terms.split(separator: "\n").map(String.init))
+            terms: topUp.terms.split(separator: "\n").map(String.init), pause: pause)
     }
 
     private static func offer(
@@ -198,7 +206,7 @@ extension AutoTopUpPage {
         let email: [Field] = read.terms.receipts ? [form.field(inputs.email, current?.receiptEmail)] : []
         return Offer(
             id: .v7(at: visit.now), below: sums.below.typed, amount: sums.amount.typed, cap: sums.cap.typed,
-            fee: fee.kopecks, terms: words.terms(sums, fee: fee, account: read.account.number),
+            fee: fee.kopecks, terms: words.terms(sums, fee: fee, account: read.account.number, payee: read.payee),
             fields: [form.field(inputs.source, sources[0].value, among: sources)] + email,
             isTicked: form.reader?[inputs.agrees] == true && form.errors[inputs.agrees] == nil,
             notTicked: form.errors[inputs.agrees])

@@ -8,7 +8,7 @@ struct AutoTopUpWords {
     let visit: Visit
 
     /// The terms that he agrees to, which are kept in these words.
-    func terms(_ sums: AutoTopUp.Sums, fee: Money, account: String) -> [String] {
+    func terms(_ sums: AutoTopUp.Sums, fee: Money, account: String, payee: DebitingPayee) -> [String] {
         let fees: [String] =
             fee == .zero
             ? [] : [visit.tr("A fee of %@ is added to each debit, and counts in the limit.", visit.money(fee))]
@@ -16,12 +16,40 @@ struct AutoTopUpWords {
             visit.tr(
                 "When account %@ has less than %@, we take %@ from your card or bank account and put it there.",
                 account.spacedNumber, visit.money(sums.below), visit.money(sums.amount)),
+            visit.tr("The money is debited by %@, through ЮKassa.", name(of: payee)),
             visit.tr("At most once a day, and at most %@ in a calendar month.", visit.money(sums.cap)),
         ] + fees + [
             visit.tr(
                 "We warn you at least two hours before each debit, by e-mail or on your phone, and tell you after it."),
+            visit.tr("If your bank reissues the card, the new card may be debited too."),
+            visit.tr("If money is refunded, paid out or moved from the account, debits wait for your yes. Disputing a payment ends them."),
             visit.tr("You can stop it on this page at any time, also after a warning."),
         ]
+    }
+
+    private func name(of payee: DebitingPayee) -> String {
+        guard let inn = payee.inn else { return payee.name }
+        return payee.name.isEmpty ? visit.tr("the organisation with INN %@", inn) : visit.tr("%@ (INN %@)", payee.name, inn)
+    }
+
+    /// Why a consent waits for its payer's yes.
+    func pause(of topUp: AutoTopUp) -> String {
+        guard let intervention = topUp.intervention else {
+            return visit.tr("The school's records were restored after a failure. Nothing is taken until you confirm.")
+        }
+        return sentence(about: intervention) + " " + visit.tr("The child has not spent that money, so we begin no debit until you confirm.")
+    }
+
+    func sentence(about intervention: AutoTopUpIntervention) -> String {
+        switch intervention {
+        case .chargeback: visit.tr("A payment to this account was disputed at the bank.")
+        case .cardRefund: visit.tr("A refund from this account to a payer was ordered.")
+        case .cashOut: visit.tr("The family has asked for money of this account to be paid out.")
+        case .familyTransfer: visit.tr("Money of this account was moved to another child.")
+        case .paymentMoved: visit.tr("The accountant has moved a payment from this account to another.")
+        case .topUpCancelled: visit.tr("A top-up of this account was cancelled.")
+        case .stoppedBySchool: visit.tr("The school's accountant has stopped it.")
+        }
     }
 
     func source(of topUp: AutoTopUp) -> String {

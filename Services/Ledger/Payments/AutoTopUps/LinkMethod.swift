@@ -50,8 +50,8 @@ struct LinkMethod: Sendable {
             }
             try tx.execute(
                 """
-                update auto_top_up set state = 'active', method = \(told.id), card = \(told.card), link_at = null,
-                    check_at = \(now)
+                update auto_top_up set state = case when intervention is null then 'active' else 'paused' end,
+                    method = \(told.id), card = \(told.card), link_at = null, check_at = \(now)
                 where id = \(topUp.id)
                 """)
         } else if refusal != nil || told?.status == .inactive || now > topUp.agreedAt + AutoTopUpRules.linking {

@@ -58,7 +58,9 @@ struct ReviewAutoTopUps: Sendable {
                 a.check_at <= \(now)
                 or a.suspended_until is null and (not m.is_open or a.shop <> coalesce(s.shop, \(shops.installation?.number)))
                 or \(Self.wantsDebit(at: now)))
-            order by m.id
+            union
+            select account_id, person_id from auto_top_up where is_untold and state <> 'linking'
+            order by 1
             """, as: UUID.self, UUID.self
         ).map { (account: $0.0, child: $0.1) }
     }
@@ -76,6 +78,7 @@ struct ReviewAutoTopUps: Sendable {
         for topUp in try AutoTopUp.all(where: "account_id = \(account.id) and state in ('active', 'paused')", in: tx) {
             if try !settle(topUp, of: account, in: tx, at: now), topUp.suspendedUntil == nil { changed += 1 }
         }
+        try AutoTopUp.tellInterventions(on: account, in: tx, outbox, at: now)
         // Payers take turns.
         let willing: [UUID] = try tx.rows(
             """
@@ -102,7 +105,9 @@ struct ReviewAutoTopUps: Sendable {
             try topUp.suspend(found.cause, of: account, in: tx, outbox, at: now)
             return false
         }
-        if topUp.suspendedUntil != nil { try tx.execute("update auto_top_up set suspended_until = null where id = \(topUp.id)") }
+        if topUp.suspendedUntil != nil {
+            try tx.execute("update auto_top_up set suspended_until = null, is_untold = intervention is not null where id = \(topUp.id)")
+        }
         return true
     }
 

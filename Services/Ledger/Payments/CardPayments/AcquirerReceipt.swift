@@ -11,7 +11,7 @@ struct AcquirerReceipt: Equatable, Sendable {
     var payment: String?
     /// The acquirer's ID of the refund, if it is a refund's receipt.
     var refund: String?
-    /// What of an advance it offsets; nil when it is no such receipt.
+    /// What of an advance it offsets, below zero if it takes an offset back; nil when it is no such receipt.
     var offset: Money?
 }
 
@@ -21,6 +21,7 @@ struct AdvanceOffset: Equatable, Sendable {
     let id: UUID
     /// The acquirer's ID of the payment that brought the advance.
     let payment: String
+    /// Below zero for what was named as given and has been taken back.
     let amount: Money
     let receipt: CardReceipt
 }

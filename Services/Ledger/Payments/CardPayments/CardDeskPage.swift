@@ -19,6 +19,8 @@ struct CardDeskPage: Page {
         let tone: String?
         let amount: Money
         let amountText: String
+        /// Whether an automatic top-up has debited it.
+        let isAutomatic: Bool
     }
 
     static let template = "desk/cards"
@@ -44,6 +46,9 @@ struct CardPaymentAtDesk: Equatable, Sendable {
     let reason: String?
     let isReturning: Bool
     let returned: Money
+    let isChargedBack: Bool
+    /// Of a debit: the terms that its payer has agreed to, one a line.
+    let consent: String?
 }
 
 /// Which payments to read.
@@ -89,12 +94,18 @@ extension Transaction {
                     where p.school_id = any(\(schools)) and \(condition)))
                 """
             }
+        let gone: SQL = """
+            card_refund r
+            where r.payment_id = p.id and r.state = 'returned' and not exists (select from chargeback_reversal u where u.refund_id = r.id)
+            """
         let found = try records(
             """
             select p.id, case when m.school_id = any(\(schools)) then m.school_id else p.school_id end as school_id,
                 m.number, m.pupil_code, p.reason,
                 exists (select from card_refund r where r.payment_id = p.id and r.state = 'asked') as is_returning,
-                coalesce((select sum(r.amount) from card_refund r where r.payment_id = p.id and r.state = 'returned'), 0)::bigint as returned
+                coalesce((select sum(r.amount) from \(gone)), 0)::bigint as returned,
+                exists (select from \(gone) and r.origin = 'chargeback') as is_charged_back,
+                (select a.terms from auto_debit d join auto_top_up a on a.id = d.top_up_id where d.id = p.id) as consent
             from card_payment p join meals_account m on m.id = p.account_id
             where \(school) and \(condition)
             order by p.made_at desc, p.id limit 100
@@ -104,7 +115,7 @@ extension Transaction {
             payments[row.id].map {
                 CardPaymentAtDesk(
                     payment: $0, schoolID: row.schoolID, accountNumber: row.accountNumber, pupilCode: row.pupilCode, reason: row.reason,
-                    isReturning: row.isReturning, returned: row.returned)
+                    isReturning: row.isReturning, returned: row.returned, isChargedBack: row.isChargedBack, consent: row.consent)
             }
         }
     }
@@ -144,7 +155,8 @@ extension CardDeskPage.Line {
         self.init(
             id: payment.id, path: Routes.address("/ledger/schools/{school}/card-payments/{payment}", read.schoolID, payment.id),
             when: visit.format.moment(payment.madeAt, now: visit.now), account: read.accountNumber.spacedNumber, card: payment.card,
-            state: payment.state.rawValue, stateText: words, tone: tone, amount: payment.amount, amountText: visit.plain(payment.amount))
+            state: payment.state.rawValue, stateText: words, tone: tone, amount: payment.amount, amountText: visit.plain(payment.amount),
+            isAutomatic: read.consent != nil)
     }
 }
 
@@ -154,6 +166,8 @@ extension Visit {
         if read.isReturning { return (tr("on its way back"), "wait") }
         return switch read.payment.state {
         case .asked, .open: (tr("waits for the payer"), "wait")
+        case .credited where read.isChargedBack:
+            (read.returned < read.payment.amount ? tr("partly charged back") : tr("charged back"), "alarm")
         case .credited where read.returned == .zero && read.payment.isTest: (tr("on the account, a test payment"), nil)
         case .credited where read.returned == .zero: (tr("on the account"), nil)
         case .credited where read.returned < read.payment.amount: (tr("partly returned"), nil)
@@ -176,6 +190,8 @@ private struct FoundPayment: Record {
     let reason: String?
     let isReturning: Bool
     let returned: Money
+    let isChargedBack: Bool
+    let consent: String?
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
@@ -185,5 +201,7 @@ private struct FoundPayment: Record {
         reason = try row["reason"]
         isReturning = try row["is_returning"]
         returned = try row["returned"]
+        isChargedBack = try row["is_charged_back"]
+        consent = try row["consent"]
     }
 }

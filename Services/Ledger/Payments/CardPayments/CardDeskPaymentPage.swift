@@ -16,6 +16,14 @@ struct CardDeskPaymentPage: Page {
         let origin: CardRefund.Origin
         /// Why the bank has refused, and what to do.
         let refusal: String?
+        var undoing: Undoing?
+    }
+
+    /// The form that undoes a chargeback.
+    struct Undoing: Encodable, Sendable, Equatable {
+        let action: String
+        let why: Field
+        let outcome: String
     }
 
     struct Form: Encodable, Sendable, Equatable {
@@ -69,6 +77,8 @@ struct CardDeskPaymentPage: Page {
     let differencesPath: String
     /// The receipts that offset its advance.
     let offsets: [String]
+    /// Of a debit: the terms that its payer has agreed to.
+    let consent: [String]
 }
 
 extension CardDeskPaymentPage {
@@ -119,21 +129,42 @@ extension CardDeskPaymentPage {
         }
         let reason: String? = payment.state == .credited ? nil : read.found.reason
         self.init(
-            title: payment.isBySBP
-                ? visit.tr("Payment of %@ through SBP", visit.money(payment.amount))
-                : visit.tr("Card payment of %@", visit.money(payment.amount)),
+            title: Self.title(of: read.found, visit),
             payment: id, acquirerNumber: payment.acquirerID, account: read.account.number.spacedNumber,
             pupilCode: read.account.pupilCode, when: visit.format.moment(payment.madeAt, now: visit.now),
             card: payment.card, state: payment.state.rawValue, stateText: words, tone: tone, reason: reason,
             amount: payment.amount, amountText: visit.money(payment.amount), fee: payment.fee,
             feeText: visit.money(payment.fee), totalText: visit.money(payment.total),
             deskPath: Routes.address("/ledger/desk", query: ["code": read.account.number]),
-            backs: read.refunds.map { Back($0, isBySBP: payment.isBySBP, visit) }, hasBacks: !read.refunds.isEmpty,
+            backs: Self.backs(read, at: school, fields), hasBacks: !read.refunds.isEmpty,
             wrong: wrong["id"], form: closed == nil ? Self.form(read, at: school, fields, visit) : nil, closed: closed,
             reasonText: reason.map { visit.paymentRefusal($0, isOfRefund: payment.state == .disputed) },
             isBySBP: payment.isBySBP, chargeback: chargeback,
-            differences: read.differences.map { visit.title(of: $0.kind) },
-            differencesPath: CardDifferencesPage.address(school), offsets: read.offsets.map { Self.words($0, visit) })
+            differences: read.differences.map { visit.title(of: $0) },
+            differencesPath: CardDifferencesPage.address(school), offsets: read.offsets.map { Self.words($0, visit) },
+            consent: read.found.consent?.split(separator: "\n").map(String.init) ?? [])
+    }
+
+    private static func title(of found: CardPaymentAtDesk, _ visit: Visit) -> String {
+        let sum: String = visit.money(found.payment.amount)
+        if found.consent != nil { return visit.tr("Automatic top-up of %@", sum) }
+        return found.payment.isBySBP ? visit.tr("Payment of %@ through SBP", sum) : visit.tr("Card payment of %@", sum)
+    }
+
+    private static func backs(_ read: Read, at school: UUID, _ sent: FormRenderer) -> [Back] {
+        let visit: Visit = sent.visit
+        return read.refunds.map { refund in
+            var back = Back(refund, isBySBP: read.payment.isBySBP, visit)
+            guard refund.origin == .chargeback, refund.state == .returned else { return back }
+            let form: FormRenderer = (try? visit.uuid("refund")) == refund.id ? sent : FormRenderer(for: visit, typed: nil)
+            back.undoing = Undoing(
+                action: Routes.address(
+                    "/ledger/schools/{school}/card-payments/{payment}/chargebacks/{refund}/reversal", school, refund.paymentID, refund.id),
+                why: form.field(UndoChargeback.reason, id: "why-\(refund.id.text)"),
+                outcome: visit.tr(
+                    "%@ comes back to the account, and the family is told. Automatic top-up stays off.", visit.money(refund.amount)))
+            return back
+        }
     }
 
     private static func form(_ read: Read, at school: UUID, _ fields: FormRenderer, _ visit: Visit) -> Form {
@@ -170,9 +201,12 @@ extension CardDeskPaymentPage {
     }
 
     private static func words(_ offset: CardOffset, _ visit: Visit) -> String {
-        let sum: String = visit.money(offset.amount)
+        let sum: String = visit.money(offset.amount.absolute)
         let day: String = visit.format.date(offset.month.next.first - 1)
         return switch offset.state {
+        case .asked where offset.amount < .zero: visit.tr("%@ is an advance again: the refund receipt is being made", sum)
+        case .made where offset.amount < .zero: visit.tr("%@ is an advance again: the refund receipt is sent", sum)
+        case .failed where offset.amount < .zero: visit.tr("%@ is an advance again: ЮKassa has not made the refund receipt", sum)
         case .asked: visit.tr("%@ up to %@: the receipt is being made", sum, day)
         case .made: visit.tr("%@ up to %@: the receipt is sent", sum, day)
         case .failed: visit.tr("%@ up to %@: ЮKassa has not made the receipt", sum, day)
@@ -190,6 +224,7 @@ extension CardDeskPaymentPage.Back {
             case (.asked, _):
                 visit.tr(
                     "%@: the bank was asked %@ and has not said yes yet; the sum is held on the account", sum, when)
+            case (.refused, .chargeback): visit.tr("The chargeback of %@ was undone %@: %@ is back on the account", sum, when, taken)
             case (.refused, _): visit.tr("%@: the bank refused %@; the sum is free again", sum, when)
             case (.returned, .ours) where isBySBP: visit.tr("%@ went back through SBP %@", sum, when)
             case (.returned, .ours): visit.tr("%@ went back to the card %@", sum, when)
@@ -200,6 +235,7 @@ extension CardDeskPaymentPage.Back {
             }
         self.init(
             id: refund.id, state: refund.state, amount: refund.amount, text: text, reason: refund.reason,
-            isWaiting: refund.state == .asked, origin: refund.origin, refusal: refund.answer.map(visit.refundRefusal))
+            isWaiting: refund.state == .asked, origin: refund.origin,
+            refusal: refund.origin == .chargeback ? refund.answer : refund.answer.map(visit.refundRefusal))
     }
 }

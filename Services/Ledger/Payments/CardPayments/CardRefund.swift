@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Messaging
@@ -9,7 +10,7 @@ struct CardRefund: Equatable, Sendable {
         /// Held on the account; the acquirer was asked, or will be.
         case asked
         case returned
-        /// The acquirer did not do it: the money is free again.
+        /// The acquirer did not do it, or a chargeback was undone: the money is free again.
         case refused
     }
 
@@ -39,6 +40,7 @@ struct CardRefund: Equatable, Sendable {
     let acquirerID: String?
     let asks: Int
     let endedAt: Date?
+    /// The acquirer's code of a refusal, or why a chargeback was undone.
     let answer: String?
     let origin: Origin
 
@@ -64,6 +66,8 @@ enum CardRefundRefused: Error, Equatable {
     case noPayment
     /// What of it can still go back: not more than it brought, and not more than is free on the account.
     case tooMuch(Money)
+    /// The acquirer neither returns nor leaves less than a rouble.
+    case belowRouble
     case noReason
     /// There is no address for the receipt.
     case noAddress
@@ -111,6 +115,8 @@ struct AskCardRefund {
         let most = max(.zero, min(left.amount, account.available))
         guard amount > .zero, amount <= most else { throw CardRefundRefused.tooMuch(most) }
         let total = CardRules.back(amount, of: left.amount, fee: left.fee)
+        let rouble = Money(roubles: 1)
+        guard total >= rouble, total == left.total || left.total - total >= rouble else { throw CardRefundRefused.belowRouble }
         // With the whole payment the acquirer repeats its receipt by itself, and wants no other.
         let receipt = total == payment.total && !payment.isShared ? nil : try receipt(payment, account, in: transaction)
         let isNew = try transaction.execute(
@@ -125,6 +131,7 @@ struct AskCardRefund {
         guard isNew else { throw CardRefundRefused.repeatedWithOtherContents }
         try transaction.execute(
             "update meals_account set held = held + \(amount), version = version + 1 where id = \(account.id)")
+        try transaction.pauseAutoTopUps(of: account.id, because: .cardRefund)
         try transaction.tell(child, outbox, at: now)
         guard let made = try transaction.cardRefund(id) else { throw CardRefundRefused.noPayment }
         return made
@@ -145,7 +152,7 @@ struct AskCardRefund {
 
 extension Transaction {
     func cardRefund(_ id: UUID, isLocked: Bool = false) throws -> CardRefund? {
-        try cardRefunds("id = \(id)", isLocked ? "for update" : "").first
+        try cardRefunds("id = \(id)", isLocked ? "for update of card_refund" : "").first
     }
 
     /// Of these payments, in the order in which they were asked for.
@@ -154,9 +161,12 @@ extension Transaction {
     private func cardRefunds(_ condition: SQL, _ lock: SQL) throws -> [CardRefund] {
         try records(
             """
-            select id, payment_id, account_id, amount, total, reason, receipt, asked_by, asked_at, state, acquirer_id, asks,
-                ended_at, answer, origin
-            from card_refund where \(condition) order by asked_at, id \(lock)
+            select id, payment_id, account_id, amount, total, reason, receipt, asked_by, asked_at, acquirer_id, asks, origin,
+                case when undone_at is null then state else 'refused' end as state, coalesce(undone_at, ended_at) as ended_at,
+                coalesce(why_undone, answer) as answer
+            from card_refund
+            left join (select refund_id, made_at as undone_at, reason as why_undone from chargeback_reversal) u on u.refund_id = id
+            where \(condition) order by asked_at, id \(lock)
             """, as: CardRefund.self)
     }
 }

@@ -38,6 +38,7 @@ struct CardRefundForm: Sendable {
                 "amount": visit.tr(
                     "So much cannot go back: %@ of it is free on the account and not returned yet.", visit.money(most))
             ])
+        case .belowRouble: FieldErrors(["amount": visit.tr("Give back at least a rouble, and leave nothing or at least a rouble.")])
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence why the money goes back.")])
         case .noAddress: FieldErrors(["email": visit.tr("Write an e-mail address: the receipt is sent there.")])
         case .waitsAlready:

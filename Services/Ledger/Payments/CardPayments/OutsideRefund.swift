@@ -33,7 +33,10 @@ struct OutsideRefund {
                 on conflict (id) do nothing
                 """) == 1
         guard isNew else { throw CardRefundRefused.repeatedWithOtherContents }
+        if origin == .chargeback { try tx.endAutoTopUps(of: account.id, disputedBy: payment.by, at: now) }
         guard let transferID else { return }
+        let intervention: AutoTopUpIntervention = origin == .chargeback ? .chargeback : origin == .unpaid ? .topUpCancelled : .cardRefund
+        try tx.pauseAutoTopUps(of: account.id, because: intervention)
         try tx.postReturn(transferID, share.amount, of: payment, from: account, by: by, at: now)
         let kind: MovementKind = origin == .unpaid ? .cancelledTopUp : .cardReturn
         try tx.say(kind, transferID, of: payment.child, -share.amount, by: by, outbox, at: now)

@@ -102,12 +102,13 @@ extension YooKassa {
         let status: String
         let payment_id: String?
         let refund_id: String?
+        let type: String?
         let settlements: [ReceiptSettlement]?
 
         var told: AcquirerReceipt {
             AcquirerReceipt(
                 id: id, status: .init(rawValue: status) ?? .pending, payment: payment_id, refund: refund_id,
-                offset: settlements?.first { $0.type == "prepayment" }?.amount.money)
+                offset: settlements?.first { $0.type == "prepayment" }?.amount.money.map { type == "refund" ? -$0 : $0 })
         }
     }
 

@@ -43,7 +43,8 @@ struct PayingInRoutes {
             details, .topUpAtDesk, about: school, inputs: BankDetailsForm.inputs,
             again: { [database] in try await BankDetailsPage(for: $0, database, errors: $1) }
         ) { [database, outbox] in try await BankDetailsForm.save($0, database, outbox) }
-        book.askAgain(before: .post, shop, removal, details)
+        // The form of a shop asks by itself, so that the typed secret does not wait in the page.
+        book.askAgain(before: .post, removal, details)
         // An older one would log a shop as the payer's account, and tell the director nothing of the first details.
         for path in [shop, details] { book.awaitUpgrade(of: ["identity"], to: "0.5.0", at: path, database) }
     }

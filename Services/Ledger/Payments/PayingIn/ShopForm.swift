@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
@@ -19,14 +20,19 @@ struct ShopForm: Inputs {
         "secret", .tr("Secret key"), maximumLength: 200, hint: .tr("It is stored encrypted and is never shown again.")
     ).assisted(autocomplete: "new-password")
 
+    /// Stands for the secret while the accountant proves who she is. It opens only for the same shop in the same session.
+    private static let sealed: Input<String> = Input.raw("sealed")
+
     static func save(
         _ visit: Visit, _ database: Database, _ outbox: Outbox, _ shops: CardShops?
     ) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
-        let (number, typed) = try await visit.formReader().read(inputs.number, inputs.secret)
+        let needsProof: Bool = try await visit.questionAboutProof(at: visit.path) != nil
+        let (number, typed) = try await read(visit, shops?.secrets)
         guard let shops, let secrets = shops.secrets else {
             throw refusal(inputs.secret, visit.tr("The operator must first give Ledger its secrets.key."))
         }
+        if needsProof { return try questionAboutProof(number, typed, secrets, visit) }
         guard number != shops.installation?.number else {
             throw refusal(inputs.number, visit.tr("This is the installation's shop: the operator keeps its key."))
         }
@@ -47,6 +53,25 @@ struct ShopForm: Inputs {
         }
         return .seeOther(PayingInPage.savedAddress)
     }
+
+    private static func read(_ visit: Visit, _ secrets: ShopSecrets?) async throws -> (number: String, secret: String) {
+        let form: FormReader = try await visit.formReader()
+        if let number = form[inputs.number], let box = form[sealed].flatMap({ Data(base64Encoded: $0) }),
+            let secret = secrets?.open(box, of: label(number, visit))
+        {
+            return (number, secret)
+        }
+        return try form.read(inputs.number, inputs.secret)
+    }
+
+    private static func questionAboutProof(_ number: String, _ secret: String, _ secrets: ShopSecrets, _ visit: Visit) throws -> Answer {
+        let box: String = try secrets.seal(secret, for: label(number, visit)).base64EncodedString()
+        let escaped: String = box.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? ""
+        let waiting = "\(inputs.number.name)=\(number)&\(sealed.name)=\(escaped)"
+        return .page(ProofPage(visit, to: visit.path, back: visit.path, waiting: waiting), .forbidden)
+    }
+
+    private static func label(_ number: String, _ visit: Visit) -> String { "\(number) in session \(visit.viewer.sessionID.text)" }
 
     /// Sends the school's new payments to the installation's shop. The former shop stays stored for its payments.
     static func remove(

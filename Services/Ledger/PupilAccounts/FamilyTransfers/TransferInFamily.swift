@@ -44,6 +44,7 @@ struct TransferInFamily: Equatable {
                 id: id, kind: .familyTransfer, accountID: giverID, otherID: receiverID, amount: amount, day: giver.today, by: by,
                 legs: [.meals(giverID, -amount), .meals(receiverID, amount)]),
             at: now)
+        try transaction.pauseAutoTopUps(of: Account.id(of: from), because: .familyTransfer)
         try transaction.say(.familyTransfer, id, of: from, -amount, by: by, outbox, at: now)
         try transaction.say(.familyTransfer, id, of: to, amount, by: by, outbox, at: now)
         for child in [from, to] { try transaction.tell(child, outbox, at: now) }

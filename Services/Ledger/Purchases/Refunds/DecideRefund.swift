@@ -83,6 +83,7 @@ struct DecideRefund {
             "update refund_request set state = 'confirmed', decided_by = \(by), decided_at = \(now) where id = \(id)")
         guard let after = try transaction.account(of: child, at: now) else { throw RefundRefused.noCharge }
         guard let kind = bought.kind else {
+            try transaction.reviewReceipts(of: accountID, after: id)
             try outbox.publish(
                 ServiceRefunded(
                     refundID: id, chargeID: chargeID, dueID: sale, personID: child, amount: amount, what: what, reason: reason, askedBy: asker,

@@ -171,7 +171,10 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: topUp.topUpID, "notice"), childID: topUp.personID, schoolID: topUp.account.schoolID, day: day,
             at: topUp.postedAt, audience: .guardians, topic: .money,
-            facts: .topUp(amount: topUp.amount, method: topUp.method), version: version)
+            facts: topUp.chargebackID == nil
+                ? .topUp(amount: topUp.amount, method: topUp.method)
+                : .refund(amount: topUp.amount, goods: "оспаривание платежа отменено"),
+            version: version)
     }
 
     /// Money that came back for a mistaken charge (AC-12) comes in as a top-up does; its words say what it was.

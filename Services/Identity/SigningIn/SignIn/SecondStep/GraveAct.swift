@@ -17,6 +17,7 @@ enum GraveAct {
         case ("cash-outs", "payment"): "Pay out the cash"
         case ("card-payments", "refunds"): "Refund to the bank card"
         case ("card-payments", "chargebacks"): "Enter the chargeback"
+        case ("card-payments", "reversal"): "Undo the chargeback"
         case ("leavers", "payouts"): "Pay out the leaver's balance"
         case ("leavers", "transfers"): "Move the leaver's balance"
         case ("archive", "removal"): "Destroy the year's archive"

@@ -1,8 +1,11 @@
+import Kernel
 import Web
 
 extension Visit {
-    func title(of kind: CardDifference.Kind) -> String {
-        switch kind {
+    func title(of difference: CardDifference) -> String {
+        switch difference.kind {
+        case .offsetReceipt where difference.amount < .zero, .offsetRefused where difference.amount < .zero:
+            tr("The refund receipt that takes back an offset was not made")
         case .cabinetRefund: tr("Refunded in the shop's cabinet")
         case .notCredited: tr("Paid, but on no account")
         case .notPaid: tr("Credited, but not paid")

@@ -9,6 +9,8 @@ struct CardAdvance: Sendable {
 
     /// The longest that the address is kept.
     static let longestLife: TimeInterval = 3 * 365 * 86_400
+    /// How long a spent advance keeps the address after a service has begun or a chargeback was entered: either may be taken back.
+    static let correctionTime: TimeInterval = 90 * 86_400
     /// How many receipts the acquirer makes for one payment.
     static let mostReceipts = 30
 
@@ -18,11 +20,12 @@ struct CardAdvance: Sendable {
         guard let child = try tx.first("select person_id from meals_account where id = \(accountID)", as: UUID.self),
             let account = try tx.lockedAccount(.child(child), at: now)
         else { return 0 }
+        try reopen(on: account, in: tx, at: now)
         let advances: [CardAdvance] = try tx.records(
             "select payment_id, receipt from card_advance where account_id = \(accountID) and due_at <= \(now)",
             as: CardAdvance.self)
         let month = Month(of: account.today)
-        let use: AdvanceUse = try use(of: advances, on: account, before: account.zone.start(of: month.first), in: tx)
+        let use = try AdvanceUse(since: advances.map(\.paymentID), on: account, in: tx)
         for advance in advances {
             if try advance.offset(for: month.previous, use, on: account, in: tx, at: now) {
                 try tx.execute("delete from card_advance where payment_id = \(advance.paymentID)")
@@ -32,36 +35,6 @@ struct CardAdvance: Sendable {
             }
         }
         return advances.count
-    }
-
-    /// Reads the account from its oldest advance on.
-    private static func use(
-        of advances: [CardAdvance], on account: Account, before end: Date, in tx: borrowing Transaction
-    ) throws -> AdvanceUse {
-        let topUps: [UUID] = advances.map { CardPayment.transferID(of: $0.paymentID) }
-        let lines: [(line: AdvanceUse.Line, before: Money)] = try tx.records(
-            """
-            select l.id, l.purchase, l.returns, l.moved, l.made_at, (l.balance - l.moved)::bigint as before,
-                coalesce((select c.subject = 'meal' from correction c where c.id = l.id), false) as is_recount
-            from account_line l
-            where l.line_of = \(account.id) and l.made_at < \(end) and l.position >= (
-                select min(e.position) from entry e
-                where e.transfer_id = any(\(topUps)) and e.account_id = \(account.id))
-            order by l.position
-            """
-        ) { row in
-            let kind: AdvanceUse.Line.Kind
-            if let topUp = try row["returns", as: UUID?.self] {
-                kind = .returned(topUp)
-            } else if let purchase = try row["purchase", as: String?.self] {
-                kind = purchase == Purchase.service.rawValue ? .service : .meals
-            } else {
-                kind = try row["is_recount", as: Bool.self] ? .meals : .other
-            }
-            let line = try AdvanceUse.Line(id: row["id"], kind: kind, moved: row["moved"], madeAt: row["made_at"])
-            return (line, try row["before"])
-        }
-        return AdvanceUse(opening: lines.first?.before ?? .zero, lines: lines.map(\.line))
     }
 
     /// - Returns: whether this was the last time.
@@ -79,30 +52,51 @@ struct CardAdvance: Sendable {
         let own: [CardOffset] = offsets.filter { $0.paymentID == paymentID }
         let refunds: [CardRefund] = try tx.cardRefunds(of: shared.ids)
         let left = RefundShare(leftOf: payment, after: refunds.filter { $0.state == .returned })
-        let isLast: Bool = use.left(of: payment.transferID) == .zero || now > payment.madeAt + Self.longestLife
+        let paid: [AdvanceUse.Use] = use.given(for: payment.transferID)
+        let given: [AdvanceUse.Use] = paid.filter { $0.madeAt < account.zone.start(of: month.next.first) }
+        let isTooOld: Bool = now > payment.madeAt + Self.longestLife
+        let isLast: Bool = isTooOld || use.left(of: payment.transferID) == .zero && given.count == paid.count
+        let mayComeBack: Bool =
+            given.contains { $0.kind == .service && now < $0.madeAt + Self.correctionTime }
+            || refunds.contains { $0.paymentID == paymentID && $0.origin == .chargeback && now < $0.askedAt + Self.correctionTime }
+        let closes: Bool = isTooOld || isLast && !mayComeBack
+        let sum: Money = given.map(\.amount).total
+        let named: Money = own.map(\.amount).total
+        let excess: Money = named - sum - (isLast && sum > .zero ? payment.fee : .zero)
+        if excess > .zero {
+            let line = "Возврат за неоказанные услуги, лицевой счёт \(account.number)"
+            let id: UUID = .derived(from: paymentID, "ledger.card.offset.back.\(own.count)")
+            return try write((id, -excess, line), for: month, of: payment, in: tx, at: now) && closes
+        }
         // Each child's part keeps one of the payment's receipts for its end.
         let made: Int = 1 + offsets.map(\.attempt).reduce(0, +) + refunds.count { $0.state != .refused }
         guard isLast || made + shared.rows.count < Self.mostReceipts else { return false }
-        let given: [AdvanceUse.Use] = use.given(for: payment.transferID)
-        let spent: Money = min(given.map(\.amount).total, left.amount)
+        let spent: Money = min(sum, left.amount)
         // The first receipt had the fee too.
-        let due: Money = spent + (isLast && spent > .zero ? left.fee : .zero) - own.map(\.amount).total
-        guard due > .zero else { return isLast }
+        let due: Money = spent + (isLast && spent > .zero ? left.fee : .zero) - named
+        guard due > .zero else { return closes }
         let since: Date = own.map(\.month).max().map { account.zone.start(of: $0.next.first) } ?? .distantPast
         let recent: [AdvanceUse.Use] = given.filter { $0.madeAt >= since }
         let line: String = Self.line(recent.isEmpty ? given : recent, until: month, on: account)
+        let id: UUID = .derived(from: paymentID, "ledger.card.offset.\(month.iso)")
+        return try write((id, due, line), for: month, of: payment, in: tx, at: now) && closes
+    }
+
+    /// - Returns: false if that receipt was written before.
+    private func write(
+        _ offset: (id: UUID, amount: Money, line: String), for month: Month, of payment: CardPayment, in tx: borrowing Transaction,
+        at now: Date
+    ) throws -> Bool {
         let offsetting = CardReceipt(
-            email: receipt.email, line: line, taxSystem: receipt.taxSystem, vat: Self.rate(ofAdvance: receipt.vat),
+            email: receipt.email, line: offset.line, taxSystem: receipt.taxSystem, vat: Self.rate(ofAdvance: receipt.vat),
             mode: .fullPayment)
-        let isNew: Bool =
-            try tx.execute(
-                """
-                insert into card_offset (id, payment_id, person_id, payer_id, month, amount, receipt, asked_at, ask_at)
-                values (\(UUID.derived(from: paymentID, "ledger.card.offset.\(month.iso)")), \(paymentID),
-                    \(payment.child), \(payment.by), \(month.first), \(due), \(JSON(offsetting)), \(now), \(now))
-                on conflict do nothing
-                """) == 1
-        return isLast && isNew
+        return try tx.execute(
+            """
+            insert into card_offset (id, payment_id, person_id, payer_id, month, amount, receipt, asked_at, ask_at)
+            values (\(offset.id), \(paymentID), \(payment.child), \(payment.by), \(month.first), \(offset.amount),
+                \(receipt.email.isEmpty ? nil : JSON(offsetting)), \(now), \(now))
+            on conflict do nothing
+            """) == 1
     }
 
     /// «Питание за 11.2026, лицевой счёт 0270000001».

@@ -13,6 +13,7 @@ struct CardOffset: Equatable, Sendable {
     let id: UUID
     let paymentID: UUID
     let month: Month
+    /// Below zero for a refund receipt, which takes back what earlier receipts named as given.
     let amount: Money
     /// Nil once it is made, or the address has been erased.
     let receipt: CardReceipt?
@@ -45,7 +46,7 @@ extension Transaction {
     }
 
     func cardOffsets(of payments: [UUID]) throws -> [CardOffset] {
-        try records("\(Self.offsetRows) where payment_id = any(\(payments)) order by month, id", as: CardOffset.self)
+        try records("\(Self.offsetRows) where payment_id = any(\(payments)) order by month, amount < 0, asked_at, id", as: CardOffset.self)
     }
 
     /// Those that have these IDs at the acquirer.

@@ -20,7 +20,8 @@ struct OffsetAdvances: ScheduledJob {
     func round(at now: Date) async throws -> Int {
         try await Round.run(in: database) { round in
             let accounts: [UUID] = try await database.rows(
-                "select distinct account_id from card_advance where due_at <= \(now)", as: UUID.self)
+                "select account_id from card_advance where due_at <= \(now) union select account_id from card_advance_review", as: UUID.self
+            )
             try await round.each("account", of: accounts) { account in
                 try await database.transaction { try CardAdvance.offset(of: account, in: $0, at: now) }
             }

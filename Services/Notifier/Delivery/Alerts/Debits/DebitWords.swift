@@ -12,7 +12,7 @@ struct DebitWords: Sendable {
     init(_ news: AutoTopUpStepped, _ words: Words) {
         let sum: String = words.format.money(news.amount)
         let source: String = news.card.map { words.tr("from the card ···· %@", $0) } ?? words.tr("by SBP")
-        let cause: [String] = news.cause.map { [Self.sentence($0, words)] } ?? []
+        let cause: [String] = news.cause.map { [Self.sentence($0, words)] } ?? news.intervention.map { [Self.sentence($0, words)] } ?? []
         let stop: String = words.tr("Look or stop it")
         switch news.step {
         case .warning:
@@ -45,6 +45,10 @@ struct DebitWords: Sendable {
             headline = words.tr("Automatic top-up is suspended")
             paragraphs = cause + [words.tr("Nothing is taken. If the school cancels its order, it works again, and we warn you first.")]
             button = words.tr("Open in the cabinet")
+        case .paused where news.intervention != nil:
+            headline = words.tr("Automatic top-up waits for your yes")
+            paragraphs = cause + [words.tr("The child has not spent that money, so we begin no debit until you confirm.")]
+            button = words.tr("Open in the cabinet")
         case .paused:
             headline = words.tr("Automatic top-up waits for your yes")
             paragraphs = [
@@ -55,6 +59,18 @@ struct DebitWords: Sendable {
             headline = words.tr("Automatic top-up is off")
             paragraphs = cause + [words.tr("We will begin no more debits.")]
             button = words.tr("Open in the cabinet")
+        }
+    }
+
+    private static func sentence(_ intervention: AutoTopUpIntervention, _ words: Words) -> String {
+        switch intervention {
+        case .chargeback: words.tr("A payment to this account was disputed at the bank.")
+        case .cardRefund: words.tr("A refund from this account to a payer was ordered.")
+        case .cashOut: words.tr("The family has asked for money of this account to be paid out.")
+        case .familyTransfer: words.tr("Money of this account was moved to another child.")
+        case .paymentMoved: words.tr("The accountant has moved a payment from this account to another.")
+        case .topUpCancelled: words.tr("A top-up of this account was cancelled.")
+        case .stoppedBySchool: words.tr("The school's accountant has stopped it.")
         }
     }
 
