@@ -54,6 +54,9 @@ struct LedgerRoutes {
             try await desk.topUpStaff($0)
         }
         StaffAccountPage.addRoutes(to: &book, database)
+        book.page("/ledger/desk/debts", .topUpAtDesk, about: .anySchool, inputs: AccountSearch.input.and(LatestRows.page)) {
+            try await DebtsPage(for: $0, database)
+        }
         book.kiosk("/ledger/kiosk") { try await KioskBalancePage(for: $0, $1, database) }
         addMoneyBetweenPeople(to: &book)
         addPartners(to: &book)

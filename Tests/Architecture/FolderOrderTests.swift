@@ -55,7 +55,7 @@ import Testing
             "Bookkeeping": ["Books", "Calendar", "Corrections", "PageParts", "Lists"],
             "PupilAccounts": ["Categories", "Purse", "Limits", "Kiosk", "Pupils", "Moves", "FamilyTransfers"],
             "Purchases": ["Allowances", "Charging", "CashSales", "Failover", "Refunds"],
-            "Balances": ["Statement", "Staff", "ClassBalances"],
+            "Balances": ["Statement", "Staff", "ClassBalances", "Debts"],
             "FreeMeals": ["Recounts", "Subsidies"],
             "PaidServices": [],
             "Payments": ["BankTransfers", "PaymentOrders", "Partners", "CardPayments", "PayingIn", "AutoTopUps"],

@@ -72,6 +72,10 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
     Copy("journal.pupil_order", f"id, person_id, {VERSION}", "id, person_id, version from identity.order_line"),
     Copy("journal.meal_cut_off", f"menu_id, day, {VERSION}", "id, day, version from canteen.menu", "order_until is not null and not ended"),
     Copy("notifier.child_account", f"child_id, balance_kopecks, held_kopecks, daily_limit_kopecks, {VERSION}", ACCOUNTS),
+    Copy(
+        "notifier.child_dues", "child_id, jsonb_array_length(dues)",
+        "m.person_id, count(*) from ledger.service_due d join ledger.meals_account m on m.id = d.account_id"
+        " where d.state = 'due' and d.attempts > 0 group by m.person_id", "dues <> '[]'"),
     Copy("notifier.contact", f"person_id, email, phone, {VERSION}", "person_id, email, phone, version from identity.contact"),
     Copy("notifier.absence_note", f"id, from_on, ended, {VERSION}", NOTES),
     Copy(

@@ -60,7 +60,7 @@ extension CertificatePage {
                 try visit.may(.seeMoney, child, in: tx)
             )
         }
-        let (purse, today) = (Purse(account, purchases: [], for: visit), account.today)
+        let (purse, today) = (Purse(account, outlook: AccountOutlook(), for: visit), account.today)
         let number = certificate?.number
         let whole = number == nil ? nil : certificate?.balance(of: today.year, on: today, terms: terms)
         let isReached = whole?.isCapReached ?? false

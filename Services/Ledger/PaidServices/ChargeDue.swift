@@ -44,7 +44,7 @@ struct ChargeDue {
         else { return .lapsed }
         guard owed.state == ServiceDue.State.due.rawValue else { return owed.state == ServiceDue.State.paid.rawValue ? .paid : .lapsed }
         guard !owed.lapses || account.isOpen && account.schoolID == owed.schoolID && account.today <= owed.lastDay else {
-            try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due)")
+            try UnpaidDues.cancel(where: "id = \(due)", of: accountID, in: transaction, outbox, at: now)
             return .lapsed
         }
         let (amount, what) = (owed.amount, owed.what)
@@ -69,6 +69,7 @@ struct ChargeDue {
             """)
         guard isEnough else {
             try transaction.execute("update service_due set attempts = \(attempt) where id = \(due)")
+            if owed.attempts == 0 { try UnpaidDues.publish(of: accountID, in: transaction, outbox) }
             try outbox.publish(
                 ServiceDeclined(
                     chargeID: charge, dueID: due, serviceID: owed.serviceID, personID: child, amount: amount, what: what,
@@ -82,6 +83,7 @@ struct ChargeDue {
             """
             update service_due set state = 'paid', attempts = \(attempt), charge_id = \(charge), ended_at = \(now) where id = \(due)
             """)
+        if owed.attempts > 0 { try UnpaidDues.publish(of: accountID, in: transaction, outbox) }
         if let place = owed.tripPlaceID { try TripPlace.publishPayment(of: place, in: transaction, outbox, at: now) }
         guard let after = try transaction.account(of: child, at: now) else { return .paid }
         try outbox.publish(
@@ -107,6 +109,15 @@ extension Transaction {
         var name = "due.\(period.key)"
         // An unpaid period lapses when its subscription ends, and is owed anew if that goes on.
         if service.rhythm != .visit, subscription.version > 1 { name += ".\(subscription.version)" }
+        if service.rhythm == .visit {
+            // A lesson whose note was taken back can be noted again.
+            let withdrawn: [UUID] = try rows(
+                """
+                select id from service_due
+                where account_id = \(subscription.accountID) and service_id = \(service.id) and period = \(period.key) and state = 'lapsed'
+                """, as: UUID.self)
+            if !withdrawn.isEmpty { name += ".\(withdrawn.count)" }
+        }
         try execute(
             """
             insert into service_due (id, subscription_id, service_id, account_id, period, first_on, last_on, amount, what, made_at)

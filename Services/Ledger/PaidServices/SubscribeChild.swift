@@ -116,8 +116,7 @@ struct EndSubscription {
             where id = \(id)
             """)
         if service.rhythm != .visit {
-            try transaction.execute(
-                "update service_due set state = 'lapsed', ended_at = \(now) where subscription_id = \(id) and state = 'due'")
+            try UnpaidDues.cancel(where: "subscription_id = \(id)", of: accountID, in: transaction, outbox, at: now)
         }
         guard let ended = try transaction.subscriptions(.one(id)).first,
             let event = try transaction.subscriptionChanged(ended, on: account.today)

@@ -47,13 +47,13 @@ extension ClassBalancesPage {
             guard let chosen else { return (classes, nil, []) }
             let pupils = try Directory.pupils(of: chosen.id, in: tx)
             let accounts = try tx.accounts(.children(pupils.map(\.id)), at: visit.now)
-            let purchases = try tx.recentPurchases(ofEach: accounts.map(\.id), on: visit.today)
+            let outlooks = try tx.outlooks(of: accounts.map(\.id), on: visit.today)
             let numbers = Dictionary(pupils.map { ($0.id, $0.rosterNumber) }, uniquingKeysWith: { first, _ in first })
             return (
                 classes, chosen,
                 accounts.filter(\.isOpen).map {
                     Row(
-                        account: $0, forecast: $0.forecast(by: purchases[$0.id] ?? []),
+                        account: $0, forecast: $0.forecast(by: outlooks[$0.id] ?? AccountOutlook()),
                         rosterNumber: numbers[$0.personID] ?? nil)
                 }
             )

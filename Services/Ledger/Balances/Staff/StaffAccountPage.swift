@@ -53,7 +53,7 @@ extension StaffAccountPage {
         isOwn = desk == nil
         title = isOwn ? visit.tr("My account for meals") : visit.tr("Account of a member of staff")
         section = isOwn ? "my-account" : "desk"
-        purse = Purse(account, purchases: [], for: visit)
+        purse = Purse(account, outlook: AccountOutlook(), for: visit)
         school = schoolName
         let cash: String = Routes.address("/ledger/desk", query: ["code": account.number])
         topUp = account.isOpen ? (desk == nil ? purse.topUpPath : cash) : nil
@@ -82,7 +82,7 @@ extension StaffAccountPage {
         let roles: [UUID: Role] = try Directory.roles(of: Set(statement.lines.compactMap(\.by)), in: tx)
             .compactMapValues { held in held.first { $0.schoolID == account.schoolID }?.role }
         return StatementPage.Reading(
-            account: account, filter: filter, statement: statement, purchases: [], roles: roles, others: [:],
+            account: account, filter: filter, statement: statement, outlook: AccountOutlook(), roles: roles, others: [:],
             requests: [:], mayChangeLimit: false, mayMove: false, mayAskRefund: false, mayTakeOut: false,
             hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: true, seesGrounds: false,
             schoolDays: [:])

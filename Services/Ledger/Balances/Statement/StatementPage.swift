@@ -121,7 +121,7 @@ extension StatementPage {
         let account: Account
         let filter: StatementFilter
         let statement: AccountStatement
-        let purchases: [MoneyForecast.Purchase]
+        let outlook: AccountOutlook
         let roles: [UUID: Role]
         /// Children of transfers whose money is open to the reader too, by their accounts.
         let others: [UUID: Account]
@@ -140,13 +140,13 @@ extension StatementPage {
     }
 
     init(_ read: Reading, for visit: Visit) {
-        var purse = Purse(read.account, purchases: read.purchases, for: visit)
+        var purse = Purse(read.account, outlook: read.outlook, for: visit)
         purse.categories = read.categories
         let filter = read.filter
         var picture = filter.month.map {
             MonthPicture(
                 month: $0, statement: read.statement, zone: read.account.zone, today: read.account.today,
-                dailyCost: read.account.forecast(by: read.purchases)?.dailyCost, leaving: read.account.holds.leaving)
+                dailyCost: read.account.forecast(by: read.outlook)?.dailyCost, leaving: read.account.holds.leaving)
         }
         picture?.schoolDays = read.schoolDays
         let days = StatementRows(read, visit).days()
@@ -241,21 +241,21 @@ extension StatementPage.Reading {
             let accounts = open.isEmpty && receivers.isEmpty
                 ? [] : try tx.accounts(.children(Array(open.union(receivers))), at: visit.now)
             let requests = try tx.refundRequests(.charges(statement.charges, of: account.id))
-            let (purchases, hasSubsidies) = try tx.recentPurchasesAndSubsidies(of: account.id, on: visit.today)
+            let outlook = try tx.outlook(of: account.id, on: visit.today)
             let seesGrounds = powers.may(.seeBenefitGrounds, child)
             let categories = try ChildCategory.of(
                 [account], titled: seesGrounds ? [child] : [], represented: powers.may(.representChild, child) ? [child] : [], visit, in: tx)
             return StatementPage.Reading(
-                account: account, filter: filter, statement: statement, purchases: purchases, roles: roles,
+                account: account, filter: filter, statement: statement, outlook: outlook, roles: roles,
                 others: Dictionary(
                     accounts.filter { open.contains($0.personID) }.map { ($0.id, $0) }, uniquingKeysWith: { $1 }),
                 requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: powers.may(.setLimit, child),
                 mayMove: accounts.contains { receivers.contains($0.personID) && $0.isOpen },
                 mayAskRefund: powers.may(.askRefund, child), mayTakeOut: powers.may(.takeMoneyOut, child),
-                hasSubsidies: hasSubsidies, categories: categories[child] ?? [],
+                hasSubsidies: outlook.hasSubsidies, categories: categories[child] ?? [],
                 seesCertificate: powers.may(.seeCertificate, child),
                 seesPurchases: powers.may(.seePurchases, child), seesGrounds: seesGrounds,
-                schoolDays: !purchases.isEmpty && filter.month == Month(of: account.today)
+                schoolDays: !outlook.purchases.isEmpty && filter.month == Month(of: account.today)
                     ? try MealDays(of: child, at: account.schoolID, in: account.today...filter.last, tx).eats : [:])
         }
         guard let read else { return nil }

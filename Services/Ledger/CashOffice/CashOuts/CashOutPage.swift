@@ -104,17 +104,17 @@ extension CashOutPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let form = try await FormRenderer(for: visit, errors: wrong)
-        let (account, purchases, requests) = try await database.read { tx in
+        let (account, outlook, requests) = try await database.read { tx in
             (
                 try tx.account(of: child, at: visit.now),
-                try tx.recentPurchases(of: Account.id(of: child), on: visit.today),
+                try tx.outlook(of: Account.id(of: child), on: visit.today),
                 try tx.cashOuts(.account(Account.id(of: child)))
             )
         }
         guard let account else { throw Problem.notFound }
         let path = Routes.address("/ledger/children/{child}/cash-outs", child)
         self.init(
-            title: visit.tr("Withdraw money"), purse: Purse(account, purchases: purchases, for: visit),
+            title: visit.tr("Withdraw money"), purse: Purse(account, outlook: outlook, for: visit),
             id: form.token,
             action: path, available: account.available,
             amount: form.field(

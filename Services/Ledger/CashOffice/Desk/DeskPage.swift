@@ -85,7 +85,7 @@ extension DeskPage {
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
         }
-        let purse = read.account.map { Purse($0, purchases: [], for: visit) }
+        let purse = read.account.map { Purse($0, outlook: AccountOutlook(), for: visit) }
         if let purse { visit.looks(at: purse.child) }
         self.init(
             title: visit.tr("Cash desk"), code: purse?.accountNumber ?? code,

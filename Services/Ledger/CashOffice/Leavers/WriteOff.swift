@@ -65,6 +65,7 @@ struct WriteOff: Sendable {
             update service_due set state = 'lapsed', ended_at = \(now), write_off_id = \(id)
             where id = any(\(months.map(\.id)))
             """)
+        if !months.isEmpty { try UnpaidDues.publish(of: account.id, in: tx, outbox) }
         try tx.tell(account.personID, outbox, at: now)
     }
 }

@@ -57,7 +57,7 @@ struct ParentsPart {
                 if due.state == .paid { try giveBack(due.amount - due.refunded - owed, of: due, in: transaction, outbox, at: now) }
                 guard due.state == .due, due.amount > owed else { continue }
                 // What is owed never changes: a lower sum is owed in its place.
-                try transaction.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(due.id)")
+                try UnpaidDues.cancel(where: "id = \(due.id)", of: account.id, in: transaction, outbox, at: now)
             }
             if owed > .zero { try charge(month, number: ofMonth.count + 1, account, in: transaction, outbox, at: now) }
         }

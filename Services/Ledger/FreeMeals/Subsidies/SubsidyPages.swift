@@ -116,7 +116,7 @@ struct ChildSubsidiesPage: Page {
 extension ChildSubsidiesPage {
     private struct Reading: Sendable {
         let account: Account?
-        let purchases: [MoneyForecast.Purchase]
+        let outlook: AccountOutlook
         let subsidies: [Subsidy]
         let movements: [SubsidyMovement]
         let seesPurchases: Bool
@@ -129,7 +129,7 @@ extension ChildSubsidiesPage {
             let subsidies = try tx.subsidies(.child(child))
             return try Reading(
                 account: tx.account(of: child, at: visit.now),
-                purchases: tx.recentPurchases(of: Account.id(of: child), on: visit.today),
+                outlook: tx.outlook(of: Account.id(of: child), on: visit.today),
                 subsidies: subsidies,
                 movements: tx.subsidyMovements(of: subsidies.map(\.id), most: 60), seesPurchases: visit.may(.seePurchases, child, in: tx),
                 seesGrounds: visit.may(.seeBenefitGrounds, child, in: tx))
@@ -142,7 +142,7 @@ extension ChildSubsidiesPage {
         }
         let bySubsidy = Dictionary(grouping: shown, by: \.subsidy)
         self.init(
-            title: visit.tr("Subsidies"), purse: Purse(account, purchases: read.purchases, for: visit),
+            title: visit.tr("Subsidies"), purse: Purse(account, outlook: read.outlook, for: visit),
             subsidies: read.subsidies.map { SubsidyShown($0, bySubsidy[$0.id] ?? [], seesGrounds: read.seesGrounds, for: visit) },
             isEmpty: read.subsidies.isEmpty)
     }

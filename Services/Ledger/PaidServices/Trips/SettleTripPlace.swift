@@ -33,7 +33,7 @@ struct SettleTripPlace {
         if waiting?.amount != missing {
             // What is owed never changes: another sum is owed in its place.
             if let waiting {
-                try tx.execute("update service_due set state = 'lapsed', ended_at = \(now) where id = \(waiting.id)")
+                try UnpaidDues.cancel(where: "id = \(waiting.id)", of: account.id, in: tx, outbox, at: now)
             }
             if missing > .zero { try charge(missing, number: dues.count + 1, place, account, in: tx, outbox, at: now) }
         }

@@ -67,7 +67,7 @@ struct AutoTopUpPage: Page {
 extension AutoTopUpPage {
     private struct Reading: Sendable {
         let account: Account
-        let purchases: [MoneyForecast.Purchase]
+        let outlook: AccountOutlook
         let terms: CardTerms
         let shop: SchoolShop?
         let payee: DebitingPayee
@@ -81,7 +81,7 @@ extension AutoTopUpPage {
         init?(_ child: UUID, _ payer: UUID, _ shops: CardShops?, in tx: borrowing Transaction, at now: Date) throws {
             guard let account = try tx.account(of: child, at: now), !account.isStaff else { return nil }
             self.account = account
-            purchases = try tx.recentPurchases(of: account.id, on: account.today)
+            outlook = try tx.outlook(of: account.id, on: account.today)
             terms = try tx.cardTerms(of: account.schoolID)
             shop = try tx.schoolShop(of: account.schoolID, among: shops)
             payee = try DebitingPayee(of: account, shops, in: tx)
@@ -116,7 +116,7 @@ extension AutoTopUpPage {
         let own: [AutoTopUp] = read.topUps.filter { $0.payer == payer }
         let current: AutoTopUp? = own.first(where: \.stands)
         title = visit.tr("Automatic top-up")
-        purse = Purse(read.account, purchases: read.purchases, for: visit)
+        purse = Purse(read.account, outlook: read.outlook, for: visit)
         path = Routes.address("/ledger/children/{child}/auto-top-up", child)
         stopPath = Routes.address("/ledger/children/{child}/auto-top-up/stop", child)
         resumePath = Routes.address("/ledger/children/{child}/auto-top-up/resumption", child)

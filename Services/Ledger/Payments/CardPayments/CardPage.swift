@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -69,12 +70,14 @@ struct CardPage: Page {
     let waiting: [Waiting]
     let hasWaiting: Bool
     let transferCode: TransferCode?
+    /// What the typed sums will pay: a paragraph for each child who owes something.
+    var uses: [String] = []
 }
 
 extension CardPage {
     private struct Reading: Sendable {
         let account: Account
-        let purchases: [MoneyForecast.Purchase]
+        let outlook: AccountOutlook
         let terms: CardTerms
         let details: BankDetails?
         let waiting: [WaitingCardPayment]
@@ -89,7 +92,7 @@ extension CardPage {
             guard let account = try tx.account(of: child, at: visit.now) else { return nil }
             return try Reading(
                 account: account,
-                purchases: tx.recentPurchases(of: account.id, on: visit.today),
+                outlook: tx.outlook(of: account.id, on: visit.today),
                 terms: tx.cardTerms(of: account.schoolID),
                 details: tx.bankDetails(of: account.schoolID), waiting: tx.waitingCardPayments(of: child),
                 shop: tx.schoolShop(of: account.schoolID, among: shops),
@@ -97,7 +100,7 @@ extension CardPage {
         }
         guard let read else { throw Problem.notFound }
         let (account, terms) = (read.account, read.terms)
-        let purse = Purse(account, purchases: read.purchases, for: visit)
+        let purse = Purse(account, outlook: read.outlook, for: visit)
         let form = try await FormRenderer(for: visit, errors: wrong)
         let typed = form.reader?[CardInputs.amount] ?? visit.query(CardInputs.amount) ?? ""
         let sum = Self.amount(typed)
@@ -110,7 +113,7 @@ extension CardPage {
             let input = TopUpShares.input(for: other.personID)
             return .money(
                 input.name, visit.childName(other), value: reader[input] ?? "",
-                hint: visit.tr("The account has %@", visit.money(other.balance)), wrong: errors[input], isRequired: false)
+                hint: read.shares.hint(about: other, visit), wrong: errors[input], isRequired: false)
         }
         let amountWrong: String? = wrong?["amount"] ?? errors["amount"]
         var offer: Offer?
@@ -140,6 +143,17 @@ extension CardPage {
             },
             hasWaiting: !read.waiting.isEmpty,
             transferCode: account.isOpen ? try read.details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
+        if let sum { uses = Self.uses(of: sum, parts, read, visit) }
+    }
+
+    private static func uses(of sum: Money, _ parts: [StartCardPayment.Part], _ read: Reading, _ visit: Visit) -> [String] {
+        ([read.account] + read.shares.accounts).compactMap { account in
+            let isOwn: Bool = account.id == read.account.id
+            guard let amount = isOwn ? sum : parts.first(where: { $0.child == account.personID })?.amount else { return nil }
+            let dues: [UnpaidDue] = isOwn ? read.outlook.dues : read.shares.dues[account.id] ?? []
+            let text: String = TopUpUse(of: amount, on: account, dues: dues).sentences(visit).joined(separator: " ")
+            return text.isEmpty ? nil : parts.isEmpty ? text : "\(visit.childName(account)). \(text)"
+        }
     }
 
     /// - Parameter parts: of the other children.
@@ -204,11 +218,11 @@ struct CardPaymentPage: Page {
 extension CardPaymentPage {
     /// - Parameter goesToAcquirer: The payer has not been at the bank yet.
     init(_ payment: CardPayment, goesToAcquirer: Bool, for visit: Visit, _ database: Database) async throws {
-        let read = try await database.read { tx -> (Account, [MoneyForecast.Purchase])? in
+        let read = try await database.read { tx -> (Account, AccountOutlook)? in
             guard let account = try tx.account(of: payment.child, at: visit.now) else { return nil }
-            return (account, try tx.recentPurchases(of: account.id, on: visit.today))
+            return (account, try tx.outlook(of: account.id, on: visit.today))
         }
-        guard let (account, purchases) = read else { throw Problem.notFound }
+        guard let (account, outlook) = read else { throw Problem.notFound }
         // Another guardian of this child may be a stranger to the others, whom the bank's page names too.
         let seesAll: Bool = !payment.isShared || payment.by == visit.viewer.personID
         let shares: [(row: CardPayment, account: Account)] = try await database.read { tx in
@@ -221,7 +235,7 @@ extension CardPaymentPage {
         let (heading, sentence) =
             isChecking
             ? (visit.tr("Checking the payment"), visit.tr("If you have paid, do not pay again: the result appears here as soon as the bank answers."))
-            : visit.words(payment, paid: paid)
+            : visit.words(payment, paid: paid, paysDues: !TopUpUse(of: .zero, on: account, dues: outlook.dues).paid.isEmpty)
         let isTrouble = [.refused, .cancelled, .disputed].contains(payment.state)
         self.init(
             title: payment.isBySBP ? visit.tr("Top-up through SBP") : visit.tr("Top-up by bank card"),
@@ -238,7 +252,7 @@ extension CardPaymentPage {
                 let isBack: Bool = share.row.state == .returning || share.row.state == .returned
                 return "\(visit.childName(share.account)): \(isBack ? visit.tr("%@ goes back, as the account is closed", sum) : sum)"
             }, trial: payment.isTest ? visit.trialWords : nil,
-            purse: Purse(account, purchases: purchases, for: visit))
+            purse: Purse(account, outlook: outlook, for: visit))
     }
 
     /// Another child's sum, for the end of the top-up page's address.
@@ -250,12 +264,14 @@ extension Visit {
 
     /// A payment's state as a heading and a sentence.
     /// - Parameter paid: what the payer pays for all children.
-    fileprivate func words(_ payment: CardPayment, paid: Money) -> (String, String) {
+    fileprivate func words(_ payment: CardPayment, paid: Money, paysDues: Bool) -> (String, String) {
         switch payment.state {
         case .asked:
             (tr("Waiting for the bank"), tr("The bank has not answered yet. We ask it again by ourselves; nothing is paid twice."))
         case .open:
             (tr("Waiting for the bank"), tr("You pay %@ on the bank's page. When you have paid, this page says so by itself.", money(paid)))
+        case .credited where paysDues:
+            (tr("%@ is on the account", money(payment.amount)), tr("What waits to be paid will be charged within a few minutes."))
         case .credited: (tr("%@ is on the account", money(payment.amount)), tr("It can be spent at once."))
         case .cancelled where payment.reason == CardRules.testShop, .refused where payment.reason == CardRules.testShop:
             (tr("Nothing was paid"), tr("The school's shop is a test shop, which takes no real money. Tell the school's accountant."))

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -8,6 +9,8 @@ import Web
 struct TopUpShares: Sendable {
     /// Found by the reader's rights, never by the form.
     let accounts: [Account]
+    /// What waits for money on each of them.
+    private(set) var dues: [UUID: [UnpaidDue]] = [:]
 
     init(with account: Account, for visit: Visit, in transaction: borrowing Transaction) throws {
         // The children's other parent can read a shared payment, and must not read of a staff account.
@@ -26,6 +29,13 @@ struct TopUpShares: Sendable {
             accounts.append(other)
         }
         self.accounts = accounts
+        if !accounts.isEmpty { dues = try transaction.outlooks(of: accounts.map(\.id), on: account.today).mapValues(\.dues) }
+    }
+
+    /// The balance of one of the accounts, and what is owed on it.
+    func hint(about account: Account, _ visit: Visit) -> String {
+        let owed: OwedView? = OwedView(dues[account.id] ?? [], on: account, visit)
+        return visit.tr("The account has %@", visit.money(account.balance)) + (owed.map { ". \($0.heading)" } ?? "")
     }
 
     static func input(for child: UUID) -> Input<String> { CardInputs.share.row(child.text) }

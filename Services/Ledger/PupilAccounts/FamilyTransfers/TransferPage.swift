@@ -30,15 +30,15 @@ extension TransferPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
         let child = try visit.uuid("child")
         let (form, inputs) = (try await FormRenderer(for: visit, errors: wrong), TransferForm.inputs)
-        let (account, purchases, others) = try await database.read { tx in
+        let (account, outlook, others) = try await database.read { tx in
             (
                 try tx.account(of: child, at: visit.now),
-                try tx.recentPurchases(of: Account.id(of: child), on: visit.today),
+                try tx.outlook(of: Account.id(of: child), on: visit.today),
                 try tx.receivers(of: child, for: visit)
             )
         }
         guard let account else { throw Problem.notFound }
-        let purse = Purse(account, purchases: purchases, for: visit)
+        let purse = Purse(account, outlook: outlook, for: visit)
         let receivers = others.map { (value: $0.personID, title: "\(visit.childName($0)), \(visit.money($0.balance))") }
         // A token that was sent with other contents is used up.
         let token: UUID? = wrong[inputs.token] == nil ? form.reader?[inputs.token] : nil

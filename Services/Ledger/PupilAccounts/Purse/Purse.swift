@@ -57,10 +57,11 @@ struct Purse: Encodable, Sendable, Equatable {
     var categories: [ChildCategory] = []
     /// Whose account it is; nil where `title` is only the number, as for a child who has left.
     var holder: String?
+    var owed: OwedView?
 }
 
 extension Purse {
-    init(_ account: Account, purchases: [MoneyForecast.Purchase], for visit: Visit) {
+    init(_ account: Account, outlook: AccountOutlook, for visit: Visit) {
         let claim = visit.viewer.claim(about: account.personID)
         let figure = visit.format.parts(account.balance)
         let rule = account.limit
@@ -71,7 +72,7 @@ extension Purse {
             accountNumber: account.number, accountNumberText: account.number.spacedNumber, pupilCode: account.pupilCode,
             isOpen: account.isOpen, balance: account.balance, balanceWhole: figure.whole, balanceRest: figure.rest,
             balanceText: visit.money(account.balance), isDebt: account.balance < .zero,
-            lead: visit.howLongItLasts(account, purchases: purchases), held: account.held, free: account.free,
+            lead: visit.howLongItLasts(account, outlook: outlook), held: account.held, free: account.free,
             freeText: visit.money(account.free), heldText: visit.whatIsHeld(account), spentToday: account.spentToday,
             spentTodayText: visit.money(account.spentToday),
             limit: rule.limit.map { limit in
@@ -86,6 +87,7 @@ extension Purse {
             balancePath: Routes.address("/ledger/children/{child}/balance", account.personID),
             topUpPath: Routes.address("/ledger/children/{child}/top-up", account.personID))
         holder = name
+        owed = OwedView(outlook.dues, on: account, visit)
         if isOpen { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
     }
 }

@@ -32,13 +32,13 @@ extension PursePage {
                 uniquingKeysWith: { $1 })
             // In the order in which the family's other pages show them: the chosen child, then that of the token.
             let order = visit.chosenFirst(visit.viewer.children, by: \.id).map(\.id)
-            let purchases = try tx.recentPurchases(ofEach: accounts.values.map(\.id), on: visit.today)
+            let outlooks = try tx.outlooks(of: accounts.values.map(\.id), on: visit.today)
             let categories = try ChildCategory.of(
                 Array(accounts.values), titled: allowed[2].map(\.id), represented: allowed[3].map(\.id), visit, in: tx)
             return children.compactMap { accounts[$0.id] }
                 .sorted { order.place(of: $0.personID) < order.place(of: $1.personID) }
                 .map { account -> Purse in
-                    var purse = Purse(account, purchases: purchases[account.id] ?? [], for: visit)
+                    var purse = Purse(account, outlook: outlooks[account.id] ?? AccountOutlook(), for: visit)
                     purse.offersLimit = limited.contains(account.personID)
                     purse.categories = categories[account.personID] ?? []
                     return purse
@@ -53,7 +53,7 @@ extension BalancePage {
         let child = try visit.uuid("child")
         let purse = try await database.read(keepingPlans: true) { tx -> Purse? in
             try tx.account(of: child, at: visit.now).map {
-                Purse($0, purchases: try tx.recentPurchases(of: $0.id, on: visit.today), for: visit)
+                Purse($0, outlook: try tx.outlook(of: $0.id, on: visit.today), for: visit)
             }
         }
         guard let purse else { throw Problem.notFound }

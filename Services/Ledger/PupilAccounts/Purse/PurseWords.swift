@@ -18,7 +18,7 @@ extension Visit {
 
     /// A few sentences under the balance: for how many school days it is enough, and what of it is held. Nil when
     /// nothing can be said.
-    func howLongItLasts(_ account: Account, purchases: [MoneyForecast.Purchase]) -> String? {
+    func howLongItLasts(_ account: Account, outlook: AccountOutlook) -> String? {
         var sentences: [String] = []
         if account.balance < .zero {
             sentences.append(tr("The account is in debt. The next top-up covers it."))
@@ -26,7 +26,7 @@ extension Visit {
             sentences.append(tr("The account is empty."))
         } else if !account.isOpen {
             sentences.append(tr("The pupil has left the school. The family can ask for the rest to be paid back."))
-        } else if let forecast = account.forecast(by: purchases) {
+        } else if let forecast = account.forecast(by: outlook) {
             sentences.append(
                 forecast.schoolDays == 0
                     ? tr("Not enough for a school day.")

@@ -139,6 +139,7 @@ struct WeekMaterial: Sendable {
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
                 \(StoredFacts.recentPurchases(of: "c.id", upTo: day)) as purchases,
+                (select dues from child_dues where child_id = c.id) as dues,
                 array(select guardian_id from legal where child_id = c.id) as representatives
             from unnest(\(children.map(\.id))) as c (id)
             left join lateral (select * from child_account where child_id = c.id offset 0) a on true
@@ -146,11 +147,12 @@ struct WeekMaterial: Sendable {
         ) { row -> (UUID, Own) in
             let held = try row["held_kopecks", as: Money?.self] ?? .zero
             let purchases: [MoneyForecast.Purchase] = try row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value
+            let dues: [UnpaidDue] = try row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? []
             let own = try Own(
                 account: row["balance_kopecks", as: Money?.self].map {
                     ChildDay.Account(
                         balance: $0, held: held, limit: nil, spent: .zero,
-                        forecast: MoneyForecast(free: $0 - held, purchases: purchases, today: day))
+                        forecast: MoneyForecast(free: $0 - held, purchases: purchases, today: day), dues: dues)
                 },
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],

@@ -15,10 +15,13 @@ struct ChildDay: Sendable {
         let spent: Money
         /// How long it lasts; nil where the family has lately paid nothing.
         let forecast: MoneyForecast?
+        /// What waits for money.
+        var dues: [UnpaidDue] = []
 
         var free: Money { balance - held }
+        var owed: Money { dues.map(\.amount).total }
 
-        func topUp(for child: UUID) -> TopUpOffer { TopUpOffer(child: child, free: free, forecast: forecast) }
+        func topUp(for child: UUID) -> TopUpOffer { TopUpOffer(child: child, free: free - owed, forecast: forecast) }
     }
     struct Coming: Sendable { let day: Day; let lesson: LessonSlot; let homework: String? }
 
@@ -135,7 +138,7 @@ struct ChildDay: Sendable {
             ? material.account(of: child.id).map {
                 Account(
                     balance: $0.balance, held: $0.held, limit: $0.limit, spent: $0.day == day ? $0.spent : .zero,
-                    forecast: material.forecast(of: child.id))
+                    forecast: material.forecast(of: child.id), dues: material.dues(of: child.id))
             }
             : nil
     }

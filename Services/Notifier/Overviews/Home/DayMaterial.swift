@@ -12,6 +12,7 @@ struct DayMaterial: Sendable {
     private struct Standing: Sendable {
         let account: Account?
         let purchases: [MoneyForecast.Purchase]
+        let dues: [UnpaidDue]
         let absences: [WhenAbsenceIsTold.Lessons]
         let comingAbsence: Day?
         let representatives: [UUID]
@@ -71,7 +72,8 @@ struct DayMaterial: Sendable {
                 a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
-                \(StoredFacts.recentPurchases(of: "wanted.id", upTo: day)) as purchases
+                \(StoredFacts.recentPurchases(of: "wanted.id", upTo: day)) as purchases,
+                (select dues from child_dues where child_id = wanted.id) as dues
             from unnest(\(children)) as wanted (id) left join child_account a on a.child_id = wanted.id
             """
         ) { row -> (UUID, Standing) in
@@ -83,6 +85,7 @@ struct DayMaterial: Sendable {
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
                 account: account, purchases: row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value,
+                dues: row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? [],
                 absences: absences, comingAbsence: row["coming_absence"], representatives: row["representatives"])
             return try (row["id"], standing)
         }
@@ -101,6 +104,7 @@ struct DayMaterial: Sendable {
     }
 
     func account(of child: UUID) -> Account? { standings[child]?.account }
+    func dues(of child: UUID) -> [UnpaidDue] { standings[child]?.dues ?? [] }
     /// How long the money on his account lasts; nil where the family has lately paid nothing.
     func forecast(of child: UUID) -> MoneyForecast? {
         guard let standing = standings[child], let account = standing.account else { return nil }

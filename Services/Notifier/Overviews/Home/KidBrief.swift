@@ -120,6 +120,7 @@ extension KidBrief {
     }
 
     private static func outlook(_ account: ChildDay.Account, _ words: Words) -> String? {
+        if account.owed > .zero { return words.tr("%@ waits to be paid", words.format.money(account.owed)) }
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }
         return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil

@@ -53,6 +53,14 @@ extension WaitsForReader {
                 note, words.tr("%@ short", words.format.money(shortfall)),
                 when.map { words.tr("for meals %@", $0) } ?? words.tr("for a day’s meals"))
         }
+        if !account.dues.isEmpty, account.owed > free {
+            let isTrip: Bool = account.dues.allSatisfy { $0.tripPlaceID != nil }
+            let headline: String = isTrip ? words.tr("the trip is not paid") : words.tr("a service is not paid")
+            let titles: String = account.dues.map(\.what).joined(separator: "; ")
+            let detail: String = "\(titles): " + words.tr("%@ short", words.format.money(account.owed - free))
+            return waits("\(headline). \(detail)", headline, detail)
+        }
+        // An older Ledger publishes no dues, only what is unpaid of each trip.
         let unpaid: [Outing] = day.outingsAtHome.filter { $0.unpaid > .zero }
         let lacking: Money = unpaid.map(\.unpaid).total - free
         if !unpaid.isEmpty, lacking > .zero {

@@ -1,0 +1,66 @@
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A child's right to free meals with its days, so that a forecast counts one that has just begun or ended.
+struct ComingBenefit: Codable, Sendable {
+    /// A recent purchase, as it was paid.
+    struct Sale: Codable, Sendable {
+        let id: UUID
+        let day: Day
+        let amount: Money
+        let budget: Money
+        let subsidised: Money
+        let portions: [SoldPortions]?
+        let isClassMeal: Bool
+    }
+
+    let categoryID: UUID
+    let meals: [String]
+    let rates: [MealRate]
+    let isByGrade: Bool
+    let isWithdrawn: Bool
+    let from: Day?
+    let until: Day?
+
+    /// A JSON list of the past, present and coming rights of the pupil `p` with the account `m`.
+    static let list: SQL = """
+        (select coalesce(jsonb_agg(jsonb_build_object(
+            'categoryID', c.id, 'meals', c.meals, 'rates', c.rates, 'isByGrade', c.kind = 'grade', 'from', e.valid_from,
+            'until', least(e.valid_until, c.valid_until), 'isWithdrawn', c.ended or e.ended is true)), '[]')
+        from meal_category c left join meal_entitlement e on e.person_id = m.person_id and e.category_id = c.id and c.kind <> 'grade'
+        where c.school_id = m.school_id and c.kind <> 'home' and p.grade between c.grade_from and c.grade_to
+            and (c.kind = 'grade' or e.id is not null))
+        """
+
+    /// Returns what the family would pay for each sale with the rights of a day. Where no right is known, that is what it has paid.
+    static func reprice(_ sales: [Sale], by benefits: [ComingBenefit], on day: Day) -> [MoneyForecast.Purchase] {
+        let categories: [BudgetDay.Category] = benefits.compactMap { $0.category(on: day) }
+        return Dictionary(grouping: sales, by: \.day).values.flatMap { ofDay -> [MoneyForecast.Purchase] in
+            let sold: [BudgetDay.Sale] = ofDay.map {
+                // The meal with the class is the one that the budget pays, and a second portion is the family's.
+                BudgetDay.Sale(
+                    id: $0.id, soldAt: $0.isClassMeal ? .distantPast : .distantFuture, portions: $0.portions ?? [], left: $0.amount,
+                    refunded: [])
+            }
+            let parts: [UUID: [BudgetPart]] = categories.isEmpty ? [:] : BudgetDay(sales: sold, categories: categories).parts
+            return ofDay.map { sale in
+                let budget: Money = benefits.isEmpty || sale.portions == nil ? sale.budget : parts[sale.id]?.amount ?? .zero
+                return MoneyForecast.Purchase(
+                    day: sale.day, share: max(.zero, sale.amount - budget - sale.subsidised), isClassMeal: sale.isClassMeal)
+            }
+        }
+    }
+
+    /// Whether it pays otherwise on some of these days than on the first.
+    func changes(in days: ClosedRange<Day>) -> Bool {
+        let turns: [Day] = rates.map(\.from) + [from, until.map { $0 + 1 }].compactMap(\.self)
+        return !isWithdrawn && turns.contains { $0 > days.lowerBound && $0 <= days.upperBound }
+    }
+
+    private func category(on day: Day) -> BudgetDay.Category? {
+        guard !isWithdrawn, from ?? day <= day, day <= until ?? day, let rate = rates.amount(on: day) else { return nil }
+        return BudgetDay.Category(id: categoryID, meals: meals, rate: rate, isByGrade: isByGrade)
+    }
+}
