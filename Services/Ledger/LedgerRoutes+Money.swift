@@ -43,6 +43,14 @@ extension LedgerRoutes {
             inputs: RefundInputs.amount.optional.and(RefundInputs.lines).and(RefundInputs.reason),
             again: { try await RefundFormPage(for: $0, database, wrong: $1) }
         ) { try await refunds.ask($0) }
+        // No role reaches an employee as it does a pupil, so the accountant asks through the school.
+        let ofStaff = "/ledger/schools/{school}/staff-charges/{charge}/refund"
+        book.page(ofStaff, .topUpAtDesk, about: .school(parameter: "school")) { try await RefundFormPage(for: $0, database) }
+        book.form(
+            ofStaff, .topUpAtDesk, about: .school(parameter: "school"),
+            inputs: RefundInputs.amount.optional.and(RefundInputs.lines).and(RefundInputs.reason),
+            again: { try await RefundFormPage(for: $0, database, wrong: $1) }
+        ) { try await refunds.ask($0) }
         book.form(
             "/ledger/children/{child}/refunds/{refund}/confirmation", .confirmRefund, about: .child(parameter: "child"),
             again: { try await RefundsPage(for: $0, database, wrong: $1) }

@@ -74,6 +74,7 @@ struct LedgerRoutes {
         addReceipts(to: &book)
         addLeaversAndExport(to: &book)
         book.kept(WhatIsKept.book, of: "ledger", in: database, isAboutChildrenOnly: true)
+        book.get("/ledger/kept", .seeOwnAccount, about: .anySchool) { try await WhatIsKept.file(ofStaff: $0, database) }
         // Older ones would neither log a changed account nor warn the director of it.
         book.awaitUpgrade(of: ["identity", "notifier"], to: "0.4.0", at: "/ledger/schools/{school}/supplier/details", database)
         book.askAgain(before: .get, "/ledger/schools/{school}/export.zip")

@@ -2,8 +2,9 @@ import Directory
 import Foundation
 import Lists
 import Postgres
+import Web
 
-/// What Ledger keeps about a child: his books, which name nobody (D-05) and stay by law.
+/// What Ledger keeps about a child or an employee: his books, which name nobody (D-05) and stay by law.
 enum WhatIsKept {
     private static let books = "The school's books stay by law; they name nobody."
 
@@ -23,6 +24,13 @@ enum WhatIsKept {
                 union all select id from charge where payee_id is null and account_id = \(account)
                 union all select id from charge where payee_id is null and account_id is null and person_id = \(child)))
             """
+    }
+
+    /// An employee's own file. A pupil who has a role at the school still reads nothing of his money (AC-06).
+    static func file(ofStaff visit: Visit, _ database: Database) async throws -> Answer {
+        guard !visit.viewer.isPupil else { throw Problem.notFound }
+        let reading = KeptReading(of: visit.viewer.personID, by: visit.viewer, on: visit.today)
+        return .json(try await database.read { try book.file(reading, service: "ledger", in: $0) })
     }
 
     static let book = KeptBook([

@@ -93,6 +93,17 @@ struct ClassServicePage: Page {
         let isTicked: Bool
         /// Whether he can be charged for this day: subscribed, and not charged before.
         let isOpen: Bool
+        /// Whether his note can be taken back: the lesson is unpaid, or paid without a refund.
+        let mayBeMistake: Bool
+        let isNamedAsMistake: Bool
+    }
+
+    /// The form that takes a child's note back.
+    struct Mistake: Encodable, Sendable, Equatable {
+        let token: UUID
+        let path: String
+        let reason: Field
+        let isUnfolded: Bool
     }
 
     static let template = "service/class"
@@ -113,6 +124,7 @@ struct ClassServicePage: Page {
     let summary: String
     let paid: Int
     let refused: Int
+    var mistake: Mistake?
 }
 
 extension ClassServicePage {
@@ -122,6 +134,15 @@ extension ClassServicePage {
         let pupils: [ChildRecord]
         let subscriptions: [Subscription]
         let dues: [ServiceDue]
+        /// The charges about which a request for a refund waits.
+        let disputed: [UUID]
+
+        func state(of due: ServiceDue?, _ visit: Visit) -> String {
+            guard let due else { return visit.tr("not noted") }
+            guard let charge = due.chargeID else { return visit.tr("no money") }
+            if disputed.contains(charge) { return visit.tr("a refund waits for confirmation") }
+            return due.refunded == due.amount ? visit.tr("the money is returned") : visit.tr("charged")
+        }
     }
 
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
@@ -135,10 +156,14 @@ extension ClassServicePage {
                 service.schoolID == schoolClass.schoolID, service.rhythm == .visit
             else { return nil }
             let pupils = try Directory.pupils(of: classID, in: tx)
+            let dues = try tx.serviceDues(.visits(of: serviceID, on: day))
             return try Reading(
                 schoolClass: schoolClass, service: service, pupils: pupils,
                 subscriptions: tx.subscriptions(.children(pupils.map(\.id), of: serviceID)),
-                dues: tx.serviceDues(.visits(of: serviceID, on: day)))
+                dues: dues,
+                disputed: tx.rows(
+                    "select charge_id from refund_request where charge_id = any(\(dues.compactMap(\.chargeID))) and state = 'asked'",
+                    as: UUID.self))
         }
         guard let read else { throw Problem.notFound }
         let (schoolClass, service) = (read.schoolClass, read.service)
@@ -151,23 +176,29 @@ extension ClassServicePage {
             guard isSubscribed || due != nil else { return nil }
             let isPaid = due?.state == .paid
             let isOpen = isSubscribed && !isPaid && day > visit.today - ServicePeriod.daysForVisit
-            let state =
-                if isPaid { visit.tr("charged") } else if due != nil { visit.tr("no money") } else { visit.tr("not noted") }
+            let state = read.state(of: due, visit)
             return Child(
                 id: pupil.id, boxID: "child-\(pupil.id.text)", accountNumber: pupil.accountNumber.spacedNumber, pupilCode: pupil.pupilCode,
                 rosterNumber: pupil.rosterNumber, state: state, isPaid: isPaid, isRefused: due?.state == .due,
                 isTicked: isOpen && (isTyped ? ticked.contains(pupil.id.text) : due == nil || due?.state == .due),
-                isOpen: isOpen)
+                isOpen: isOpen, mayBeMistake: due.map { $0.refunded < $0.amount && !read.disputed.contains($0.chargeID ?? $0.id) } ?? false,
+                isNamedAsMistake: form[LessonMistakeForm.child] == pupil.id)
         }
         let (paid, refused) = (children.count(where: \.isPaid), children.count(where: \.isRefused))
         self.init(
             title: service.title, className: schoolClass.name.text, namesPath: Routes.address("/journal/classes/{class}/people", classID),
-            action: visit.path, day: day,
+            action: Routes.address("/ledger/classes/{class}/services/{service}", classID, serviceID), day: day,
             dayField: .day("day", visit.tr("Day of the lesson"), value: day.iso, wrong: wrong["day"], isRequired: true),
             dayTitle: visit.dayTitle(day), priceText: visit.words(service.price(on: day) ?? .zero, service.rhythm),
-            wrong: wrong["child"] ?? wrong["day"], children: children, hasChildren: !children.isEmpty, hasOpen: children.contains(where: \.isOpen),
+            wrong: wrong["child"] ?? wrong["day"] ?? wrong["id"] ?? wrong[LessonMistakeForm.child],
+            children: children, hasChildren: !children.isEmpty, hasOpen: children.contains(where: \.isOpen),
             summary: visit.tr("charged: %@, no money: %@, not noted: %@", paid, refused, children.count - paid - refused), paid: paid,
             refused: refused)
+        guard children.contains(where: \.mayBeMistake) else { return }
+        let sent = try await FormRenderer(for: visit, errors: wrong)
+        mistake = Mistake(
+            token: sent.token, path: Routes.address("/ledger/classes/{class}/services/{service}/mistakes", classID, serviceID),
+            reason: sent.field(RefundInputs.reason), isUnfolded: visit.path.hasSuffix("/mistakes"))
     }
 }
 

@@ -66,5 +66,11 @@ struct PaidServiceRoutes {
             "/ledger/classes/{class}/services/{service}", .chargeServices, about: .schoolClass(parameter: "class"),
             again: { try await ClassServicePage(for: $0, database, wrong: $1) }
         ) { try await lessons.charge($0) }
+        let mistakes = LessonMistakeForm(database: database, outbox: outbox)
+        book.form(
+            "/ledger/classes/{class}/services/{service}/mistakes", .chargeServices, about: .schoolClass(parameter: "class"),
+            inputs: LessonMistakeForm.child.and(LessonMistakeForm.day).and(RefundInputs.reason).and(FormKey.token),
+            again: { try await ClassServicePage(for: $0, database, wrong: $1) }
+        ) { try await mistakes.send($0) }
     }
 }

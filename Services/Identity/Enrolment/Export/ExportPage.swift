@@ -45,13 +45,14 @@ struct ExportPage: Page {
         file = (child.map { Routes.address("/identity/children/{child}/export", $0) } ?? "/identity/profile/export") + ".json"
         deletion = child.map { Routes.address("/identity/children/{child}/deletion", $0) } ?? "/identity/profile/deletion"
         package = "zvonok-\(export.personID.text).json"
+        let ownMoney: String? = visit.sections.contains("my-account") && !visit.viewer.isPupil ? "/ledger/kept" : nil
         let services: [(title: String, address: String?)] = [
             ("People and access", file),
             ("Diary and marks", child.map { Routes.address("/journal/children/{child}/kept", $0) } ?? "/journal/kept"),
             ("Cards", child.map { Routes.address("/access/children/{child}/kept", $0) } ?? "/access/kept"),
             ("Diet and meals", child.map { Routes.address("/canteen/children/{child}/kept", $0) } ?? "/canteen/kept"),
             ("Letters", child.map { Routes.address("/notifier/children/{child}/kept", $0) } ?? "/notifier/kept"),
-            ("Money", child.map { Routes.address("/ledger/children/{child}/kept", $0) }),
+            ("Money", child.map { Routes.address("/ledger/children/{child}/kept", $0) } ?? ownMoney),
         ]
         files = services.compactMap { title, address in address.map { ProfileSafety.Link(title: visit.tr(title), address: $0) } }
         parts = export.parts.map { part in

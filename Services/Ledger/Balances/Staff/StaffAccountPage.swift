@@ -81,10 +81,11 @@ extension StaffAccountPage {
             of: account.id, from: account.zone.start(of: filter.first), until: account.zone.start(of: filter.last + 1))
         let roles: [UUID: Role] = try Directory.roles(of: Set(statement.lines.compactMap(\.by)), in: tx)
             .compactMapValues { held in held.first { $0.schoolID == account.schoolID }?.role }
+        let requests: [RefundRequest] = try tx.refundRequests(.charges(statement.charges, of: account.id))
         return StatementPage.Reading(
             account: account, filter: filter, statement: statement, outlook: AccountOutlook(), roles: roles, others: [:],
-            requests: [:], mayChangeLimit: false, mayMove: false, mayAskRefund: false, mayTakeOut: false,
-            hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: true, seesGrounds: false,
+            requests: Dictionary(grouping: requests, by: \.chargeID), mayChangeLimit: false, mayMove: false, mayAskRefund: true,
+            mayTakeOut: false, hasSubsidies: false, categories: [], seesCertificate: false, seesPurchases: true, seesGrounds: false,
             schoolDays: [:])
     }
 }

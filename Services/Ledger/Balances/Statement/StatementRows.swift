@@ -211,8 +211,8 @@ struct StatementRows {
     }
 
     private func links(_ line: StatementLine) -> [StatementPage.Link] {
-        // The pages behind a line are a child's.
-        guard !read.account.isStaff else { return [] }
+        // The other pages behind a line are a child's.
+        guard !read.account.isStaff else { return [dispute(ofStaff: line)].compactMap(\.self) }
         switch line.happening {
         case .charge, .subsidised:
             var links = [line.happening == .charge(.service) ? service(line) : purchase(line)]
@@ -244,6 +244,15 @@ struct StatementRows {
             return [.init(title: visit.tr("the request"), path: path)]
         case .topUp, .correction: return []
         }
+    }
+
+    private func dispute(ofStaff line: StatementLine) -> StatementPage.Link? {
+        guard case .charge = line.happening, read.mayAskRefund, !line.isReversed, line.price > line.refunded else { return nil }
+        let path: String =
+            read.account.personID == visit.viewer.personID
+            ? Routes.address("/ledger/children/{child}/charges/{charge}/refund", read.account.personID, line.id)
+            : Routes.address("/ledger/schools/{school}/staff-charges/{charge}/refund", read.account.schoolID, line.id)
+        return .init(title: visit.tr("Dispute"), path: path)
     }
 
     /// The child's paid services, at what this line paid for.

@@ -7,7 +7,7 @@ import Messaging
 import Postgres
 import Web
 
-/// The form by which a guardian or a cashier says that a charge was a mistake, with what became of earlier requests (AC-12).
+/// The form by which a guardian, an employee or a cashier says that a charge was a mistake, with what became of earlier requests (AC-12).
 struct RefundFormPage: Page {
     struct Request: Encodable, Sendable, Equatable {
         let id: UUID
@@ -31,7 +31,7 @@ struct RefundFormPage: Page {
 
     static let template = "refund/ask"
     let title: String
-    let section = "money"
+    var section = "money"
     let chargeID: UUID
     let account: String
     let what: String
@@ -56,7 +56,7 @@ struct RefundFormPage: Page {
     let isOpen: Bool
     let requests: [Request]
     let hasRequests: Bool
-    let backPath: String
+    var backPath: String
 }
 
 /// A charge as a refund needs it.
@@ -108,6 +108,8 @@ struct RefundRequest: Equatable {
     var lines: [RefundedLine] = []
     /// The portions of its charge, where it names lines.
     var portions: [SoldPortions] = []
+    /// Whether the account is an employee's.
+    var isOfStaff = false
 }
 
 extension RefundRequest: Record {
@@ -118,7 +120,7 @@ extension RefundRequest: Record {
             decidedBy: row["decided_by"], decidedAt: row["decided_at"], answer: row["answer"], what: row["what"],
             chargedAt: row["charged_at"], chargeAmount: row["charge_amount"], accountNumber: row["number"], pupilCode: row["pupil_code"],
             toBudget: row["to_budget"], lines: row["lines", as: JSON<[RefundedLine]>?.self]?.value ?? [],
-            portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [])
+            portions: row["portions", as: JSON<[SoldPortions]>?.self]?.value ?? [], isOfStaff: row["is_staff"])
     }
 }
 
@@ -152,7 +154,7 @@ extension Transaction {
             """
             select r.id, r.charge_id, m.person_id, r.school_id, r.amount, r.reason, r.asked_by, r.asked_at, r.state,
                 r.decided_by, r.decided_at, r.answer, k.what, coalesce(k.sold_at, k.decided_at) as charged_at, k.amount as charge_amount,
-                m.number, m.pupil_code, r.lines, case when r.lines is not null then k.portions end as portions,
+                m.number, m.pupil_code, m.is_staff, r.lines, case when r.lines is not null then k.portions end as portions,
                 (select coalesce(-sum(p.amount), 0)::bigint from budget_part p where p.movement_id = r.id) as to_budget
             from refund_request r
             join charge k on k.id = r.charge_id
@@ -172,7 +174,7 @@ extension Transaction {
 
 extension RefundFormPage {
     init(for visit: Visit, _ database: Database, wrong: FieldErrors = FieldErrors()) async throws {
-        let child = try visit.uuid("child")
+        let child = try await visit.ownerOfCharge(database)
         let chargeID = try visit.uuid("charge")
         let form = try await FormRenderer(for: visit, errors: wrong)
         let (charge, standing, account, requests, powers) = try await database.read { tx in
@@ -227,10 +229,25 @@ extension RefundFormPage {
             requests: requests.map { visit.words($0) }, hasRequests: !requests.isEmpty,
             backPath: seesMoney
                 ? Routes.address("/ledger/children/{child}/statement", child, fragment: "line-\(charge.id.text)") : "/ledger/refunds")
+        if account.isStaff { section = child == visit.viewer.personID ? "my-account" : "refunds" }
+        if child == visit.viewer.personID { backPath = "/ledger/my-account" }
     }
 }
 
 extension Visit {
+    /// The person that the path names; where it names a school, its employee who has paid the path's charge.
+    fileprivate func ownerOfCharge(_ database: Database) async throws -> UUID {
+        guard case .school(let school) = subject else { return try uuid("child") }
+        let charge: UUID = try uuid("charge")
+        let owners: [UUID] = try await database.rows(
+            """
+            select m.person_id from charge k join meals_account m on m.id = k.account_id
+            where k.id = \(charge) and m.school_id = \(school) and m.is_staff
+            """, as: UUID.self)
+        guard let owner = owners.first else { throw Problem.notFound }
+        return owner
+    }
+
     fileprivate var whoReturnsParentsPart: String {
         tr("This is the parents' part of a contract. Only the organisation gives it back, for what it has not delivered.")
     }
@@ -276,7 +293,7 @@ struct RefundForm {
     let outbox: Outbox
 
     func ask(_ visit: Visit) async throws -> Answer {
-        let child = try visit.uuid("child")
+        let child = try await visit.ownerOfCharge(database)
         let charge = try visit.uuid("charge")
         let form = try await visit.formReader()
         let (amount, lines, reason) = try form.read(RefundInputs.amount.optional, RefundInputs.lines, RefundInputs.reason)
@@ -299,7 +316,7 @@ struct RefundForm {
         return try await decide(visit, refusal: words)
     }
 
-    /// The child that the path names; where it names a school, the pupil of this request who has left it.
+    /// The child that the path names; where it names a school, the employee of this request, or its pupil who has left.
     private func child(of request: UUID, _ visit: Visit) async throws -> UUID {
         guard case .school(let school) = visit.subject else {
             // What his former school served is that school's to decide.
@@ -314,7 +331,7 @@ struct RefundForm {
         let leavers = try await database.rows(
             """
             select m.person_id from refund_request r join meals_account m on m.id = r.account_id
-            where r.id = \(request) and r.school_id = \(school) and (m.school_id <> \(school) or not m.is_open)
+            where r.id = \(request) and r.school_id = \(school) and (m.school_id <> \(school) or not m.is_open or m.is_staff)
             """, as: UUID.self)
         guard let leaver = leavers.first else { throw Problem.notFound }
         return leaver
@@ -331,7 +348,7 @@ struct RefundForm {
         return .seeOther(Routes.address("/ledger/refunds", query: ["decided": decision.id]))
     }
 
-    private static func errors(_ refusal: RefundRefused, _ visit: Visit) throws -> FieldErrors {
+    static func errors(_ refusal: RefundRefused, _ visit: Visit) throws -> FieldErrors {
         switch refusal {
         case .noCharge, .noRequest: throw Problem.notFound
         case .notAnAmount: FieldErrors(["amount": visit.tr("Write a sum above zero.")])

@@ -25,6 +25,7 @@ struct RefundsPage: Page {
         let confirmPath: String
         let refusePath: String
         let answer: Field
+        let isOfStaff: Bool
     }
 
     struct Decided: Encodable, Sendable, Equatable {
@@ -98,7 +99,7 @@ extension RefundsPage {
                 mayWatch: try !Directory.places(of: visit.viewer, .watchBalances, in: tx).isEmpty,
                 leavers: Set(
                     requests.filter { asked in
-                        children.contains { $0.id == asked.child && ($0.hasLeft || $0.schoolID != asked.schoolID) }
+                        asked.isOfStaff || children.contains { $0.id == asked.child && ($0.hasLeft || $0.schoolID != asked.schoolID) }
                     }.map(\.id)))
         }
         let waiting = read.requests.filter { $0.state == .asked }.map { request in
@@ -108,7 +109,8 @@ extension RefundsPage {
                 asked: visit.format.moment(request.askedAt, now: visit.now), reason: request.reason, amount: request.amount,
                 amountText: visit.sum(of: request),
                 askedBy: request.askedBy == visit.viewer.personID
-                    ? visit.tr("you") : read.roles[request.askedBy].map { visit.words($0) } ?? visit.tr("a guardian"),
+                    ? visit.tr("you") : read.roles[request.askedBy].map { visit.words($0) }
+                        ?? (request.isOfStaff ? visit.tr("staff of the school") : visit.tr("a guardian")),
                 mayDecide: read.decidable.contains(request.id),
                 confirmPath: read.leavers.contains(request.id)
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/confirmation", request.schoolID, request.id)
@@ -117,7 +119,7 @@ extension RefundsPage {
                     ? Routes.address("/ledger/schools/{school}/refunds/{refund}/refusal", request.schoolID, request.id)
                     : Routes.address("/ledger/children/{child}/refunds/{refund}/refusal", request.child, request.id),
                 answer: (request.id == wrongID ? refusedForm : FormRenderer(for: visit, typed: nil))
-                    .field(RefundInputs.answer.or(""), id: "answer-\(request.id.text)"))
+                    .field(RefundInputs.answer.or(""), id: "answer-\(request.id.text)"), isOfStaff: request.isOfStaff)
         }
         let decided = read.requests.filter { $0.state != .asked }.map { request in
             let words = visit.words(request)
@@ -155,7 +157,7 @@ extension RefundsPage {
         let sales: [SaleToRefund]
         let maySell: Bool
         let mayWatch: Bool
-        /// The requests of pupils who have left or moved since.
+        /// The requests of employees, and of pupils who have left or moved since.
         let leavers: Set<UUID>
     }
 }
