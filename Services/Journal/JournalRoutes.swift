@@ -113,7 +113,6 @@ struct JournalRoutes {
         AttendanceRoutes.add(to: &book, database, outbox)
         SchoolTodayRoutes.add(to: &book, database)
         RemindTeachers.add(to: &book, database, outbox)
-        ReleaseForms.add(to: &book, database)
         StatisticsRoutes.add(to: &book, database, pages)
         ClubRoutes.add(to: &book, database, outbox)
         PortfolioRoutes.add(to: &book, database)

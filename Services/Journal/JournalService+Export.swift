@@ -22,6 +22,7 @@ extension JournalService {
             "owed-marks.csv": "owed_mark",
             "debts.csv": "debt_attempt debt_term",
             "earlier-marks.csv": "earlier_mark",
+            "course-passes.csv": "course_pass",
             "releases.csv": "lesson_release",
             "substitutions.csv": "lesson_change",
             "class-tests.csv": "control_work",

@@ -87,6 +87,7 @@ enum WhatIsKept {
         // Why a mark is not the proposed one is between teacher and deputy head.
         KeptTable("result", about: ["person_id"], signed: ["set_by"], hides: ["reason"], .blanked("reason = null")),
         KeptTable("result_change", about: ["person_id"], signed: ["changed_by"], hides: ["reason"], .blanked("reason = null")),
+        KeptTable("course_pass", about: ["person_id"], signed: ["set_by"], .kept(classJournal)),
         KeptTable("debt_attempt", about: ["person_id"], merely: ["set_by"], .kept(classJournal)),
         // Illness is another topic than marks; the last day stands on the family's page.
         KeptTable("debt_term", about: ["person_id"], hides: ["ill_days"], .deleted),

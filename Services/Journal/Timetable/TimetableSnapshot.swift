@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -59,7 +60,8 @@ final class TimetableSnapshot: Sendable {
         var own: [UUID: (lines: [TimetableLine], changes: [LessonChange])] = [:]
         for line in lines { for id in concerned(by: line.group) { own[id, default: ([], [])].lines.append(line) } }
         for change in changes { for id in concerned(by: change.group) { own[id, default: ([], [])].changes.append(change) } }
-        subjects = try SubjectSettings.read(school: school, taught: Set(stored.map(\.subject)), in: transaction)
+        let taught: Set<String> = Set(stored.map(\.subject) + changes.map(\.now.subject) + whole.curricula.all.map(\.subject))
+        subjects = try SubjectSettings.read(school: school, taught: taught, in: transaction)
         self.lines = lines
         self.days = days
         storedLines = stored

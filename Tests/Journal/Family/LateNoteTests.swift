@@ -81,7 +81,7 @@ import Testing
             }
             try await expectEqual(teacher.post(address, form.merging(["subject": "Танцы"]) { $1 }).status, .notFound)
             let biologist = try await school.reader(school.biologist, client)
-            try await expectEqual(biologist.post(address, form).status, .notFound)
+            try await expectEqual(biologist.post(address, form.merging(["subject": "История"]) { $1 }).status, .notFound)
             for _ in 1...2 { try await expectEqual(teacher.post(address, form).status, .seeOther) }
             let shown = try await teacher.get(address).body
             #expect(shown.contains("Белова Маша") && shown.components(separatedBy: "/end\"").count == 2)

@@ -23,17 +23,18 @@ struct ReportCards {
     private let parts: ResultParts
     private let period: StudyPeriods.Period
     private let head: PaperHead
-    /// The subjects that a card lists even if they have no mark.
-    private let subjects: [String]
+    /// The subjects that each pupil's card lists even if they have no mark.
+    private let subjects: [UUID: [String]]
     private let visit: Visit
 
     /// Returns the report cards of the pupils who were in the request's class at the period's end.
     static func ofClass(_ visit: Visit, in tx: borrowing Transaction) throws -> Printed {
         let shown = try ClassPeriod(visit, in: tx)
         let pupils = try Directory.childrenBySurname(try shown.scope(visit, in: tx).classes.flatMap(\.pupils), in: tx)
+        let planned: [UUID: [String]] = subjects(of: pupils, in: shown.record.id, shown.period, shown.plan.timetable, visit)
         let cards = ReportCards(
             className: shown.record.name, parts: shown.parts, period: shown.period, head: try PaperHead(shown, visit, in: tx),
-            subjects: shown.periods.goesOn(shown.period, today: visit.today) ? shown.plan.subjects : [], visit: visit)
+            subjects: shown.periods.goesOn(shown.period, today: visit.today) ? planned : [:], visit: visit)
         let sheets = try cards.sheets(of: pupils, school: shown.record.schoolID, withAbsences: true, in: tx)
         let nobody = Paper.Part(blocks: [.text(visit.tr("The class had no pupils in this period."))])
         return Printed(
@@ -53,15 +54,23 @@ struct ReportCards {
         let home = stay?.classID ?? child.classID
         let record = try home.flatMap { try Directory.schoolClass($0, in: tx) }
         let className = (home == child.classID ? nil : record?.name) ?? shown.className
-        var subjects: [String] = []
+        var subjects: [UUID: [String]] = [:]
         if shown.periods.goesOn(period, today: visit.today), let home {
-            subjects = ClassPlan.subjects(of: home, try SchoolTimetable.of(school: school, only: home, in: tx), today: visit.today)
+            subjects = Self.subjects(of: [child], in: home, period, try SchoolTimetable.of(school: school, only: home, in: tx), visit)
         }
         let parts = ResultParts(shown.periods, year: period.year, grade: className?.grade ?? 0)
         let head = try PaperHead(school: school, schoolClass: record, period, of: parts, visit, in: tx)
         let cards = ReportCards(className: className, parts: parts, period: period, head: head, subjects: subjects, visit: visit)
         let sheets = try cards.sheets(of: [child], school: school, withAbsences: powers.may(.seeAttendance, id), in: tx)
         return Printed(paper: head.paper(visit.tr("Report card"), sheets, visit), whose: child.listedName)
+    }
+
+    private static func subjects(
+        of pupils: [ChildRecord], in home: UUID, _ period: StudyPeriods.Period, _ timetable: SchoolTimetable, _ visit: Visit
+    ) -> [UUID: [String]] {
+        let common: [String] = ClassPlan.subjects(of: home, timetable, today: visit.today)
+        let own: OwnResults = OwnResults(of: pupils.map(\.id), in: home, period, timetable, today: visit.today)
+        return Dictionary(pupils.map { ($0.id, own.subjects(of: $0.id, inClassWith: common)) }) { $1 }
     }
 
     private func sheets(of pupils: [ChildRecord], school: UUID, withAbsences: Bool, in tx: borrowing Transaction) throws -> [Paper.Part] {
@@ -72,7 +81,10 @@ struct ReportCards {
             by: \.personID)
         let results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
         let missed = withAbsences ? try AbsenceCount.entries(of: people, school: school, days: period.starts...period.ends, in: tx) : [:]
+        let passes: [UUID: [String]] = try CoursePasses.titles(of: people, year: period.year, in: tx)
         return pupils.map { pupil in
+            let card: DataTable = table(subjects[pupil.id] ?? [], marks[pupil.id] ?? [], results[pupil.id] ?? [], rules)
+            let passed: [Paper.Block] = (passes[pupil.id] ?? []).map { .fact($0, .text(visit.tr("course passed"))) }
             let absences = AbsenceCount(missed[pupil.id] ?? []) { _, _ in [] }
             let facts: [Paper.Block] = [
                 .fact(visit.tr("Missed lessons"), .number(absences.lessons)),
@@ -80,7 +92,7 @@ struct ReportCards {
             ]
             return Paper.Part(
                 [pupil.name?.full ?? pupil.pupilCode, className?.text].compactMap(\.self).joined(separator: ", "),
-                blocks: [.table(table(marks[pupil.id] ?? [], results[pupil.id] ?? [], rules)), legend] + (withAbsences ? facts : []),
+                blocks: [.table(card), legend] + passed + (withAbsences ? facts : []),
                 signatures: [head.classTeacher, Paper.Signature(visit.tr("Parent or legal representative"))])
         }
     }
@@ -93,7 +105,7 @@ struct ReportCards {
         return .text(visit.tr("The average is weighted.") + (listsMarks ? " " + signs : ""))
     }
 
-    private func table(_ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> DataTable {
+    private func table(_ subjects: [String], _ all: [WorkMark], _ set: [SubjectResult], _ rules: AssessmentRules) -> DataTable {
         let shown = parts.all.filter { period.isYear || $0 <= period.part }
         let results = set.filter { shown.contains($0.part) }
         let card = ReportCard.subjects(planned: subjects, marks: all, results: results, of: period.part, by: rules)

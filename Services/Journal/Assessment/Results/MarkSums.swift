@@ -75,7 +75,8 @@ enum MarkSums {
                     mark.attempt = 1 and \(LessonWork.joinedTenths) > 0 as is_first
                 from (select * from mark where \(own) \(isAsked)) mark
                 cross join lateral (
-                    select school_id, weight, tenths from lesson where id = mark.lesson_id and \(ClubLessons.isOfClass) offset 0) lesson
+                    select school_id, weight, tenths from lesson
+                    where id = mark.lesson_id and \(PupilEntries.counts(for: "span.id")) offset 0) lesson
                 \(LessonWork.joined) offset 0) counted
             group by subject
             """

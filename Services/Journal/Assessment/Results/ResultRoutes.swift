@@ -56,6 +56,8 @@ package enum ResultRoutes {
         addControlWorks(to: &book, database, outbox)
         addPeriodMarks(to: &book, database, outbox, reports)
         addDebts(to: &book, database, outbox)
+        ReleaseForms.add(to: &book, database)
+        SubjectSettingForm.add(to: &book, database)
     }
 
     private static func addControlWorks(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {

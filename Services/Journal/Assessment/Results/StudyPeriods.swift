@@ -104,6 +104,9 @@ package struct StudyPeriods: Sendable, Equatable {
 }
 
 extension StudyPeriods {
+    /// Returns the title of a school year: `2026/27 учебный год`.
+    static func title(ofYear year: Int, _ visit: Visit) -> String { visit.tr("School year %@", "\(year)/\(String(year + 1).suffix(2))") }
+
     /// The title of a period as it stands after «за»: `2-ю четверть`, `1-е полугодие`. Any other title stays as it is.
     package static func accusative(_ title: String) -> String {
         var words = title.split(separator: " ").map(String.init)

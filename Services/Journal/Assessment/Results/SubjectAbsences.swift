@@ -5,7 +5,8 @@ import Postgres
 
 /// How many lessons of each subject pupils missed within some days, and of how many (FM-3).
 ///
-/// Both figures follow the pupil: on each day the recorded lessons of that day's class and group count.
+/// Both figures follow the pupil: on each day the recorded lessons of that day's class and group count, or those of
+/// the course in which he took the subject then.
 struct SubjectAbsences {
     struct Share: Sendable, Equatable {
         var missed = 0
@@ -44,13 +45,19 @@ struct SubjectAbsences {
             lessons[stay.classID] = try Self.lessons(of: stay.classID, from, to, in: tx)
         }
         let groups: OwnGroups = try OwnGroups.of(Array(missed.keys), in: tx)
+        let curricula: Curricula = try Curricula.of(Array(missed.keys), in: tx)
+        let ofCourses: [OwnCourseLesson] = try OwnCourseLesson.all(
+            of: missed.keys.filter { !curricula.subjects(of: $0).isEmpty }, from: from, to: to, in: tx)
         for (pupil, bySubject) in missed {
             let own: [ClassStay] = stays.filter { $0.personID == pupil }
             for (subject, hours) in bySubject {
+                let apart: [Hour] = ofCourses.filter { $0.personID == pupil && $0.subject == subject }
+                    .map { Hour(day: $0.day, number: $0.number) }
                 // A lesson that he missed is his, also when a move was dated back over it.
-                var held: Set<Hour> = hours
+                var held: Set<Hour> = hours.union(apart)
                 for one in Set(own.map(\.classID) + [schoolClass]) {
                     let his: [Hour] = Self.hours(among: lessons[one]?[subject] ?? [], ofMember: groups.stays(of: pupil))
+                        .filter { !curricula.exempts(pupil, from: subject, on: $0.day) }
                     held.formUnion(his.filter { hour in (own.last { $0.includes(hour.day) }?.classID ?? schoolClass) == one })
                 }
                 shares[pupil, default: [:]][subject] = Share(missed: hours.count, held: held.count)

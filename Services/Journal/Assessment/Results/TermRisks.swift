@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -32,31 +33,48 @@ package struct TermRisks: Sendable {
         // The first grade has no marks.
         if record.name.grade == 1 { return TermRisks(period: period, byPupil: [:]) }
         let rules = try AssessmentRules.of(school: record.schoolID, in: transaction)
-        let releases = try Releases(of: pupils, from: today, to: today, in: transaction)
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: record.schoolID, in: transaction)
+        let timetable: SchoolTimetable = snapshot.timetable(only: record.id)
+        let curricula: OwnResults = OwnResults(of: pupils, in: record.id, period, timetable, today: today)
+        let common: [String] = curricula.courses.isEmpty ? [] : ClassPlan.subjects(of: record.id, timetable, today: today)
+        let releases = try Releases(of: pupils, from: period.starts, to: max(today, period.lastDay), in: transaction)
         let marks = try WorkMark.of(pupils, from: period.starts, to: today, today: today, in: transaction)
-        var averages: [String: [UUID: Average]] = [:]
-        for mark in marks { averages[mark.subject, default: [:]][mark.personID, default: Average([], by: rules)].add(mark) }
+        var bySubject: [String: [UUID: [WorkMark]]] = [:]
+        for course in curricula.courses.values { bySubject[course.subject] = [:] }
+        for mark in marks { bySubject[mark.subject, default: [:]][mark.personID, default: []].append(mark) }
         let isSoon = today + soon >= period.lastDay
         // An illness in the first weeks says nothing of the whole period.
         let isLate: Bool = isSoon || period.firstDay.days(until: today) >= today.days(until: period.lastDay)
         let absences: SubjectAbsences =
             try isLate ? SubjectAbsences(of: pupils, in: record.id, from: period.starts, to: today, in: transaction) : SubjectAbsences()
+        let newcomers: Set<UUID> = isSoon ? try Self.newcomers(among: pupils, at: record.schoolID, period, today, in: transaction) : []
         var found: [UUID: [Risk]] = [:]
-        for (subject, own) in averages.sorted(by: { $0.key < $1.key }) {
+        for (subject, own) in bySubject.sorted(by: { $0.key < $1.key }) {
+            let kind: SubjectKind = snapshot.subjects.kind(of: subject, grade: record.name.grade, year: period.year)
+            guard kind.awaitsResult else { continue }
+            let inCourses: Set<UUID> = curricula.awaited(in: subject)
+            let isCommon: Bool = common.contains(subject) || !curricula.courses.values.contains { $0.subject == subject }
+            let taking: Set<UUID> = Set(isCommon ? pupils : []).subtracting(curricula.apart(in: subject)).union(inCourses)
+            let counts: [UUID: Int] = own.mapValues { Average($0).count + $0.count(where: \.isPassOrFail) }
             // What hardly anybody is marked in, nobody is assessed in; or it is taught to some of them alone.
-            let isAssessed = own.values.count { $0.count >= rules.fewestMarks } * 2 >= pupils.count
-            for pupil in pupils where releases.release(of: pupil, from: subject, on: today) == nil {
-                let average = own[pupil] ?? Average()
+            let isAssessed = kind.hasAverage && taking.count { counts[$0] ?? 0 >= rules.fewestMarks } * 2 >= taking.count
+            for pupil in taking where releases.release(of: pupil, from: subject, on: today) == nil {
+                let average = Average(own[pupil] ?? [], by: rules)
+                let count: Int = counts[pupil] ?? 0
                 let share: SubjectAbsences.Share = absences.share(of: pupil, in: subject)
                 let missed: Int = share.missed
                 // What only groups learn is not every pupil's subject.
-                let learnsIt: Bool = !absences.ofGroupsAlone.contains(subject) || own[pupil] != nil || missed > 0
+                let learnsIt: Bool =
+                    !absences.ofGroupsAlone.contains(subject) || own[pupil] != nil || missed > 0 || inCourses.contains(pupil)
+                let hasJustBegun: Bool = !isCommon && timetable.curricula.own(subject, of: pupil, on: today - soon) == nil
                 if average.count > 0, !average.reaches(rules.three) {
                     found[pupil, default: []].append(Risk(subject: subject, count: average.count, average: average))
-                } else if missed >= 3, missed * 100 > rules.mostMissed * share.held {
-                    found[pupil, default: []].append(Risk(subject: subject, count: average.count, average: nil, missed: missed))
-                } else if isSoon, isAssessed, average.count < rules.fewestMarks, learnsIt {
-                    found[pupil, default: []].append(Risk(subject: subject, count: average.count, average: nil))
+                } else if releases.excuse(pupil, from: subject, in: period, hasMissedTooMuch: rules.isTooMuch(share)) {
+                    continue
+                } else if missed >= 3, rules.isTooMuch(share) {
+                    found[pupil, default: []].append(Risk(subject: subject, count: count, average: nil, missed: missed))
+                } else if isSoon, isAssessed, count < rules.fewestMarks, learnsIt, !hasJustBegun, !newcomers.contains(pupil) {
+                    found[pupil, default: []].append(Risk(subject: subject, count: count, average: nil))
                 }
             }
         }
@@ -65,5 +83,14 @@ package struct TermRisks: Sendable {
             found[result.personID]?.removeAll { $0.subject == result.subject }
         }
         return TermRisks(period: period, byPupil: found.filter { !$0.value.isEmpty })
+    }
+
+    /// Returns the pupils who have had less than ``soon`` days of a period at the school, and so no time to get marks.
+    private static func newcomers(
+        among pupils: [UUID], at school: UUID, _ period: StudyPeriods.Period, _ today: Day, in transaction: borrowing Transaction
+    ) throws -> Set<UUID> {
+        let early: ClosedRange<Day> = period.firstDay...max(period.firstDay, min(today, period.lastDay) - soon)
+        let stays: [ClassStay] = try Directory.stays(ofPupils: pupils, in: transaction)
+        return Set(pupils).subtracting(stays.filter { $0.schoolID == school && $0.meets(early) }.map(\.personID))
     }
 }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -39,9 +40,12 @@ struct WorkMark: Sendable, Equatable {
     var isFromElsewhere = false
     /// The value that an average counts for an overdue owed mark; nil if it counts nothing (MK-4).
     var missing: Int?
+    /// False in a subject that has no average.
+    var isAveraged: Bool = true
 
     /// The number that an average counts for this mark; nil if it is replaced or not on the five-point scale.
     var countedNumber: Int? {
+        guard isAveraged else { return nil }
         if owed != nil { return missing }
         return isReplaced ? nil : Self.number(of: value)
     }
@@ -52,6 +56,9 @@ struct WorkMark: Sendable, Equatable {
     var addend: Average.Addend? {
         countedNumber.map { Average.Addend(number: $0, tenths: tenths, sharers: sharers, attempt: attempt) }
     }
+
+    /// Whether it is a «зач» or «незач» that counts towards the number of marks which a pupil needs.
+    var isPassOrFail: Bool { attempt == 1 && tenths > 0 && (value == AssessmentRules.pass || value == AssessmentRules.fail) }
 
     /// Whether it stands in the homework journal and not among the others (JR-09).
     var isHomework: Bool { owed?.homework != nil || tenths == 0 && work.flatMap { WorkKind(of: $0) } == .homework }
@@ -133,6 +140,7 @@ struct WorkMark: Sendable, Equatable {
             in: "owed_mark", where: "\(today)::date is not null", of: people, subject: subject, from: from, to: to)
         var marks = [WorkMark]()
         var isInOrder = true
+        var journals: [MarkJournal] = []
         _ = try transaction.records(
             """
             select 'given' as kind, mark.person_id, day, subject, given_by_name as noted_by_name, given_at as noted_at,
@@ -143,22 +151,25 @@ struct WorkMark: Sendable, Equatable {
                 ) end as reason,
                 \(isReplaced) as is_replaced, \(sharers) as sharers,
                 null::date as due_on, null as homework, null::integer as missing,
-                null as school, null::text[] as marks, null::text[] as signed_marks
+                null as school, null::text[] as marks, null::text[] as signed_marks, lesson.class_id
             from \(givenMarks) left join assessment_rule on assessment_rule.school_id = lesson.school_id
             union all
             select 'owed', mark.person_id, day, subject, noted_by_name, noted_at,
                 mark.lesson_id, number, mark.place, \(LessonWork.joinedTenths), \(LessonWork.joinedTitle),
-                null, null, null, null, null, null, null, null, null, null, null, null,
+                null, null, null, null, null, null, null, null, lesson.school_id, null, null, null,
                 mark.due_on, mark.homework,
                 case when counts_owed and mark.due_on < \(today) then case when gives_ones then 1 else 2 end end,
-                null, null, null
+                null, null, null, lesson.class_id
             from \(owedMarks) left join assessment_rule on assessment_rule.school_id = lesson.school_id
             union all
             select 'earlier', person_id, day, subject, noted_by_name, noted_at,
                 null, null, null, null, null,
                 null, null, null, null, null, null, null, null, null, null, null, null,
                 null, null, null,
-                school, marks, shown
+                school, marks, shown, (
+                    select stay.class_id from \(Directory.allStays) stay
+                    where stay.person_id = earlier_mark.person_id and (stay.until_on < earlier_mark.day) is not true
+                    order by stay.from_on nulls first limit 1)
             from \(EarlierMarks.rows(of: people, subject: subject, from: from, to: to))
             order by kind, day, number, place, part, attempt, id, subject
             """
@@ -170,13 +181,39 @@ struct WorkMark: Sendable, Equatable {
             case "owed": marks.append(try WorkMark(owed: row))
             default: marks += try EarlierMarks(row: row).works
             }
+            let journal: MarkJournal = try (row["school_id", as: UUID?.self], row["class_id", as: UUID?.self])
+            journals.append(contentsOf: repeatElement(journal, count: marks.count - journals.count))
         }
+        try followSubjects(&marks, journals, presentSchools: schools, in: transaction)
         guard !isInOrder else { return marks }
         return marks.sorted { ($0.day, $0.number, $0.place, $0.part, $0.attempt) < ($1.day, $1.number, $1.place, $1.part, $1.attempt) }
     }
 }
 
 extension WorkMark {
+    /// The school, and the class or course, in whose journal a mark stands.
+    private typealias MarkJournal = (school: UUID?, place: UUID?)
+
+    /// Takes the marks of subjects without an average out of averages, by the setting of each mark's school, grade and year.
+    private static func followSubjects(
+        _ marks: inout [WorkMark], _ journals: [MarkJournal], presentSchools: [UUID: UUID], in transaction: borrowing Transaction
+    ) throws {
+        var snapshots: [UUID: TimetableSnapshot] = [:]
+        for (index, journal) in journals.enumerated() {
+            let pupil: UUID = marks[index].personID
+            let day: Day = marks[index].day
+            guard let school = journal.school ?? presentSchools[pupil], let place = journal.place else { continue }
+            if snapshots[school] == nil { snapshots[school] = try TimetableSnapshot.of(school: school, in: transaction) }
+            guard let snapshot = snapshots[school] else { continue }
+            let grades: [UUID: Int] = snapshot.days.grades
+            let grade: Int? =
+                grades[place] ?? snapshot.timetable().curricula.own(in: place, of: pupil, on: day).flatMap { grades[$0.classID] }
+            guard !snapshot.subjects.kind(of: marks[index].subject, grade: grade, on: day).hasAverage else { continue }
+            marks[index].isAveraged = false
+            marks[index].missing = nil
+        }
+    }
+
     fileprivate init(given row: DatabaseRow, presentSchools: [UUID: UUID]) throws {
         let person = try row["person_id", as: UUID.self]
         let school = try row["school_id", as: UUID.self]

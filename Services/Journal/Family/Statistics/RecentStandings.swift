@@ -36,7 +36,7 @@ struct StandingWeeks: Sendable, Equatable {
                 least(
                     min(given_at) filter (where given_at >= \(moment)),
                     min(given_at) filter (where given_at >= \(weekAgo)) + \(Self.week) * interval '1 second') as holds_until
-            from \(Standing.counted(classes, from: from, to: to)) counted group by person_id, subject
+            from \(Standing.counted(classes, from: from, to: to, in: transaction)) counted group by person_id, subject
             """
         ) { row in
             try SubjectSums(
@@ -91,7 +91,11 @@ final class RecentStandings: Sendable {
     ) throws -> StandingWeeks {
         // Before the marks: what commits in between then makes the next reader count again.
         let stamps = try transaction.rows(
-            "select stamp from marks_stamp where place_id = any(\(classes + [school])) order by stamp", as: UUID.self)
+            """
+            select stamp from marks_stamp where place_id = any(\(classes + [school])::uuid[] || array(
+                select group_id from own_subject where school_id = \(school) and class_id = any(\(classes)) and until_on >= \(from)))
+            order by stamp
+            """, as: UUID.self)
         if let found = kept.withLock({ $0[classes] }), (found.from, found.to, found.stamps) == (from, to, stamps),
             found.readAt <= moment, moment <= found.weeks.holdsUntil
         {

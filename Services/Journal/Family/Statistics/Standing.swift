@@ -41,21 +41,33 @@ struct Standing: Sendable, Equatable {
     }
 
     /// Returns a subquery for the marks that count towards averages, in the lessons of some classes between two days.
+    /// The classes are of one grade, and their pupils' own subjects count with them.
     /// Its columns are `person_id, subject, given_at, number, tenths`.
-    static func counted(_ classes: [UUID], from: Day, to: Day) -> SQL {
+    static func counted(_ classes: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> SQL {
+        let record: ClassRecord? = try Directory.classes(classes, in: transaction).first
+        var skipped: [String] = []
+        if let record {
+            let settings: SubjectSettings = try SubjectSettings.of(school: record.schoolID, in: transaction)
+            skipped = settings.withoutAverages(grade: record.name.grade, year: StudyPeriods.year(of: from)).sorted()
+        }
+        let own: SQL = OwnCourseLesson.rows(where: "school_id = \(record?.schoolID) and class_id = any(\(classes))", from: from, to: to)
         // `offset 0` fixes the order of the join: classes, their lessons, their marks.
-        """
-        (select * from (
-            select person_id, subject, given_at, value::bigint as number,
-                \(LessonWork.joinedTenths) * case when assessment_rule.retakes = 'mean' then 6 else 1 end / \(WorkMark.sharers) as tenths
-            from unnest(\(classes)) as asked (id)
-            cross join lateral (select * from lesson where class_id = asked.id and day between \(from) and \(to) offset 0) lesson
-            cross join lateral (
-                select * from mark where lesson_id = lesson.id and not ended and value in \(WorkMark.numbers) offset 0) mark
-            \(LessonWork.joined) left join assessment_rule on assessment_rule.school_id = lesson.school_id
-            where not \(WorkMark.isReplaced) offset 0) weighed
-        where tenths > 0)
-        """
+        return """
+            (select * from (
+                select person_id, subject, given_at, value::bigint as number,
+                    \(LessonWork.joinedTenths) * case when assessment_rule.retakes = 'mean' then 6 else 1 end / \(WorkMark.sharers) as tenths
+                from (
+                    select lesson.*, null::uuid as only_for from unnest(\(classes)) as asked (id)
+                    cross join lateral (select * from lesson where class_id = asked.id and day between \(from) and \(to) offset 0) lesson
+                    union all
+                    select lesson.*, taken.person_id from \(own)) lesson
+                cross join lateral (
+                    select * from mark where lesson_id = lesson.id and not ended and value in \(WorkMark.numbers)
+                        and (lesson.only_for is null or person_id = lesson.only_for) offset 0) mark
+                \(LessonWork.joined) left join assessment_rule on assessment_rule.school_id = lesson.school_id
+                where subject <> all(\(skipped)::text[]) and not \(WorkMark.isReplaced) offset 0) weighed
+            where tenths > 0)
+            """
     }
 
     /// Returns the standing of each pupil of some classes, by the marks of `from...to` that were given before `moment`.
@@ -66,7 +78,8 @@ struct Standing: Sendable, Equatable {
         for (person, subject, marks, weights) in try transaction.rows(
             """
             select person_id, subject, sum(number * tenths)::bigint, sum(tenths)::bigint
-            from \(counted(classes, from: from, to: to)) counted where given_at < \(moment) group by person_id, subject
+            from \(counted(classes, from: from, to: to, in: transaction)) counted
+            where given_at < \(moment) group by person_id, subject
             """, as: UUID.self, String.self, Int.self, Int.self)
         {
             standings[person, default: Standing()].subjects[subject] = Sum(marks: marks, weights: weights)

@@ -1,4 +1,4 @@
--- revision 1
+-- revision 2
 -- Gives classes or schools a new stamp. A stamp that another transaction is replacing is left to it, so writers never wait for each
 -- other here, and a class has at most as many stamps as it had writers at one time.
 create or replace function stamp_marks(places uuid[]) returns void language plpgsql set search_path from current set enable_seqscan = off as $$
@@ -47,3 +47,24 @@ end $$;
 
 create or replace trigger assessment_rule_stamps after insert or update or delete on assessment_rule
     for each row execute function stamp_changed_rules();
+
+create or replace trigger subject_setting_stamps after insert or update or delete on subject_setting
+    for each row execute function stamp_changed_rules();
+create or replace trigger subject_setting_changed after insert or update or delete on subject_setting
+    for each row execute function stale_averages_of_school();
+
+-- A pupil's curriculum decides which marks count in his rank, his published averages and his stored sums.
+create or replace function stale_marks_of_own_subject() returns trigger language plpgsql set search_path from current as $$
+declare
+    pupil uuid := coalesce(new.person_id, old.person_id);
+begin
+    perform stamp_marks(array_remove(array[old.class_id, new.class_id], null));
+    if exists (select from erased_pupil where person_id = pupil) then return null; end if;
+    insert into stale_average (person_id) values (pupil);
+    insert into stale_mark_sum (person_id, starts_on, ends_on)
+    values (pupil, least(old.from_on, new.from_on), greatest(old.until_on, new.until_on));
+    return null;
+end $$;
+
+create or replace trigger own_subject_stales_marks after insert or update or delete on own_subject
+    for each row execute function stale_marks_of_own_subject();

@@ -15,7 +15,7 @@ struct YearRecords {
     private var pupils: [UUID] { year.people.values.filter { $0.stay != nil }.map(\.id) }
 
     func tables(withMarks: Bool, in tx: borrowing Transaction) throws -> [ExportTable] {
-        let ofMarks: [ExportTable] = try withMarks ? [owedMarks(in: tx), debts(in: tx), earlierMarks(in: tx)] : []
+        let ofMarks: [ExportTable] = try withMarks ? [owedMarks(in: tx), debts(in: tx), earlierMarks(in: tx), coursePasses(in: tx)] : []
         let ofLessons: [ExportTable] = try [releases(in: tx), substitutions(in: tx), classTests(in: tx), plans(in: tx)]
         return try ofMarks + ofLessons + [achievements(in: tx), programmes(in: tx), contracts(in: tx)]
     }
@@ -72,6 +72,16 @@ struct YearRecords {
         let source: SQL = "earlier_mark where person_id = any(\(pupils)) and \(isInYear("day")) order by subject, day"
         let about = "оценки, с которыми ученик пришёл из другой школы."
         return try ExportTable("earlier-marks", about: about, of: "person_id", columns, from: source, in: tx)
+    }
+
+    private func coursePasses(in tx: borrowing Transaction) throws -> ExportTable {
+        let columns: [Column] = [.text("Группа", "g.title"), .text("Предмет", "g.subject"), .text("Кто поставил", "c.set_by_name")]
+        let source: SQL = """
+            study_group g join course_pass c on c.group_id = g.id
+            where g.school_id = \(school) and c.year = \(year.year) order by g.title, g.id
+            """
+        return try ExportTable(
+            "course-passes", about: "зачтённые курсы внеурочной деятельности.", of: "c.person_id", columns, from: source, in: tx)
     }
 
     // MARK: Lessons

@@ -38,7 +38,7 @@ struct YearResults {
     private static func debts(of year: Int, at school: UUID, in tx: borrowing Transaction) throws -> [UUID: [String]] {
         let rows = try tx.rows(
             """
-            select r.person_id, r.subject, r.year from result r
+            select r.person_id, r.subject, r.year, r.grade from result r
             where r.school_id = \(school) and r.year <= \(year) and r.part in ('year', 'final') and not r.ended
                 and r.subject <> \(Behaviour.subject) and r.value in \(Debt.failingList)
                 and not exists (
@@ -50,9 +50,11 @@ struct YearResults {
                     where again.person_id = r.person_id and again.year > r.year and again.year <= \(year)
                         and again.grade <= r.grade and not again.ended)
             order by r.person_id, r.year, r.subject
-            """, as: UUID.self, String.self, Int.self)
-        return Dictionary(grouping: rows, by: \.0).mapValues { debts in
-            debts.map { _, subject, failed in
+            """, as: UUID.self, String.self, Int.self, Int.self)
+        let settings: SubjectSettings = try SubjectSettings.of(school: school, in: tx)
+        let owed = rows.filter { _, subject, failed, grade in settings.kind(of: subject, grade: grade, year: failed).awaitsResult }
+        return Dictionary(grouping: owed, by: \.0).mapValues { debts in
+            debts.map { _, subject, failed, _ in
                 failed == year ? subject : "\(subject) (\(failed)/\(String(failed + 1).suffix(2)))"
             }
         }

@@ -3,7 +3,7 @@ import Web
 
 /// The pages of one gradebook, which stand side by side as tabs.
 enum GradebookTab: CaseIterable, Sendable {
-    case lessons, register, plan, controlWorks, results
+    case lessons, register, plan, controlWorks, results, releases
 
     /// Returns the row of tabs with this one open.
     ///
@@ -13,7 +13,7 @@ enum GradebookTab: CaseIterable, Sendable {
     func row(_ schoolClass: UUID, group: UUID?, purpose: GroupPurpose? = nil, _ subject: String, _ visit: Visit) -> LinkRow {
         let group: UUID? = purpose == nil ? group : schoolClass
         let query: TeacherAddress.Query = ["subject": subject]
-        let links: [LinkRow.Link] = Self.allCases.filter { $0 == self || $0.isOffered(for: purpose) }.map { tab in
+        let links: [LinkRow.Link] = Self.allCases.filter { $0 == self || $0.isOffered(for: purpose, subject) }.map { tab in
             let address: String =
                 switch tab {
                 case .lessons: TeacherAddress.gradebook(schoolClass, subject, nil, nil, group: group)
@@ -21,16 +21,18 @@ enum GradebookTab: CaseIterable, Sendable {
                 case .plan: Routes.address("/journal/groups/{group}/plan", group ?? schoolClass, query: query)
                 case .controlWorks: TeacherAddress.controlWorks(schoolClass, group: group, query: query)
                 case .results: TeacherAddress.results(schoolClass, group: group, query: query)
+                case .releases: TeacherAddress.releases(schoolClass, group: group, query: query)
                 }
             return LinkRow.Link(tab.title(visit), address, isCurrent: tab == self)
         }
         return LinkRow(visit.tr("Gradebook"), links)
     }
 
-    private func isOffered(for purpose: GroupPurpose?) -> Bool {
+    private func isOffered(for purpose: GroupPurpose?, _ subject: String) -> Bool {
         switch self {
         case .lessons, .register, .plan: true
         case .controlWorks: purpose == nil
+        case .releases: (purpose == nil || purpose == .individual) && SubjectHabits.isSport(subject)
         case .results: purpose != .club && purpose != .extendedDay
         }
     }
@@ -42,6 +44,7 @@ enum GradebookTab: CaseIterable, Sendable {
         case .plan: visit.tr("Lesson plan")
         case .controlWorks: visit.tr("Tests and exams")
         case .results: visit.tr("Results")
+        case .releases: visit.tr("Releases")
         }
     }
 }

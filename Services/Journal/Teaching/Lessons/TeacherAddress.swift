@@ -46,6 +46,12 @@ package enum TeacherAddress {
         return Routes.address("/journal/groups/{group}/control-works", group, query: query)
     }
 
+    /// The address of the page that releases pupils from a subject.
+    static func releases(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
+        guard let group else { return Routes.address("/journal/classes/{class}/releases", schoolClass, query: query) }
+        return Routes.address("/journal/groups/{group}/releases", group, query: query)
+    }
+
     /// The address of the page that sets a period's final marks.
     static func results(_ schoolClass: UUID, group: UUID?, query: Query = [:]) -> String {
         guard let group else { return Routes.address("/journal/classes/{class}/results", schoolClass, query: query) }

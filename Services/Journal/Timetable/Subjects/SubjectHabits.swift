@@ -20,9 +20,8 @@ enum SubjectHabits {
 
     static func isSport(_ subject: String) -> Bool { begins(subject, likeOneOf: sports) }
 
-    static func hasMarks(_ subject: String) -> Bool { kind(of: subject).hasAverage }
-
-    static func hasHomework(_ subject: String) -> Bool { hasMarks(subject) && !begins(subject, likeOneOf: withoutHomework) }
+    /// Whether a subject with marks has homework.
+    static func hasHomework(_ subject: String) -> Bool { !begins(subject, likeOneOf: withoutHomework) }
 
     private static func begins(_ subject: String, likeOneOf beginnings: [String]) -> Bool {
         let name = subject.foldedWords.joined(separator: " ")

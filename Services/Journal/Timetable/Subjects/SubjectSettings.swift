@@ -24,7 +24,7 @@ package struct SubjectSettings: Sendable, Equatable {
 
     /// Reads the settings from the database.
     ///
-    /// - Parameter taught: the subjects of the school's timetable.
+    /// - Parameter taught: the subjects of the school's timetable and of its pupils' own curricula.
     static func read(school: UUID, taught: Set<String>, in tx: borrowing Transaction) throws -> SubjectSettings {
         let rows: [(subject: String, setting: Setting)] = try tx.records(
             """
@@ -50,6 +50,11 @@ package struct SubjectSettings: Sendable, Equatable {
     /// Returns what a subject is on a day; July and August belong to the coming year.
     package func kind(of subject: String, grade: Int?, on day: Day) -> SubjectKind {
         kind(of: subject, grade: grade, year: day.month >= 7 ? day.year : day.year - 1)
+    }
+
+    /// Returns the school's subjects that have no average in a grade and year.
+    func withoutAverages(grade: Int, year: Int) -> Set<String> {
+        Set(defaults.keys.filter { !kind(of: $0, grade: grade, year: year).hasAverage })
     }
 
     /// Returns the school's subjects whose results enter no report of a grade and year.

@@ -17,13 +17,13 @@ import Web
 @Suite struct SubjectHabitsTests {
     @Test("a subject's name says whether it has marks and homework, however it is spelt") func names() {
         for name in ["Классный час", "кл. час", "«Разговоры о важном»", "ОРКСЭ", "Россия — мои горизонты"] {
-            #expect(!SubjectHabits.hasMarks(name) && !SubjectHabits.hasHomework(name), "\(name)")
+            #expect(!SubjectHabits.kind(of: name).awaitsResult, "\(name)")
         }
         for name in ["Физ-ра", "физическая  культура", "ИЗО", "Изобразительное искусство", "Труд (технология)"] {
-            #expect(SubjectHabits.hasMarks(name) && !SubjectHabits.hasHomework(name), "\(name)")
+            #expect(SubjectHabits.kind(of: name).hasAverage && !SubjectHabits.hasHomework(name), "\(name)")
         }
         for name in ["Физика", "Русский язык", "Основы безопасности и защиты Родины", "Разговорный английский", ""] {
-            #expect(SubjectHabits.hasMarks(name) && SubjectHabits.hasHomework(name), "\(name)")
+            #expect(SubjectHabits.kind(of: name).hasAverage && SubjectHabits.hasHomework(name), "\(name)")
         }
     }
 }

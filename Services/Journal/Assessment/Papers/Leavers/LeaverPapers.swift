@@ -63,7 +63,8 @@ struct LeaverPapers: Sendable {
         let marked = marks.map(\.subject) + results.filter { $0.year == parts.year.year }.map(\.subject)
         // The timetable of a year that is over may be gone, or be that of other children.
         let isPlanned: Bool = visit.today <= parts.year.ends || marked.isEmpty
-        let taught = try isPlanned ? Self.subjects(of: child.id, in: home, on: day, timetable, in: tx) : []
+        let ofClass = try isPlanned ? Self.subjects(of: child.id, in: home, on: day, timetable, in: tx) : []
+        let taught = OwnResults(of: [child.id], in: home, parts.year, timetable, today: day).subjects(of: child.id, inClassWith: ofClass)
         (self.child, self.leaving, self.parts, self.className) = (child, leaving, parts, className)
         (self.marks, self.results, subjects) = (marks, results, Self.sorted(marked + taught))
         conclusion = try PupilOrders(of: [child.id], school: school, in: tx).concluding(year.year, of: child.id)

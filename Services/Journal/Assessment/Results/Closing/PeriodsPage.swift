@@ -64,6 +64,8 @@ struct PeriodsPage: Page {
     let markLists: String
     /// The address of the school's settings for portfolio points.
     let points: String
+    /// The address at which the school says what its subjects are.
+    let subjects: String
     let rulesAddress: String
     let rules: [Field]
     let areRulesOpen: Bool
@@ -109,6 +111,7 @@ extension PeriodsPage {
         debts = Routes.address("/journal/schools/{school}/debts", school)
         markLists = Routes.address("/journal/schools/{school}/mark-lists", school)
         points = Routes.address("/journal/schools/{school}/portfolio-points", school)
+        subjects = SchoolSubjects.address(school)
         rulesAddress = Routes.address("/journal/schools/{school}/assessment-rules", school)
         areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")
         rules = Self.rules(read.rules, form.ifSent(areRulesOpen))

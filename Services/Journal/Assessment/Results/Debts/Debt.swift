@@ -70,9 +70,9 @@ struct Debt: Sendable, Equatable {
         let ofSameSubject: SQL = """
             person_id = r.person_id and year = r.year and school_id = r.school_id and subject = r.subject and not ended
             """
-        return try transaction.records(
+        let found: [(debt: Debt, school: UUID)] = try transaction.records(
             """
-            select r.id, r.person_id, r.grade, r.year, r.subject, r.set_on, t.since_on, t.ill_days,
+            select r.id, r.person_id, r.school_id, r.grade, r.year, r.subject, r.set_on, t.since_on, t.ill_days,
                 coalesce(f.value, r.value) as value, f.value as final_value,
                 case when r.part = 'year' then r.value end as year_value, array(
                 select distinct a.lesson_day from attendance a
@@ -93,7 +93,7 @@ struct Debt: Sendable, Equatable {
                     offset 0))
             order by r.year, r.subject, r.id
             """
-        ) { row -> Debt? in
+        ) { row -> (debt: Debt, school: UUID)? in
             let id: UUID = try row["id"]
             let grade: Int = try row["grade"]
             let year: Int = try row["year"]
@@ -111,9 +111,14 @@ struct Debt: Sendable, Equatable {
                 (.year, row["year_value", as: String?.self]), (.final, row["final_value", as: String?.self]),
             ]
             let failed: [ResultPart] = results.filter { $0.value.map(isPassed) == false }.map(\.part)
-            return try Debt(
+            let debt: Debt = try Debt(
                 id: id, personID: row["person_id"], grade: grade, year: year, subject: row["subject"],
                 value: row["value"], failedParts: failed, term: term, attempts: attempts[id] ?? [:])
+            return (debt, try row["school_id", as: UUID.self])
         }.compactMap(\.self)
+        let schools: [UUID: TimetableSnapshot] = try TimetableSnapshot.of(schools: Set(found.map(\.school)), in: transaction)
+        return found.filter { debt, school in
+            schools[school]?.subjects.kind(of: debt.subject, grade: debt.grade, year: debt.year).awaitsResult ?? true
+        }.map(\.debt)
     }
 }

@@ -167,7 +167,8 @@ struct LessonWritings: Sendable {
                     slot.part?.classIDs.first(where: { gradebooks.spans[$0] != nil }) ?? id == id
                 else { return nil }
                 let book = Book(group: slot.part?.id ?? id, subject: slot.subject)
-                let number: Int? = books[book] ?? (SubjectHabits.hasHomework(slot.subject) ? books.count : nil)
+                let kind: SubjectKind = gradebooks.subjects.kind(of: slot.subject, grade: span.record.name.grade, year: span.days.year)
+                let number: Int? = books[book] ?? (kind.hasAverage && SubjectHabits.hasHomework(slot.subject) ? books.count : nil)
                 books.updateValue(number, forKey: book)
                 let named: Set<UUID> = Set(slot.teachers)
                 return Line(

@@ -72,6 +72,8 @@ struct SchoolGradebooks: Sendable {
         var lacking: [UUID: Set<UUID>] = [:]
         var hasMarks = true
         var isBlank = false
+        /// Whether `part` is a course in which pupils of the class take a subject of their own curricula.
+        var isCourse: Bool = false
 
         /// The identifier of the group, or of the class if it learns as a whole.
         var groupID: UUID { part?.id ?? classes[0].id }
@@ -96,6 +98,7 @@ struct SchoolGradebooks: Sendable {
     let all: [Gradebook]
     /// By class and subject, the pupils who lack a period mark and are in none of the subject's subgroups.
     let unplaced: [UUID: [String: Set<UUID>]]
+    let subjects: SubjectSettings
     private let today: Day
     /// Today's teachers, who may write in the gradebook, by group and then by subject.
     private let appointed: [UUID: [String: Set<UUID>]]
@@ -117,12 +120,16 @@ struct SchoolGradebooks: Sendable {
         let classes = spans.map(\.record)
         let parts = Set(classes.flatMap { timetable.partIDs(of: $0.id) }).sorted()
         let members = Dictionary(grouping: try GroupPeople.learners(of: parts, in: tx), by: \.groupID)
-        let appointed = try Directory.teachers(of: classes.map(\.id) + parts, on: today, in: tx).mapValues { teachers in
+        let courses: [UUID] = Set(classes.flatMap { timetable.ownCourseIDs(of: $0.id) }).sorted()
+        let subjects: SubjectSettings = try SubjectSettings.of(school: timetable.school, in: tx)
+        let appointed = try Directory.teachers(of: classes.map(\.id) + parts + courses, on: today, in: tx).mapValues { teachers in
             Dictionary(grouping: teachers, by: \.subject).mapValues { Set($0.map(\.personID)) }
         }
         var books = Self.taught(timetable, classes, in: period, on: period.countingDay(today: today))
         for span in spans where span.record.name.grade != 1 {
-            Self.count(span, results[span.record.id], members, on: span.days.countingDay(today: today), into: &books)
+            let own: OwnResults = OwnResults(of: span.pupils, in: span.record.id, span.days, timetable, today: today)
+            Self.count(span, results[span.record.id], members, own, subjects, on: span.days.countingDay(today: today), into: &books)
+            books += Self.ofCourses(span, results[span.record.id], own, subjects, timetable)
         }
         let markedSubjects = Set(results.values.flatMap { Set($0.lacking.keys).subtracting($0.blank) })
         func order(_ one: Gradebook) -> (ClassName, String, String) { (one.classes[0].name, one.subject, one.part?.title ?? "") }
@@ -140,6 +147,7 @@ struct SchoolGradebooks: Sendable {
         }.sorted { order($0) < order($1) }
         unplaced = results.mapValues(\.unplaced)
         self.period = period
+        self.subjects = subjects
         self.classes = classes
         self.spans = Dictionary(spans.map { ($0.record.id, $0) }) { $1 }
         self.today = today
@@ -148,14 +156,16 @@ struct SchoolGradebooks: Sendable {
 
     /// Gives each pupil of a class one gradebook in each subject: that of his group, else that of the class.
     private static func count(
-        _ span: Span, _ results: MissingResults?, _ members: [UUID: [GroupPeople.Learner]], on day: Day, into books: inout [Gradebook]
+        _ span: Span, _ results: MissingResults?, _ members: [UUID: [GroupPeople.Learner]], _ curricula: OwnResults,
+        _ subjects: SubjectSettings, on day: Day, into books: inout [Gradebook]
     ) {
         let id = span.record.id
         let own = Dictionary(grouping: books.indices.filter { books[$0].classes.contains(span.record) }) { books[$0].subject }
         for subject in Set(own.keys).union(results?.lacking.keys.map(\.self) ?? []) {
             let lacking = results?.lacking[subject]
-            guard lacking != nil || SubjectHabits.hasMarks(subject) else { continue }
-            var rest = Set(span.pupils)
+            let kind: SubjectKind = subjects.kind(of: subject, grade: span.record.name.grade, year: span.days.year)
+            guard kind.awaitsResult else { continue }
+            var rest = Set(span.pupils).subtracting(curricula.apart(in: subject))
             func order(_ index: Int) -> (Int, String) { (books[index].part?.isWhole == false ? 0 : 1, books[index].part?.title ?? "") }
             for index in (own[subject] ?? []).sorted(by: { order($0) < order($1) }) {
                 var learners = rest
@@ -168,7 +178,7 @@ struct SchoolGradebooks: Sendable {
                     learners.formIntersection(stays.map(\.personID))
                 }
                 rest.subtract(learners)
-                books[index].learners[id] = learners
+                if kind.hasAverage { books[index].learners[id] = learners }
                 guard let lacking else { continue }
                 books[index].expected += learners.count
                 books[index].lacking[id] = learners.intersection(lacking)
@@ -180,6 +190,22 @@ struct SchoolGradebooks: Sendable {
                 Gradebook(
                     classes: [span.record], part: nil, subject: subject, teachers: [], lessons: 0, learners: [id: unplaced],
                     expected: unplaced.count, lacking: [id: unplaced]))
+        }
+    }
+
+    /// Returns a gradebook for each course from which pupils of a class await results (HM-8).
+    private static func ofCourses(
+        _ span: Span, _ results: MissingResults?, _ own: OwnResults, _ subjects: SubjectSettings, _ timetable: SchoolTimetable
+    ) -> [Gradebook] {
+        let id: UUID = span.record.id
+        return timetable.ownCourses(of: id, in: span.days).compactMap { part, subject in
+            let kind: SubjectKind = subjects.kind(of: subject, grade: span.record.name.grade, year: span.days.year)
+            guard kind.awaitsResult, let pupils = own.courses[part.id]?.awaited, !pupils.isEmpty else { return nil }
+            let lacking: Set<UUID>? = results?.lacking[subject]
+            return Gradebook(
+                classes: [span.record], part: part, subject: subject, teachers: [], lessons: 0,
+                learners: kind.hasAverage ? [id: pupils] : [:], expected: lacking == nil ? 0 : pupils.count,
+                lacking: [id: pupils.intersection(lacking ?? [])], isCourse: true)
         }
     }
 
@@ -221,7 +247,9 @@ struct SchoolGradebooks: Sendable {
     /// Returns the address at which a gradebook's period marks are set, or that of its lessons if none are expected.
     func results(of gradebook: Gradebook) -> String {
         guard let span = spans[gradebook.classes[0].id], let part = span.part else { return gradebook.address }
-        return SubjectResultsPage.address(span.record.id, group: gradebook.part?.id, gradebook.subject, span.days.year, part)
+        return SubjectResultsPage.address(
+            span.record.id, group: gradebook.part?.id, sheet: gradebook.isCourse ? span.record.id : nil, gradebook.subject,
+            span.days.year, part)
     }
 
     /// Returns a summary such as «2 четверть: оценки выставлены в 283 журналах из 348»; nil if no marks are expected.

@@ -9,7 +9,7 @@ import Web
 struct MissingResults: Sendable {
     /// The pupils who lack a result, by subject.
     private(set) var lacking: [String: Set<UUID>] = [:]
-    /// The subjects that have neither marks nor results and await none, like the class's hour; in alphabetical order.
+    /// The subjects that await no results, like the class's hour; in alphabetical order.
     private(set) var unmarked: [String] = []
     /// The subjects that await results although they have neither marks nor results yet.
     private(set) var blank: Set<String> = []
@@ -42,11 +42,12 @@ struct MissingResults: Sendable {
         var classID: UUID { plan.record.id }
     }
 
-    /// Returns the missing results by class, with the same few queries however many classes there are.
+    /// Returns the missing results by class of one school, with the same few queries however many classes there are.
     static func of(_ all: [Question], today: Day, in tx: borrowing Transaction) throws -> [UUID: MissingResults] {
         // The first grade has no marks, and not every subject has an examination.
         let asked = all.filter { $0.plan.record.name.grade != 1 && $0.part != .exam }
-        guard !asked.isEmpty else { return [:] }
+        guard let school = asked.first?.plan.record.schoolID else { return [:] }
+        let settings: SubjectSettings = try SubjectSettings.of(school: school, in: tx)
         let marked = try marked(asked, in: tx)
         let done = try results(all, in: tx)
         var taught: [UUID: Groups] = [:]
@@ -65,17 +66,19 @@ struct MissingResults: Sendable {
         let subgroups = try Subgroups(Set(divided.joined().compactMap(\.self)).sorted(), in: tx)
         for one in asked {
             let day: Day = one.days.countingDay(today: today)
+            let own: OwnResults = OwnResults(of: one.pupils, in: one.classID, one.days, one.plan.timetable, today: today)
+            func kind(_ subject: String) -> SubjectKind {
+                settings.kind(of: subject, grade: one.plan.record.name.grade, year: one.days.year)
+            }
             var missing = MissingResults()
             for (subject, groups) in (taught[one.classID] ?? [:]).sorted(by: { $0.key < $1.key }) {
                 let done = done[one.classID]?[subject]?.pupils
-                if done == nil, marked[one.classID]?[subject] == nil {
-                    guard SubjectHabits.hasMarks(subject) else {
-                        missing.unmarked.append(subject)
-                        continue
-                    }
-                    missing.blank.insert(subject)
+                guard kind(subject).awaitsResult else {
+                    missing.unmarked.append(subject)
+                    continue
                 }
-                let unset: Set<UUID> = Set(one.pupils).subtracting(done ?? [])
+                if done == nil, marked[one.classID]?[subject] == nil, kind(subject).hasAverage { missing.blank.insert(subject) }
+                let unset: Set<UUID> = Set(one.pupils).subtracting(done ?? []).subtracting(own.apart(in: subject))
                 missing.lacking[subject] = unset
                 guard !groups.contains(nil) else { continue }
                 let ids: [UUID] = groups.compactMap(\.self)
@@ -85,6 +88,10 @@ struct MissingResults: Sendable {
                 missing.lacking[subject] = members.union(groupless)
                 missing.groupless[subject] = groupless
                 missing.unplaced[subject] = groupless.filter { subgroups.of($0, from: day).isDisjoint(with: ids) }
+            }
+            for course in own.courses.values where kind(course.subject).awaitsResult {
+                let done: [UUID] = done[one.classID]?[course.subject]?.pupils ?? []
+                missing.lacking[course.subject, default: []].formUnion(course.awaited.subtracting(done))
             }
             found[one.classID] = missing
         }

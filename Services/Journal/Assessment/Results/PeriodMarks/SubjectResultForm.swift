@@ -11,10 +11,16 @@ struct SubjectResultForm {
     struct Choice: Inputs {
         let subject = Input.storedName("subject")
         let chosen = ResultPartInputs()
+        /// For a course: the class of the listed pupils, or the course itself for those whose subject it is not.
+        let sheet: Input<UUID?> = Input.identifier("sheet").optional
 
-        func results(_ reader: FormReader, in tx: borrowing Transaction) throws -> SubjectResults {
+        func place(_ reader: FormReader, in tx: borrowing Transaction) throws -> ResultPlace? {
+            try ResultPlace.find(sheet: reader[sheet], year: reader[chosen.year], reader.visit, in: tx)
+        }
+
+        func results(of place: ResultPlace, _ reader: FormReader, in tx: borrowing Transaction) throws -> SubjectResults {
             try SubjectResults(
-                subject: reader.soughtName(subject), year: reader[chosen.year], part: reader[chosen.part], reader.visit, in: tx)
+                of: place, subject: reader.soughtName(subject), year: reader[chosen.year], part: reader[chosen.part], reader.visit, in: tx)
         }
     }
 
@@ -37,10 +43,11 @@ struct SubjectResultForm {
     func save(_ visit: Visit) async throws -> Answer {
         let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
+            guard let place = try Self.inputs.choice.place(reader, in: tx) else { return try CoursePassForm.save(reader, in: tx) }
             // One after the other: the second sees what the first has written, be it in another group of the class.
-            let home = try Learners(visit, in: tx).classID
+            let home = place.record.id
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\(home.text), 41))")
-            let read = try Self.inputs.choice.results(reader, in: tx)
+            let read = try Self.inputs.choice.results(of: place, reader, in: tx)
             guard read.isHead || !read.isAnothers else {
                 throw FieldErrors(["form": visit.tr("The teacher of the subject sets these marks. Nothing was saved.")])
             }
@@ -56,7 +63,8 @@ struct SubjectResultForm {
                     by: visit.viewer.personID, byName: name
                 ).run(at: visit.now, on: visit.today, in: tx, outbox: outbox)
             }
-            return SubjectResultsPage.address(read.record.id, group: read.group, read.subject, read.year, read.part, isSaved: true)
+            return SubjectResultsPage.address(
+                read.record.id, group: read.group, sheet: read.sheet, read.subject, read.year, read.part, isSaved: true)
         }
         return .seeOther(address)
     }
@@ -80,6 +88,10 @@ struct SubjectResultForm {
                 continue
             }
             guard typed != was, typed != now else { continue }
+            guard read.sets(pupil.id) else {
+                errors[field] = visit.tr("The pupil does not take this subject here.")
+                continue
+            }
             guard now == was else {
                 errors[field] = visit.tr("Meanwhile «%@» was written here (%@). Save again if yours is to stay.", now, known?.by ?? "")
                 continue
@@ -87,6 +99,7 @@ struct SubjectResultForm {
             guard let entry = try? ResultEntry(typed, by: read.rules) else {
                 errors[field] =
                     read.behaviour.map { visit.tr("Behaviour is one of these: %@.", $0.values.joined(separator: ", ")) }
+                    ?? read.kind.hint(visit)
                     ?? (read.rules.givesOnes
                         ? visit.tr("5, 4, 3, 2, 1, н/а, осв, зач or незач; a reason may follow.")
                         : visit.tr("5, 4, 3, 2, н/а, осв, зач or незач; a reason may follow."))
@@ -96,6 +109,8 @@ struct SubjectResultForm {
                 errors[field] = visit.tr("The first grade has no marks.")
             } else if let scale = read.behaviour, let value = entry.value, !scale.values.contains(value) {
                 errors[field] = visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", "))
+            } else if let value = entry.value, !read.kind.accepts(value) {
+                errors[field] = read.kind.hint(visit)
             } else if read.corrected.contains(pupil.id), known != nil, entry.value != known?.value,
                 entry.reason == nil || entry.reason == known?.reason
             {

@@ -9,10 +9,13 @@ import Web
 struct SubjectResults: Sendable {
     struct Standing: Sendable {
         let average: Average
+        /// The number of marks, with «зач» and «незач».
+        let count: Int
         let absence: SubjectAbsences.Share
         let proposal: String?
     }
 
+    let place: ResultPlace
     /// The class, also where a part of it learns by itself.
     let record: ClassRecord
     /// The group's identifier; nil for the whole class.
@@ -20,13 +23,16 @@ struct SubjectResults: Sendable {
     /// The name of the class or group: `7 «Б»`; `7 «Б», 1 группа`.
     let title: String
     let subject: String
+    let kind: SubjectKind
     let parts: ResultParts
     let part: ResultPart
     /// Every part of every year in the school's calendar, in order, for the pager.
     let sequence: [(year: Int, part: ResultPart)]
     let pupils: [ChildRecord]
     let results: [UUID: [ResultPart: SubjectResult]]
-    let standings: [UUID: Standing]
+    /// The listed pupils who take the subject elsewhere or not at all; they have no standing here (HM-8).
+    let apart: [UUID: StudyWay]
+    private(set) var standings: [UUID: Standing] = [:]
     /// The school's scale of behaviour marks if the results are for behaviour; nil for a subject (FM-9).
     let behaviour: Behaviour?
     /// Whether the page is about a whole class and the user may set its behaviour marks.
@@ -53,19 +59,23 @@ struct SubjectResults: Sendable {
 
     var year: Int { parts.year.year }
 
-    /// Reads the results of the class or group that the request's path names.
-    init(subject: String?, year: Int?, part: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let learners = try Learners(visit, in: tx)
-        let record = try learners.schoolClass()
+    /// The class whose sheet of a course this is; nil for a class or its part.
+    var sheet: UUID? { place.learners == nil ? record.id : nil }
+
+    /// Whether a pupil's cell is this sheet's to set. A result in a subject that he no longer takes can still be cleared here.
+    func sets(_ pupil: UUID) -> Bool { apart[pupil].map { $0 == .notStudied && results[pupil]?[part] != nil } ?? true }
+
+    init(of place: ResultPlace, subject: String?, year: Int?, part: ResultPart?, _ visit: Visit, in tx: borrowing Transaction) throws {
+        self.place = place
+        let record = place.record
         self.record = record
-        let group = learners.part
-        self.group = group
-        title = learners.title
-        let plan = ClassPlan(record, learners.timetable, today: visit.today)
-        let may = try MayWrite(visit.viewer, learners.id, on: visit.today, in: tx)
+        group = place.group.kind == .wholeClass ? nil : place.group.id
+        title = place.title
+        let plan = ClassPlan(record, place.timetable, today: visit.today)
         let then = plan.during(year ?? plan.periods.period(on: visit.today).year)
-        let subjects = (group.map { then.subjects(of: $0) } ?? then.subjects).filter(may.allows(subject:))
-        let (chosen, isAnothers) = try Self.choose(subject, among: subjects, of: learners, may, visit, in: tx)
+        let subjects = (group.map { then.subjects(of: $0) } ?? then.subjects).filter(place.may.allows(subject:))
+        let asked: String? = place.learners == nil ? place.group.subject : subject
+        let (chosen, isAnothers) = try Self.choose(asked, among: subjects, of: place.group.id, place.may, visit, in: tx)
         self.subject = chosen
         self.isAnothers = isAnothers
         let grade = record.name.grade
@@ -85,8 +95,7 @@ struct SubjectResults: Sendable {
             try Directory.decide(visit.viewer, .closePeriods, about: .schoolClass(record.id), on: visit.today, in: tx) == .allowed
 
         let days = parts.days(of: chosenPart)
-        let assessed = try learners.assessed(for: days, of: parts.year, today: visit.today, in: tx)
-        let pupils = assessed.pupils
+        let (pupils, marks) = try place.pupils(in: chosen, days, of: parts.year, today: visit.today, in: tx)
         self.pupils = pupils
         // Only the final mark after grade 11 counts the year before.
         let counted: [Int] = chosenPart == .final ? [chosenYear - 1, chosenYear] : [chosenYear]
@@ -96,7 +105,6 @@ struct SubjectResults: Sendable {
         }
         self.results = results
         corrected = try Self.corrected(pupils.map(\.id), in: chosen, year: chosenYear, chosenPart, lock, in: tx)
-        let marks = try assessed.marks(in: chosen, of: days, today: visit.today, in: tx)
         let absences = try SubjectAbsences(of: pupils.map(\.id), in: record.id, from: days.starts, to: days.ends, in: tx)
         let rules = try AssessmentRules.of(school: record.schoolID, in: tx)
         self.rules = rules
@@ -105,36 +113,64 @@ struct SubjectResults: Sendable {
         isTime = lock.openUntil != nil || window.isOpen(on: visit.today)
         let isBehaviour = chosen == Behaviour.subject
         behaviour = isBehaviour ? rules.behaviour : nil
-        setsBehaviour = group == nil && may.allows(subject: Behaviour.subject)
-        standings = Dictionary(
-            pupils.map { pupil in
-                let average = Average(marks[pupil.id] ?? [], by: rules)
-                let absence = absences.share(of: pupil.id, in: chosen)
-                let proposal: String? =
-                    switch chosenPart {
-                    // The first grade has no marks.
-                    case _ where isBehaviour || grade == 1: nil
-                    case .period: rules.proposal(average, held: absence.held, missed: absence.missed)
-                    case .year: AssessmentRules.mean(parts.periods.compactMap { results[pupil.id]?[.period($0.number)]?.value })
-                    case .exam: nil
-                    case .final: Self.final(all.filter { $0.personID == pupil.id }, grade: grade, year: chosenYear)
-                    }
-                return (pupil.id, Standing(average: average, absence: absence, proposal: proposal))
-            }, uniquingKeysWith: { first, _ in first })
+        setsBehaviour = group == nil && place.may.allows(subject: Behaviour.subject)
+        kind = try SubjectSettings.of(school: record.schoolID, in: tx).kind(of: chosen, grade: grade, year: chosenYear)
+        apart = Self.apart(pupils.map(\.id), in: chosen, of: place, on: days.countingDay(today: visit.today))
+        let releases: Releases = try Releases(of: pupils.map(\.id), from: days.firstDay, to: days.lastDay, in: tx)
+        for pupil in pupils.map(\.id) where apart[pupil] == nil {
+            let own: [WorkMark] = marks[pupil] ?? []
+            let absence = absences.share(of: pupil, in: chosen)
+            let isExcused: Bool = releases.excuse(pupil, from: chosen, in: days, hasMissedTooMuch: rules.isTooMuch(absence))
+            let proposed: String? = proposal(own, absence, all.filter { $0.personID == pupil }, isExcused: isExcused)
+            let average: Average = Average(own, by: rules)
+            standings[pupil] = Standing(
+                average: average, count: average.count + own.count(where: \.isPassOrFail), absence: absence, proposal: proposed)
+        }
+    }
+
+    /// Returns what is proposed for a pupil with these marks, absences and earlier results.
+    ///
+    /// - Parameter isExcused: whether a release explains a lack of marks.
+    private func proposal(_ marks: [WorkMark], _ absence: SubjectAbsences.Share, _ set: [SubjectResult], isExcused: Bool) -> String? {
+        // The first grade has no marks.
+        guard behaviour == nil, kind.grading != .ungraded, record.name.grade != 1 || kind.isExtracurricular else { return nil }
+        let ofPeriods: [String] = set.filter { $0.part < .year && parts.all.contains($0.part) }.map(\.value)
+        let proposed: String?
+        switch part {
+        case .exam: return nil
+        case .final: return Self.final(set, grade: record.name.grade, year: year).flatMap { kind.accepts($0) ? $0 : nil }
+        case .year where kind.hasAverage: proposed = AssessmentRules.mean(ofPeriods)
+        case .year where kind.awaitsResult:
+            // Marks that were set before the subject lost them stand for passes and fails.
+            proposed = AssessmentRules.mean(ofPeriods.map { Int($0).map { $0 > 2 ? AssessmentRules.pass : AssessmentRules.fail } ?? $0 })
+        case .year, .period: proposed = rules.proposal(in: kind, marks, absence)
+        }
+        let lacksMarks: Bool =
+            part == .year && kind.awaitsResult ? ofPeriods.isEmpty : marks.isEmpty || proposed == AssessmentRules.notAssessed
+        guard isExcused, lacksMarks else { return proposed }
+        return kind.isExtracurricular ? nil : Release.sign
+    }
+
+    /// Returns how those pupils take a subject on a day who do not take it in this place.
+    private static func apart(_ pupils: [UUID], in subject: String, of place: ResultPlace, on day: Day) -> [UUID: StudyWay] {
+        pupils.reduce(into: [:]) { found, pupil in
+            guard let own = place.timetable.curricula.own(subject, of: pupil, on: day), own.groupID != place.group.id else { return }
+            found[pupil] = own.way
+        }
     }
 
     /// Returns the subject asked for, or else the reader's own, or else the first; and whether only others teach it.
     private static func choose(
-        _ asked: String?, among subjects: [String], of learners: Learners, _ may: MayWrite, _ visit: Visit,
+        _ asked: String?, among subjects: [String], of group: UUID, _ may: MayWrite, _ visit: Visit,
         in tx: borrowing Transaction
     ) throws -> (subject: String, isAnothers: Bool) {
-        let teachers = try Directory.teachers(of: [learners.id], on: visit.today, in: tx)[learners.id] ?? []
+        let teachers = try Directory.teachers(of: [group], on: visit.today, in: tx)[group] ?? []
         let own = Set(teachers.filter { $0.personID == visit.viewer.personID }.map(\.subject))
         // A subject that is no longer taught still has its results.
         guard let chosen = asked ?? subjects.first(where: own.contains) ?? subjects.first, !chosen.isEmpty, may.allows(subject: chosen)
         else { throw Problem.notFound }
         let isAnothers =
-            try !own.contains(chosen) && Directory.teachers(ofPlace: learners.id, on: visit.today, in: tx).contains { $0.subject == chosen }
+            try !own.contains(chosen) && Directory.teachers(ofPlace: group, on: visit.today, in: tx).contains { $0.subject == chosen }
         return (chosen, isAnothers)
     }
 

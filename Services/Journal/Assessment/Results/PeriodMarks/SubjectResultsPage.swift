@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -21,11 +22,14 @@ struct SubjectResultsPage: Page {
         let value: String
         let error: String?
         let isLong: Bool
+        /// Why the pupil's result is not set here.
+        let note: String?
+        let isWritable: Bool
     }
 
     static let template = "results/subject-results"
     let title: String
-    let section = "gradebook"
+    var section: String = "gradebook"
     let className: String
     let subject: String
     let part: String
@@ -57,13 +61,31 @@ struct SubjectResultsPage: Page {
     /// The address of the class's behaviour marks; nil on that page itself, or if the user may not set them.
     let behaviour: String?
     let isTyped: Bool
+    let showsAbsences: Bool
+    /// The value of the field `sheet`, and the links to the other sheets; only for a course.
+    let sheet: String?
+    let sheets: LinkRow?
+    /// The address of the releases from the subject.
+    let releases: String?
+    /// The address at which a head says what the subject is.
+    let setting: String?
 }
 
 extension SubjectResultsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
-        let inputs = SubjectResultForm.inputs
-        let read = try await database.read(keepingPlans: true) { try inputs.choice.results(form.reader ?? visit.queryReader, in: $0) }
+        let choice: SubjectResultForm.Choice = SubjectResultForm.inputs.choice
+        let reader: FormReader = form.reader ?? visit.queryReader
+        self = try await database.read(keepingPlans: true) { tx in
+            guard let place = try choice.place(reader, in: tx) else {
+                return SubjectResultsPage(try CoursePasses(year: reader[choice.chosen.year], visit, in: tx), form)
+            }
+            return SubjectResultsPage(try choice.results(of: place, reader, in: tx), form)
+        }
+    }
+
+    private init(_ read: SubjectResults, _ form: FormRenderer) {
+        let visit: Visit = form.visit
         title = visit.tr("Results")
         className = read.title
         subject = read.subject
@@ -72,7 +94,8 @@ extension SubjectResultsPage {
         let at = read.sequence.firstIndex { $0.year == read.year && $0.part == read.part } ?? 0
         func step(_ index: Int) -> String? {
             guard read.sequence.indices.contains(index) else { return nil }
-            return Self.address(read.record.id, group: read.group, read.subject, read.sequence[index].year, read.sequence[index].part)
+            return Self.address(
+                read.record.id, group: read.group, sheet: read.sheet, read.subject, read.sequence[index].year, read.sequence[index].part)
         }
         parts = Pager(
             visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
@@ -81,52 +104,81 @@ extension SubjectResultsPage {
         partKey = read.part.key
         let others = read.parts.all.filter { $0 < read.part }
         columns = others.map { read.parts.title($0, visit) }
-        hasAverages = !read.part.isForHeads && read.behaviour == nil
-        rows = read.pupils.enumerated().map { index, pupil in
-            let standing = read.standings[pupil.id]
-            let now = read.results[pupil.id]?[read.part]?.entry.text ?? ""
-            let cell = inputs.cell.row(pupil.id.text)
-            let value = form.text(cell, now)
-            return Row(
-                number: index + 1, name: pupil.listedName,
-                others: others.map { part in
-                    let result = read.results[pupil.id]?[part]
-                    return MarkCell(result?.value ?? "", previous: result?.previous)
-                }, average: standing?.average.text(visit.language) ?? "", count: "\(standing?.average.count ?? 0)",
-                missed: (standing?.absence).map { $0.missed == 0 ? "" : visit.tr("%@ of %@", $0.missed, $0.held) } ?? "",
-                proposal: standing?.proposal ?? "", field: cell.name, wasField: inputs.was.row(pupil.id.text).name, was: now, value: value,
-                error: form.errors[cell], isLong: value.count > 3)
-        }
+        showsAbsences = !read.part.isForHeads && read.behaviour == nil
+        hasAverages = showsAbsences && read.kind.hasAverage
+        rows = read.pupils.enumerated().map { Self.row($1, number: $0 + 1, after: others, read, form) }
         mayWrite = read.mayWrite
         let empty = read.mayWrite && !read.lock.isCorrected ? read.pupils.filter { read.results[$0.id]?[read.part] == nil } : []
         mayFill = empty.contains { read.filling($0.id) != nil }
         let names = empty.filter { read.standings[$0.id]?.proposal == AssessmentRules.notAssessed }.map(\.listedName)
         notAssessed = names.isEmpty ? nil : names.joined(separator: ", ")
+        let forAll: Input<String?> = SubjectResultForm.inputs.all
         all = read.behaviour.flatMap { scale in
-            empty.isEmpty ? nil : form.field(inputs.all, among: scale.values.map { ($0, $0) }, blank: visit.tr("leave empty"))
+            empty.isEmpty ? nil : form.field(forAll, among: scale.values.map { ($0, $0) }, blank: visit.tr("leave empty"))
         }
         hint = Self.hint(read, visit)
         isBehaviour = read.behaviour != nil
         lock = Self.words(read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
-        alarm = errors.map { $0["form"] ?? visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.") }
+        alarm = Self.alarm(form)
         gradebook = read.behaviour == nil ? TeacherAddress.gradebook(read.record.id, read.subject, nil, nil, group: read.group) : nil
-        tabs = gradebook.map { _ in GradebookTab.results.row(read.record.id, group: read.group, read.subject, visit) }
+        tabs = gradebook.map { _ in
+            GradebookTab.results.row(read.place.group.id, group: read.group, purpose: read.place.purpose, read.subject, visit)
+        }
         behaviour =
             read.setsBehaviour && read.behaviour == nil ? Self.address(read.record.id, Behaviour.subject, read.year, read.part) : nil
         isTyped = form.typed != nil
+        sheet = read.sheet?.text
+        sheets = read.place.sheets
+        releases = gradebook.map { _ in TeacherAddress.releases(read.record.id, group: read.group, query: ["subject": read.subject]) }
+        setting = read.isHead && read.behaviour == nil ? SchoolSubjects.address(read.record.schoolID, subject: read.subject) : nil
+    }
+
+    /// Returns the notice over a form that was refused.
+    static func alarm(_ form: FormRenderer) -> String? {
+        guard !form.errors.messages.isEmpty else { return nil }
+        return form.errors["form"] ?? form.visit.tr("Some cells need another look. Nothing was saved; what you typed is still here.")
+    }
+
+    private static func row(_ pupil: ChildRecord, number: Int, after others: [ResultPart], _ read: SubjectResults, _ form: FormRenderer)
+        -> Row
+    {
+        let visit: Visit = form.visit
+        let inputs = SubjectResultForm.inputs
+        let standing = read.standings[pupil.id]
+        let entry: ResultEntry? = read.results[pupil.id]?[read.part]?.entry
+        // The reason for a mark is between its own teacher and the heads.
+        let now: String = (read.sets(pupil.id) ? entry?.text : entry?.value) ?? ""
+        let cell = inputs.cell.row(pupil.id.text)
+        let value: String = read.sets(pupil.id) ? form.text(cell, now) : now
+        return Row(
+            number: number, name: pupil.listedName,
+            others: others.map { part in
+                let result = read.results[pupil.id]?[part]
+                return MarkCell(result?.value ?? "", previous: result?.previous)
+            }, average: standing?.average.text(visit.language) ?? "", count: standing.map { "\($0.count)" } ?? "",
+            missed: (standing?.absence).map { $0.missed == 0 ? "" : visit.tr("%@ of %@", $0.missed, $0.held) } ?? "",
+            proposal: standing?.proposal ?? "", field: cell.name, wasField: inputs.was.row(pupil.id.text).name, was: now, value: value,
+            error: form.errors[cell], isLong: value.count > 3,
+            note: read.apart[pupil.id].map { $0 == .notStudied ? visit.tr("does not take it") : visit.tr("set in another gradebook") },
+            isWritable: read.mayWrite && read.sets(pupil.id))
     }
 
     /// The page on which the results of a class or of its group are set for one subject and part of the year.
-    static func address(_ schoolClass: UUID, group: UUID? = nil, _ subject: String, _ year: Int, _ part: ResultPart, isSaved: Bool = false)
-        -> String
-    {
+    ///
+    /// - Parameter sheet: the class, if the group is a course.
+    static func address(
+        _ schoolClass: UUID, group: UUID? = nil, sheet: UUID? = nil, _ subject: String, _ year: Int, _ part: ResultPart,
+        isSaved: Bool = false
+    ) -> String {
         TeacherAddress.results(
-            schoolClass, group: group, query: ["subject": subject, "year": year, "part": part.key, "saved": isSaved ? 1 : nil])
+            schoolClass, group: group,
+            query: ["subject": subject, "year": year, "part": part.key, "sheet": sheet, "saved": isSaved ? 1 : nil])
     }
 
     private static func hint(_ read: SubjectResults, _ visit: Visit) -> String {
         if let scale = read.behaviour { return visit.tr("Behaviour is one of these: %@.", scale.values.joined(separator: ", ")) }
+        if let hint = read.kind.hint(visit) { return hint }
         let words = [AssessmentRules.notAssessed, "осв", "зач", "незач"]
         guard read.record.name.grade != 1 else { return words.joined(separator: ", ") + ". " + visit.tr("The first grade has no marks.") }
         let values = ["5", "4", "3", "2"] + (read.rules.givesOnes ? ["1"] : []) + words

@@ -47,7 +47,8 @@ package struct ReportCard: Sendable {
         // What he learns now says nothing of earlier years.
         if shown.periods.goesOn(period, today: today), let home = record.classID, record.className != nil {
             let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
-            planned = ClassPlan.subjects(of: home, timetable, today: today)
+            planned = OwnResults(of: [child], in: home, period, timetable, today: today)
+                .subjects(of: child, inClassWith: ClassPlan.subjects(of: home, timetable, today: today))
         }
         subjects = Self.subjects(planned: planned, marks: marks, gone: gone, results: results, of: part, by: rules)
     }

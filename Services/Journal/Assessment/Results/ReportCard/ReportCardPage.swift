@@ -63,6 +63,8 @@ struct ReportCardPage: Page {
     let siblings: LinkRow?
     let parts: LinkRow
     let subjects: [Subject]
+    /// The extracurricular groups that the pupil has passed in the period's year.
+    let passes: [String]
     /// Whether the calculator of the average offers the mark 1.
     let givesOnes: Bool
     /// The thresholds in hundredths, `450 350 250`, to which the calculator never rounds an average up (FM-1).
@@ -83,11 +85,13 @@ extension ReportCardPage {
     static let open: Input<String> = Input.line("open", maximumLength: 20)
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, card, leaving) = try await database.read(keepingPlans: true) { tx in
+        let (head, card, leaving, passes) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
-            return (head, try ReportCard(head.shown, today: visit.today, in: tx), try head.leavingPapers(in: tx))
+            let passes: [UUID: [String]] = try CoursePasses.titles(of: [head.shown.child.id], year: head.shown.period.year, in: tx)
+            return (head, try ReportCard(head.shown, today: visit.today, in: tx), try head.leavingPapers(in: tx), passes)
         }
         self.leaving = leaving
+        self.passes = passes[card.child.id] ?? []
         otherPages = head.otherPages(for: visit)
         title = visit.tr("Progress")
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
@@ -143,7 +147,7 @@ extension ReportCardPage {
     /// A mark with its date, what it is for and what has become of it.
     static func work(_ mark: WorkMark, _ visit: Visit) -> Work {
         let weight: String? =
-            switch mark.tenths {
+            switch mark.isAveraged ? mark.tenths : 0 {
             case 0: visit.tr("outside the average")
             case 10: nil
             default: visit.tr("weight %@", visit.language.text(tenths: mark.tenths))

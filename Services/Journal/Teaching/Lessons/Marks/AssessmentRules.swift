@@ -32,6 +32,8 @@ package struct AssessmentRules: Sendable, Equatable {
     }
 
     static let notAssessed = "н/а"
+    static let pass: String = "зач"
+    static let fail: String = "незач"
 
     /// Whether the school's scale allows a mark. Marks given under earlier rules stay valid.
     package func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }

@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -32,11 +33,14 @@ struct PeriodResults: Sendable {
         let missing = try MissingResults.of(questions.filter { $0.days.firstDay <= today }, today: today, in: tx)
         self.missing = missing
         var byClass: [UUID: [Pupil]] = [:]
+        let settings: SubjectSettings? = try classes.first.map { try SubjectSettings.of(school: $0.record.schoolID, in: tx) }
         for one in classes {
+            let uncounted: Set<String> = settings?.withoutResults(grade: one.name.grade, year: one.days.year) ?? []
             var values: [UUID: [String: String]] = [:]
             let subjects: Int = set[one.id]?.count ?? 0
             for (subject, results) in set[one.id] ?? [:] {
-                for (pupil, value) in zip(results.pupils, results.values) {
+                let isCounted: Bool = !uncounted.contains(subject)
+                for (pupil, value) in zip(results.pupils, results.values) where isCounted || !Figures.ladder.contains(value) {
                     values[pupil, default: Dictionary(minimumCapacity: subjects)][subject] = value
                 }
             }

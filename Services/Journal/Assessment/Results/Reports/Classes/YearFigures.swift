@@ -1,3 +1,4 @@
+import Directory
 import Foundation
 import Kernel
 import Postgres
@@ -14,12 +15,16 @@ struct YearFigures: Sendable {
     init(_ scope: ReportScope, in tx: borrowing Transaction) throws {
         let parts = scope.parts.all.filter { !$0.isForHeads && scope.parts.days(of: $0).firstDay <= scope.today }
         var asked: [(place: Int, classID: UUID, pupil: UUID, part: String)] = []
+        let settings: SubjectSettings = try SubjectSettings.of(school: scope.school.id, in: tx)
+        var uncounted: [UUID: Set<String>] = [:]
         for (place, part) in parts.enumerated() {
             for one in scope.classes(in: part) {
                 guard let own = one.markedPart?.key else { continue }
+                uncounted[one.id] = uncounted[one.id] ?? settings.withoutResults(grade: one.name.grade, year: scope.year)
                 asked += one.pupils.map { (place: place, classID: one.id, pupil: $0, part: own) }
             }
         }
+        let skipped: [(classID: UUID, subject: String)] = uncounted.flatMap { id, subjects in subjects.map { (id, $0) } }
         var counts: [Int: [UUID: [String: Int]]] = [:]
         for (place, schoolClass, lowest, count) in try tx.rows(
             """
@@ -29,7 +34,8 @@ struct YearFigures: Sendable {
             cross join lateral (
                 select min(array_position(\(Figures.ladder)::text[], value)) as step from result
                 where person_id = asked.pupil and year = \(scope.year) and part = asked.part and not ended
-                    and subject <> \(Behaviour.subject)) lowest
+                    and subject <> \(Behaviour.subject) and (asked.class_id, subject) not in (
+                        select * from unnest(\(skipped.map(\.classID))::uuid[], \(skipped.map(\.subject))::text[]))) lowest
             where step is not null group by place, class_id, step
             """, as: Int.self, UUID.self, String.self, Int.self)
         {

@@ -1,4 +1,6 @@
+import Directory
 import Foundation
+import Kernel
 import Postgres
 import Spreadsheet
 import Web
@@ -59,7 +61,10 @@ package struct AveragesReport: SchoolReport {
 
     package static func read(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws -> ReportBody {
         let (all, results) = try ReportedSubject.all(in: scope, visit, in: tx)
-        let taught = all.filter { $0.schoolClass.markedPart != nil }
+        let settings: SubjectSettings = try SubjectSettings.of(school: scope.school.id, in: tx)
+        let taught = all.filter {
+            $0.schoolClass.markedPart != nil && settings.kind(of: $0.subject, grade: $0.schoolClass.name.grade, year: scope.year).hasAverage
+        }
         let ids = Set(taught.map(\.schoolClass.id))
         let subjects = Set(taught.map(\.subject))
         let averages = try PeriodAverages(

@@ -14,6 +14,9 @@ final class ReportedSubject: Sendable {
         let group: UUID?
     }
 
+    /// A group, or nil for the whole class, with the pupils whose results stand in its row.
+    private typealias Taught = (part: SchoolTimetable.Part?, pupils: [PeriodResults.Pupil])
+
     let schoolClass: ReportClass
     /// Nil for the whole class.
     let group: UUID?
@@ -59,8 +62,9 @@ final class ReportedSubject: Sendable {
     var filter: ReportFilter { ReportFilter(schoolClass: schoolClass.id, subject: subject, group: learners) }
 
     var resultsAddress: String? {
-        schoolClass.markedPart.flatMap { part in
-            isOpen ? SubjectResultsPage.address(schoolClass.id, group: group, subject, schoolClass.days.year, part) : nil
+        let sheet: UUID? = schoolClass.plan.timetable.ownCourseIDs(of: schoolClass.id).contains(learners) ? schoolClass.id : nil
+        return schoolClass.markedPart.flatMap { part in
+            isOpen ? SubjectResultsPage.address(schoolClass.id, group: group, sheet: sheet, subject, schoolClass.days.year, part) : nil
         }
     }
 
@@ -78,15 +82,26 @@ final class ReportedSubject: Sendable {
         let groups = isDivided ? try OwnGroups.of(classes.flatMap(\.pupils), in: tx) : OwnGroups([])
         var all: [ReportedSubject] = []
         for one in classes {
-            var lessons = scheduled(one, scope)
+            var lessons = scheduled(of: one.id, one.days, scope.timetable, today: scope.today)
             for group in [one.id] + scope.timetable.partIDs(of: one.id) {
                 for subject in (held[one.id]?[group] ?? [:]).keys {
                     lessons[Key(subject: subject, group: group == one.id ? nil : group), default: []] += []
                 }
             }
-            let pupils = results.pupils(of: [one])
-            for subject in Set(lessons.keys.map(\.subject)).union(pupils.flatMap(\.values.keys)).sorted() {
+            let everybody = results.pupils(of: [one])
+            let own: OwnResults = OwnResults(of: one.pupils, in: one.id, one.days, scope.timetable, today: scope.today)
+            let courses: [(part: SchoolTimetable.Part, subject: String)] = scope.timetable.ownCourses(of: one.id, in: one.days)
+            for (part, subject) in courses {
+                let planned: [Key: [LessonShares.Planned]] = scheduled(of: part.id, one.days, scope.timetable, today: scope.today)
+                lessons[Key(subject: subject, group: part.id)] = Array(planned.values.joined())
+            }
+            for subject in Set(lessons.keys.map(\.subject)).union(everybody.flatMap(\.values.keys)).sorted() {
                 guard (scope.filter.subject ?? subject) == subject else { continue }
+                let ofCourses: [Taught] = courses.filter { $0.subject == subject }.map { part, _ in
+                    (part, everybody.filter { own.courses[part.id]?.pupils.contains($0.id) == true })
+                }
+                let apart: Set<UUID> = Set(ofCourses.flatMap(\.pupils).map(\.id))
+                let pupils = apart.isEmpty ? everybody : everybody.filter { !apart.contains($0.id) }
                 let parts = lessons.keys.filter { $0.subject == subject }.compactMap { $0.group.flatMap(scope.timetable.part) }
                     .sorted { ($0.title, $0.id) < ($1.title, $1.id) }
                 let members = Dictionary(grouping: pupils) { pupil in Self.part(of: pupil.id, among: parts, on: one.countingDay, groups) }
@@ -95,9 +110,9 @@ final class ReportedSubject: Sendable {
                 let others: [PeriodResults.Pupil] =
                     isWhole
                     ? [] : (members[nil] ?? []).filter { $0.values[subject] != nil || results.lacks($0, subject) }
-                let rows: [(part: SchoolTimetable.Part?, pupils: [PeriodResults.Pupil])] =
+                let rows: [Taught] =
                     (isWhole ? [(nil, pupils)] : others.isEmpty ? [] : [(nil, others)]) + parts.map { ($0, members[$0.id] ?? []) }
-                for (part, learners) in rows {
+                for (part, learners) in rows + ofCourses {
                     let id = part?.id ?? one.id
                     let teachers = staffing.teachers(of: id, subject, in: one)
                     guard (scope.filter.group ?? id) == id, staffing.isShown(id, subject, taughtBy: teachers, in: one) else { continue }
@@ -126,11 +141,12 @@ final class ReportedSubject: Sendable {
     }
 
     /// Returns the timetabled lessons through today for each subject and group of the period.
-    private static func scheduled(_ one: ReportClass, _ scope: ReportScope) -> [Key: [LessonShares.Planned]] {
+    private static func scheduled(
+        of journal: UUID, _ days: StudyPeriods.Period, _ timetable: SchoolTimetable, today: Day
+    ) -> [Key: [LessonShares.Planned]] {
         var lessons: [Key: [LessonShares.Planned]] = [:]
-        let days = one.days
-        for alike in scope.timetable.ofGradebooks.alikeDays(of: one.id, within: days.starts...days.ends) {
-            let past: [Day] = alike.days.filter { $0 <= scope.today }
+        for alike in timetable.ofGradebooks.alikeDays(of: journal, within: days.starts...days.ends) {
+            let past: [Day] = alike.days.filter { $0 <= today }
             for slot in alike.slots {
                 lessons[Key(subject: slot.subject, group: slot.part?.id), default: []]
                     .append(LessonShares.Planned(number: slot.number, teachers: slot.teachers, days: past))
@@ -147,7 +163,7 @@ final class ReportedSubject: Sendable {
     {
         let asked = classes.flatMap { one in
             let firsts = scope.timetable.partIDs(of: one.id).compactMap { scope.timetable.part($0)?.classIDs.first }
-            return Set([one.id] + firsts).sorted().map {
+            return Set([one.id] + firsts + scope.timetable.ownCourseIDs(of: one.id)).sorted().map {
                 (id: one.id, journal: $0, starts: one.days.starts, ends: min(one.days.ends, scope.today))
             }
         }
@@ -180,7 +196,7 @@ private struct SubjectStaff {
     private let led: Set<UUID>
 
     init(_ scope: ReportScope, _ visit: Visit, in tx: borrowing Transaction) throws {
-        let groups = Set(scope.classes.flatMap { [$0.id] + scope.timetable.partIDs(of: $0.id) }).sorted()
+        let groups = Set(scope.classes.flatMap { Self.groups(of: $0.id, scope.timetable) }).sorted()
         let all = try tx.records(
             "select group_id, person_id, subject, from_on, until_on, by_timetable from study_group_teacher where group_id = any(\(groups))"
         ) {
@@ -195,9 +211,13 @@ private struct SubjectStaff {
         led = Set(roles.filter { $0.role == .classTeacher }.compactMap(\.classID))
     }
 
+    private static func groups(of schoolClass: UUID, _ timetable: SchoolTimetable) -> [UUID] {
+        [schoolClass] + timetable.partIDs(of: schoolClass) + timetable.ownCourseIDs(of: schoolClass)
+    }
+
     func concerns(_ one: ReportClass) -> Bool {
         guard let teacher = scope.filter.teacher, !led.contains(one.id) else { return true }
-        return ([one.id] + scope.timetable.partIDs(of: one.id)).contains { spans[$0]?.contains { $0.personID == teacher } == true }
+        return Self.groups(of: one.id, scope.timetable).contains { spans[$0]?.contains { $0.personID == teacher } == true }
     }
 
     func teachers(of learners: UUID, _ subject: String, in one: ReportClass) -> [UUID] {

@@ -26,7 +26,7 @@ package struct TeacherReport: SchoolReport, Sendable {
         var plans: [UUID: [String: PlanProgress]] = [:]
         // Quarters and half-years are asked apart.
         for (days, some) in Dictionary(grouping: taught, by: { $0.schoolClass.days.starts...$0.schoolClass.days.ends }) {
-            let classes = Set(some.map(\.schoolClass.id))
+            let classes = Set(some.map(\.schoolClass.id)).union(some.map(\.learners).filter { scope.timetable.clubs.group($0) != nil })
             let asked = Set(some.map { "\($0.learners) \($0.subject)" })
             for plan in try PlanProgress.of(classes.sorted(), scope.timetable, days: days, today: scope.today, in: tx) {
                 let learners = plan.groupID ?? plan.classID

@@ -1,0 +1,76 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// The page that lists the pupils of a class or group who are exempt from a subject, and until when.
+struct ReleasesPage: Page {
+    struct Row: Encodable, Sendable, Equatable {
+        let name: String
+        let subject: String
+        let days: String
+        /// The address that ends the release.
+        let ending: String?
+    }
+
+    struct Giving: Encodable, Sendable, Equatable {
+        let address: String
+        let pupil: Field
+        let subject: Field
+        let from: Field
+        let until: Field
+    }
+
+    static let template = "releases/show"
+    let title: String
+    let section: String
+    let className: String
+    let links: LinkRow
+    let done: String?
+    let rows: [Row]
+    /// The releases of this school year that are over.
+    let past: [Row]
+    let isEmpty: Bool
+    let giving: Giving?
+
+    static let done = Input.tick("done", value: "1")
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let form = try await FormRenderer(for: visit, errors: errors)
+        let today = visit.today
+        let (place, releases): (ReleasePlace, [Release]) = try await database.read { tx in
+            let place: ReleasePlace = try ReleasePlace(visit, in: tx)
+            return (place, try place.releases(today: today, in: tx))
+        }
+        let inputs = ReleaseForms.inputs
+        let id: UUID = place.group.id
+        let asked: String? = place.subjects.first { $0 == visit.query(inputs.subject) }
+        let subject: String? = asked ?? (place.seesClass ? nil : place.subjects.first(where: SubjectHabits.isSport) ?? place.subjects.first)
+        title = visit.tr("Releases")
+        className = place.title
+        if let subject {
+            section = "gradebook"
+            links = GradebookTab.releases.row(id, group: place.group.kind == .wholeClass ? nil : id, purpose: place.purpose, subject, visit)
+        } else {
+            section = "class"
+            links = place.seesClass ? .ofClass(id, current: "releases", visit) : LinkRow(title, [])
+        }
+        done = visit.isAsked(Self.done) ? visit.tr("«осв» stands in the register by itself until then.") : nil
+        let names = Dictionary(place.pupils.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
+        func row(_ release: Release) -> Row {
+            Row(
+                name: names[release.personID] ?? "", subject: release.subject, days: visit.format.days(release.from, release.until),
+                ending: place.ending(release))
+        }
+        rows = releases.filter { $0.until >= today }.map(row)
+        past = releases.filter { $0.until < today }.map(row)
+        isEmpty = rows.isEmpty
+        let blank = visit.tr("Choose")
+        giving = Giving(
+            address: place.address(), pupil: form.field(inputs.pupil, among: place.pupils.map { ($0.id, $0.listedName) }, blank: blank),
+            subject: form.field(inputs.subject, subject, among: place.subjects.map { ($0, $0) }, blank: blank),
+            from: form.field(inputs.days.first, today), until: form.field(inputs.days.last))
+    }
+}
