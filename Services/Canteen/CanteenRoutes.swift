@@ -98,7 +98,7 @@ struct CanteenRoutes {
         FederalRoutes(database: database, outbox: outbox).add(to: &book)
         DietRoutes(database: database).add(to: &book)
         CategoryRoutes(database: database, outbox: outbox, pages: pages).add(to: &book)
-        MonthRoutes(database: database).add(to: &book)
+        MonthRoutes(database: database, outbox: outbox).add(to: &book)
         PurchaseRoutes(database: database, outbox: outbox).add(to: &book)
         YearChangeRoutes(database: database).add(to: &book)
         let export = ExportCanteen(database: database)

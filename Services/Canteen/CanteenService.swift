@@ -89,7 +89,7 @@ import Web
         .of(CashSaleChanged.self, CashSale.told),
         .of(MealCategoryChanged.self, MealCategory.told),
         .of(MealEntitlementChanged.self, MealEntitlement.told),
-        .of(CompensationChanged.self, CompensationDue.told),
+        .of(CompensationChanged.self, revision: 2, CompensationDue.told),
         .of(NewYearMealsChanged.self, PublishNewYearMeals.told),
         .of(BansChanged.self, ChangeBans.published),
     ]
@@ -105,7 +105,7 @@ import Web
             MeasureSales(context: context), GivingUpForgotten(context: context), ReturnDoubleCharges(context: context),
             ChargeFreedMeals(context: context), WarnOfEndingDocuments(context: context), SweepMealDocuments(parts),
             PublishNewYearMeals(context: context), CompareSales(context: context, zone: parts.zone), RemindOfMenu(context: context),
-            DeleteOldLists(context: context),
+            DeleteOldLists(context: context), OwedCompensation(context: context),
         ]
     }
 

@@ -21,6 +21,10 @@ select put('year_change', 'watched_until', '2199-01-01',
     'state', 'applied', 'timesApplied', 1, 'day', '2026-11-27', 'classes', '[]'::jsonb, 'pupils', '[]'::jsonb,
     'ended', false)::text);
 
+-- round OwedCompensation fails in compensation_due
+-- served: owed_kopecks is not null from compensation_due where school_id = own()
+select put('compensation_due');
+
 -- round RemindOfMenu fails in menu_due
 -- served: version = 2 from menu_due where school_id = own()
 select put('menu', 'day', '2026-11-26'), put('menu_due');

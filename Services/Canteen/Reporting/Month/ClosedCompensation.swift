@@ -39,12 +39,9 @@ struct ClosedCompensation: Sendable {
 
     /// Reads a school's closed months; nil while it has closed none.
     init?(of school: UUID, today: Day, in transaction: borrowing Transaction) throws {
-        let closed: Day? = try transaction.first(
-            """
-            select month from booked_month where school_id = \(school) and closed_at is not null
-            order by month desc limit 1
-            """, as: Day.self)
-        guard let closed else { return nil }
+        let months: [Day] = try transaction.rows(
+            "select month from booked_month where school_id = \(school) and closed_at is not null order by month", as: Day.self)
+        guard let begun = months.first, let closed = months.last else { return nil }
         let firstOpen: SheetMonth = SheetMonth(of: closed).next
         let since: Day = today - Self.reach
         let period: [Day] = (0...Self.reach).map { since + $0 }.filter { $0 < firstOpen.first }
@@ -52,8 +49,9 @@ struct ClosedCompensation: Sendable {
             of: school, since: since, before: firstOpen, in: transaction)
         let known: Set<FedDay.Key> = Set(listed.map(\.key))
         let due: [ClosedHomeDay] = try Compensation.due(at: school, on: period, in: transaction).map {
+            // Days before the first list were settled elsewhere. They are never proposed, and staff can put them back.
             ClosedHomeDay(
-                person: $0.person, day: $0.day, standing: .removed, isFed: $0.state == .fed, rate: $0.rate,
+                person: $0.person, day: $0.day, standing: $0.day < begun ? .struck : .removed, isFed: $0.state == .fed, rate: $0.rate,
                 document: $0.document)
         }
         // An erased child has no documents any more, which says nothing of what he was owed.

@@ -118,7 +118,7 @@ struct Compensation: Sendable, Equatable {
     }
 
     /// Returns the differences between what closed lists have for a day and what is owed for it now.
-    private static func corrections(before booked: BookedMonth, in transaction: borrowing Transaction) throws -> [HomeDay] {
+    static func corrections(before booked: BookedMonth, in transaction: borrowing Transaction) throws -> [HomeDay] {
         try transaction.records(
             """
             select person_id, day, state, rate as rate_kopecks, document, reason,

@@ -12,6 +12,7 @@ enum CompensationDue {
         _ outbox: Outbox
     ) throws {
         let known: [UUID: UUID] = try identifiers(of: school, month, in: tx)
+        var changedIDs: [UUID] = []
         for child in Set(known.keys).union(sums.keys) {
             let amount: Money = sums[child] ?? .zero
             guard amount != .zero || known[child] != nil else { continue }
@@ -23,8 +24,27 @@ enum CompensationDue {
                 on conflict (id) do update set amount_kopecks = excluded.amount_kopecks, version = known.version + 1
                 where known.amount_kopecks <> excluded.amount_kopecks
                 """)
-            if changed > 0 { try outbox.publish(states(where: "id = \(id)", in: tx), in: tx) }
+            if changed > 0 { changedIDs.append(id) }
         }
+        try recount(at: school, publishing: changedIDs, in: tx, outbox)
+    }
+
+    /// Stores and publishes what each listed sum has become by corrections. The caller holds `BookedMonth.lock`.
+    ///
+    /// - Parameter others: the sums to publish even if corrections have not changed them.
+    /// - Returns: how many sums have changed.
+    @discardableResult
+    static func recount(at school: UUID, publishing others: [UUID] = [], in tx: borrowing Transaction, _ outbox: Outbox) throws -> Int {
+        let owed: [(key: UUID, value: Money)] = Array(try OwedCompensation.sums(at: school, in: tx))
+        let changed: [UUID] = try tx.rows(
+            """
+            update compensation_due d set owed_kopecks = o.owed, version = d.version + (d.id <> all(\(others)::uuid[]))::integer
+            from unnest(\(owed.map(\.key))::uuid[], \(owed.map(\.value))::bigint[]) o (id, owed)
+            where d.school_id = \(school) and d.id = o.id and d.owed_kopecks is distinct from o.owed returning d.id
+            """, as: UUID.self)
+        let ids: [UUID] = changed + others
+        if !ids.isEmpty { try outbox.publish(states(where: "id = any(\(ids)) order by month", in: tx), in: tx) }
+        return changed.count
     }
 
     /// Returns the ids by which Ledger's pages name a month's sums, by child.
@@ -54,12 +74,12 @@ enum CompensationDue {
 
     private static func states(where condition: SQL, in tx: borrowing Transaction) throws -> [CompensationChanged] {
         try tx.records(
-            "select id, version, school_id, person_id, month, amount_kopecks from compensation_due where \(condition)"
+            "select id, version, school_id, person_id, month, amount_kopecks, owed_kopecks from compensation_due where \(condition)"
         ) { row in
             let amount: Money = try row["amount_kopecks"]
             return try CompensationChanged(
                 compensationID: row["id"], version: row["version"], schoolID: row["school_id"],
-                personID: row["person_id"], month: row["month"], amount: amount, ended: amount == .zero)
+                personID: row["person_id"], month: row["month"], amount: amount, ended: amount == .zero, owed: row["owed_kopecks"])
         }
     }
 }

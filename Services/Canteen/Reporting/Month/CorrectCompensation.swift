@@ -1,6 +1,7 @@
 import Directory
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -53,6 +54,7 @@ struct CorrectCompensation {
     static let choice = Choice()
 
     let database: Database
+    let outbox: Outbox
 
     func confirm(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
@@ -72,6 +74,7 @@ struct CorrectCompensation {
                     CorrectionPreview.inputs.seen, visit.tr("The difference has just changed. Look at it again."))
             }
             try closed.record(draft.decisions, reason: reason, by: visit.viewer.personID, at: visit.now, in: tx)
+            try CompensationDue.recount(at: school, in: tx, outbox)
             return true
         }
         return .seeOther(

@@ -9,6 +9,8 @@ extension MealSheets {
     /// Whether Ledger has told opening balances; a month that was closed without them keeps its two columns.
     var hasOpeningBalances: Bool { accounts.values.contains { $0.opening != nil } }
 
+    var omitsZeros: Bool { naming.roster.titles.omitsZeros == true }
+
     /// Returns a row for each account of a sheet, and their total; nil where no balances are shown.
     ///
     /// The meals are the parents' part in all the child's rows and corrections. «Other» is the rest of what the
@@ -22,7 +24,8 @@ extension MealSheets {
                 let transferred: Money = account.transferred ?? .zero
                 let meals: Money = days.map(\.sums.parents).total
                 let spent: Money = opening + account.paidIn + transferred - account.balance
-                return (child, [opening, account.paidIn, transferred, meals, spent - meals, account.balance])
+                let sums: [Money] = [opening, account.paidIn, transferred, meals, spent - meals, account.balance]
+                return omitsZeros && sums.allSatisfy { $0 == .zero } ? nil : (child, sums)
             }
         guard !lines.isEmpty else { return nil }
         let titles: [String] = [
@@ -47,6 +50,7 @@ extension MealSheets {
                 "Transfers are those within the family, and payouts. For meals is the parents' part of this sheet."),
             visit.tr(
                 "Other spending is the buffet, paid services, and meals of other sheets or booked in another month."),
+            omitsZeros ? visit.tr("Accounts with no money and no movements are not listed.") : nil,
             isAnyGone ? visit.tr("An account that has gone to another school is not listed.") : nil,
         ]
         return sentences.compactMap(\.self).joined(separator: " ")

@@ -23,14 +23,16 @@ extension MealSheets {
         let groups = groups(of: sheet)
         let head = head(of: sheet, groups).map { "\($0.title): \($0.count)" }.joined(separator: ". ")
         let pupils: DataTable = tableOfPupils(sheet, groups, withAccounts: !hasOpeningBalances)
-        var blocks = notices + [.text("\(head). \(legend)"), .table(pupils)]
+        let isOnlyCorrected: Bool = omitsZeros && sheet.fed.isEmpty && !sheet.corrections.isEmpty
+        var blocks: [Paper.Block] = notices
+        if !isOnlyCorrected { blocks += [.text("\(head). \(legend)"), .table(pupils)] }
         if let corrections = tableOfCorrections(sheet) {
             blocks += [.heading(visit.tr("Corrections of closed months")), .table(corrections)]
         }
         if let accounts = tableOfAccounts(sheet) {
             blocks += [.heading(visit.tr("Accounts in the month")), .table(accounts), .text(legendOfAccounts(sheet))]
         }
-        blocks += [.table(tableOfDays(sheet))]
+        if !isOnlyCorrected { blocks += [.table(tableOfDays(sheet))] }
         let teacher = Paper.Signature(
             visit.tr("Class teacher"), name: sheet.classID.map { naming.roster.signer(.classTeacher, of: $0) } ?? "")
         // A row's days and sums would lead the accountant from a name to its account (D-05), so she signs her own copy.

@@ -12,6 +12,8 @@ struct MonthRoster: Sendable {
         var categories: [UUID: String] = [:]
         /// Whether the sheets mark a paid meal beside a free one; nil for a month that was signed without that mark.
         var marksPaidMeals: Bool?
+        /// Whether the sheets leave out rows and tables of zeros; nil for a month that was signed with them.
+        var omitsZeros: Bool?
     }
 
     /// A pupil's stay in a class of the school, or the role of a person who signs the reports.
@@ -143,7 +145,7 @@ extension MonthRoster {
         let titles = try Titles(
             school: Directory.school(school, in: transaction)?.name ?? "",
             classes: Dictionary(Directory.classes(classes, in: transaction).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 }),
-            categories: Dictionary(categories, uniquingKeysWith: { $1 }), marksPaidMeals: true)
+            categories: Dictionary(categories, uniquingKeysWith: { $1 }), marksPaidMeals: true, omitsZeros: true)
         return MonthRoster(titles: titles, pupils: pupils, signers: signers)
     }
 }

@@ -1,5 +1,6 @@
 import Directory
 import Events
+import Messaging
 import Paper
 import Postgres
 import Web
@@ -7,6 +8,7 @@ import Web
 /// Routes for the classes' meal sheets, the compensation for children taught at home, and the checks before closing.
 struct MonthRoutes {
     let database: Database
+    let outbox: Outbox
 
     func add(to book: inout RouteBook) {
         let database = database
@@ -42,7 +44,7 @@ struct MonthRoutes {
             "/canteen/schools/{school}/compensation/restoring", .manageSubsidies, about: school, inputs: StrikeOutDays.restoring,
             again: { try await CompensationPage(for: $0, database, errors: $1) }
         ) { try await days.restore($0) }
-        let corrections = CorrectCompensation(database: database)
+        let corrections = CorrectCompensation(database: database, outbox: outbox)
         book.page(
             "/canteen/schools/{school}/compensation/corrections", .manageSubsidies, about: school,
             inputs: CorrectCompensation.choice.and(Input.saved)
