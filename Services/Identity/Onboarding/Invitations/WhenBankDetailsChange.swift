@@ -14,7 +14,7 @@ struct WhenBankDetailsChange {
                     try BankDetailsChange(received.event, version: received.version, now: Date(), in: transaction)?.tell(letters, in: transaction)
                     try WhenBankDetailsChange(details: received.event, version: received.version, rule: VersionRule(for: [received]))
                         .react(in: transaction)
-                }.needing(revision: 2),
+                }.needing(revision: 3),
                 .each(SupplyAccountChanged.self) { received, transaction, _ in
                     try BankDetailsChange(received.event).tell(letters, in: transaction)
                 },
@@ -29,14 +29,15 @@ struct WhenBankDetailsChange {
     func react(in transaction: borrowing Transaction) throws {
         try transaction.execute(
             """
-            insert into bank_details as known (school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding, ended)
+            insert into bank_details as known (school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding, ended,
+                kbk, oktmo)
             values (\(details.schoolID), \(version), \(details.payee), \(details.account), \(details.bank), \(details.bic),
                 \(details.correspondent), \(details.inn), \(details.kpp),
-                \(details.encoding ?? PaymentCode.Encoding.utf8.rawValue), \(details.ended))
+                \(details.encoding ?? PaymentCode.Encoding.utf8.rawValue), \(details.ended), \(details.kbk), \(details.oktmo))
             on conflict (school_id) do update
             set version = excluded.version, payee = excluded.payee, account = excluded.account, bank = excluded.bank,
                 bic = excluded.bic, correspondent = excluded.correspondent, inn = excluded.inn, kpp = excluded.kpp,
-                encoding = excluded.encoding, ended = excluded.ended
+                encoding = excluded.encoding, ended = excluded.ended, kbk = excluded.kbk, oktmo = excluded.oktmo
             where excluded.version \(rule.comparison) known.version
             """)
     }
@@ -50,7 +51,7 @@ extension Transaction {
             "select person_id, account_number from pupil where person_id = any(\(children)) and not ended", as: UUID.self, String.self)
         let codes = try record(
             """
-            select payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details
+            select payee, account, bank, bic, correspondent, inn, kpp, encoding, kbk, oktmo from bank_details
             where school_id = \(school) and not ended
             """
         ) { row in
@@ -59,7 +60,8 @@ extension Transaction {
                 codes[child] = try PaymentCode(
                     payee: row["payee"], account: row["account"], bank: row["bank"], bic: row["bic"], correspondent: row["correspondent"],
                     inn: row["inn", as: String?.self], kpp: row["kpp", as: String?.self], purpose: "Питание, лицевой счёт \(number)",
-                    personalAccount: number, encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8)
+                    personalAccount: number, encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8,
+                    kbk: row["kbk", as: String?.self], oktmo: row["oktmo", as: String?.self])
             }
             return codes
         }
