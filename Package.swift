@@ -228,7 +228,7 @@ let executables: [Target] = [
             "Purchases/Charging/post_charge", "Purchases/Charging/withdraw_charges", "Purchases/Charging/budget_parts",
             "Purchases/Charging/meal_line", "Purchases/Charging/note_meal_transfer", "Purchases/Charging/open_month",
             "CashOffice/Desk/keep_desk_day_closed", "CashOffice/Desk/note_desk_transfer", "PaidServices/keep_service_due_ended",
-            "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended",
+            "PaidServices/provides_service", "Purchases/Refunds/keep_request_ended", "PupilAccounts/Moves/note_crossing",
         ]),
     .service("Canteen", ["Lists", "Paper", "Spreadsheet", "Tables", .crypto], functions: ["Diners/Categories/entitled"]),
     .service(

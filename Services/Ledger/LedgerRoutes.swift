@@ -62,6 +62,7 @@ struct LedgerRoutes {
         addPartners(to: &book)
         PaymentRoutes(database: database, outbox: outbox).add(to: &book)
         SupplierRoutes(database: database, outbox: outbox).add(to: &book)
+        HolderRoutes(database: database, outbox: outbox).add(to: &book)
         PayoutRoutes(database: database, outbox: outbox).add(to: &book)
         addCards(to: &book)
         PayingInRoutes(database: database, outbox: outbox, shops: settle?.shops).add(to: &book)

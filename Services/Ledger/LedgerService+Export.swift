@@ -11,7 +11,7 @@ extension LedgerService {
             "subscriptions.csv": "subscription",
             "unpaid-services.csv": "service_due",
             "cash-outs.csv": "cash_out",
-            "compensations.csv": "compensation",
+            "compensations.csv": "compensation compensation_rest",
             "supplier-payments.csv": "supplier_payment",
         ],
         omitted: [
@@ -21,7 +21,7 @@ extension LedgerService {
             budget_part closed_month correction provider_order certificate certificate_cap certificate_regulation
             chosen_programme certificate_account certificate_claim certificate_command certificate_register
             certificate_terms certificate_rate funding_budget funding funding_month funding_movement funding_refund
-            closed_register closed_register_line register_payment
+            closed_register closed_register_line register_payment holder_order school_crossing
             """,
             .details: """
             trip_place trip_refund
@@ -32,7 +32,7 @@ extension LedgerService {
             .unfinished: "year_change carried_service",
             .settings: """
             school_books partner card_terms bank_details desk_keeper provider paid_service service_price meal_signers
-            supply_party register_party school_shop first_shop
+            supply_party supply_contract money_holder register_party school_shop first_shop
             """,
             .working: """
             organisation_movement organisation_balance allowance school_calendar known_bans known_till rolled_charges

@@ -73,7 +73,7 @@ import Web
         .of(MealMonthChanged.self, PublishMealMonths.told),
         .of(NewYearServicesChanged.self, PublishNewYearServices.told),
         .of(FundingChanged.self) { try Funding.page($0, in: $1).map(\.changed) },
-        .of(BankDetailsChanged.self, revision: 2) { try $1.bankDetails($0) },
+        .of(BankDetailsChanged.self, revision: 3) { try $1.bankDetails($0) },
         .of(DayBooked.self, PublishBookedDays.told),
         .of(UnpaidDuesChanged.self, UnpaidDues.told),
         .of(TripPaymentChanged.self, TripPlace.payments),

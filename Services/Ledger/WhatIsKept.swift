@@ -49,13 +49,17 @@ enum WhatIsKept {
         KeptTable("subsidy", about: [], where: { "t.meals_id in (select id from account where person_id = \($0))" }, .kept(books)),
         KeptTable("supplier_payment", about: [], merely: ["made_by"], .kept(books)),
         KeptTable("provider_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
+        KeptTable("holder_order", about: [], merely: ["made_by", "marked_by", "cancelled_by"], .kept(books)),
+        KeptTable("money_holder", about: [], merely: ["made_by", "cancelled_by"], .kept(books)),
+        KeptTable("school_crossing", about: [], where: ofAccount, .kept(books)),
         KeptTable("supply_party", about: [], merely: ["changed_by"], .kept("It names organisations; whoever entered it is a number.")),
         // Its details are those of a parent's account at a bank, and no part of the child's file.
         KeptTable("cash_out", about: [], hides: ["details"], where: ofAccount, .kept("An order to pay stays by law as it was given.")),
+        KeptTable("compensation_rest", about: ["person_id"], merely: ["marked_by"], isForGuardians: true, .kept(books)),
         KeptTable("compensation", about: ["person_id"], merely: ["marked_by"], isForGuardians: true, .kept(books)),
         KeptTable(
             "payout_order", about: ["person_id"], merely: ["made_by"],
-            hides: ["name", "inn", "account", "bank", "city", "bic", "correspondent"], isForGuardians: true,
+            hides: ["name", "inn", "account", "bank", "city", "bic", "correspondent", "payer"], isForGuardians: true,
             .kept("An order to pay stays by law as it was given.")),
         // What a payer wrote is his own, and no part of the child's file. `TendRegisters` erases it by age.
         KeptTable(

@@ -48,6 +48,9 @@ extension World {
             let pupil = PupilChanged(
                 personID: world.child, version: 1, schoolID: world.school, classID: world.ownClass, accountNumber: "0000000000",
                 pupilCode: "I00000000")
+            let holder = MoneyHolder(school: world.school, kind: .school, name: "Школа", details: nil)
+            let bank = BankParty(name: "Агент", inn: "7707083893", kpp: "", account: "", bank: "", city: "", bic: "", correspondent: "")
+            let agent = MoneyHolder(school: world.school, kind: .agent, name: bank.name, details: bank)
             let grant = GrantSubsidy(
                 id: subsidy, child: world.child, title: "Питание", certificate: "1", issuer: "УСЗН", validFrom: today, validUntil: today + 30,
                 purpose: .collective, amount: Money(kopecks: 10_000), rhythm: .once, by: colleague)
@@ -86,6 +89,13 @@ extension World {
                     values (\(remittance), \(world.school), \(payee), 2, \(today), 100, 'Школа', '', '', '', '', '',
                         '', '', '', '', \(colleague), \(now))
                     """)
+                try tx.execute(
+                    """
+                    insert into holder_order (id, school_id, other_school_id, debtor, creditor, number, day, amount, payee, made_by,
+                        made_at)
+                    values (\(remittance), \(world.school), \(world.school), \(JSON(agent)), \(JSON(holder)), 3, \(today), 100,
+                        \(JSON(bank)), \(colleague), \(now))
+                    """)
                 try SubscribeChild(id: subscription, service: service, child: world.child, agreed: nil, by: world.mother)
                     .run(in: tx, outbox, at: now)
                 try tx.execute(
@@ -101,7 +111,7 @@ extension World {
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
                     "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
                     "order": order, "payout": compensation.compensationID, "remittance": remittance,
-                    "payee": payee, "disbursement": remittance,
+                    "payee": payee, "disbursement": remittance, "debt": HolderDebt.id(agent, holder),
                 ]
             }
         }

@@ -74,6 +74,8 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
     @Option(help: "Correspondent account, 20 digits; 0 where there is none.") var correspondent = "0"
     @Option(help: "INN of the payee, 10 or 12 digits.") var inn: String?
     @Option(help: "KPP of the payee, 9 digits.") var kpp: String?
+    @Option(help: "KBK of a payee at the Treasury, 20 signs.") var kbk: String?
+    @Option(help: "OKTMO of a payee at the Treasury, 8 or 11 digits.") var oktmo: String?
     @Option(
         help: "Letters of the payment codes: utf-8, or windows-1251, which alone Sberbank's conditions for transfers name (annex 1).")
     var encoding = PaymentCode.Encoding.utf8.rawValue
@@ -85,7 +87,9 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
             throw ValidationError("--encoding is \(PaymentCode.Encoding.allCases.map(\.rawValue).joined(separator: " or ")).")
         }
         let details = BankDetails(
-            payee: payee, account: account, bank: bank, bic: bic, correspondent: correspondent, inn: inn, kpp: kpp, encoding: encoding)
+            payee: payee, account: account, bank: bank, bic: bic, correspondent: correspondent, inn: inn, kpp: kpp, encoding: encoding,
+            kbk: kbk, oktmo: oktmo)
+        guard (kbk == nil) == (oktmo == nil) else { throw ValidationError("--kbk and --oktmo go together.") }
         do {
             _ = try details.code(for: "0000000000")
         } catch .field(let name) {
@@ -102,6 +106,9 @@ struct SetBankDetailsCommand: AsyncParsableCommand {
         }
         // Scripts of released versions may name such an account, so it is stored all the same.
         for doubt in details.doubts { FileHandle.standardError.write(Data("warning: \(doubt)\n".utf8)) }
+        if details.lacksTreasuryCodes {
+            FileHandle.standardError.write(Data("warning: banks pay to an account at the Treasury only with --kbk and --oktmo.\n".utf8))
+        }
         print("Payment codes name \(details.payee), \(details.bank).")
     }
 }

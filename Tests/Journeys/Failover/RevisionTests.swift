@@ -19,7 +19,7 @@ import Testing
     private static let newFields: [String: String] = [
         SchoolChanged.name: "buildings", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
         RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held",
-        BankDetailsChanged.name: "encoding",
+        BankDetailsChanged.name: "kbk", CompensationChanged.name: "owed",
         MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacher",

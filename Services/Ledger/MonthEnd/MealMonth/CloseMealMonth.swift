@@ -14,6 +14,8 @@ struct CloseMealMonth {
     /// The month's total as the accountant saw it; nil takes it as it is.
     var expected: Money?
     let by: UUID
+    /// At a school's first closing: the month from which compensation at home is paid here; nil for the month of its first sale.
+    var since: Month?
 
     enum Refused: Error, Equatable {
         case noBooks
@@ -37,9 +39,10 @@ struct CloseMealMonth {
         let firstOpen = try books.lastClosed(in: transaction)?.next
         guard month >= (firstOpen ?? month) else { return }
         guard month < Month(of: books.zone.day(of: now)) else { throw Refused.notOver }
-        let wording = try MonthWording(of: school, in: transaction)
+        var wording = try MonthWording(of: school, in: transaction)
+        wording.holders = try SupplyTerms(of: school, in: transaction).separateHolders
         guard wording.signers.isComplete else { throw Refused.noSigners }
-        var closing = try firstOpen ?? firstOfMeals(books, in: transaction)
+        var closing = try firstOpen ?? firstMonth(books, in: transaction)
         let classes = try Directory.classes(ofSchool: school, in: transaction).map(\.id)
         let former = try Directory.stays(inClasses: classes, in: transaction).filter { $0.until != nil }
         // A charge asks for its month under its account's lock, so none slips in. Pupils who have moved away may still be charged or refunded.
@@ -59,23 +62,31 @@ struct CloseMealMonth {
             if closing == month, let expected, expected != total { throw Refused.changed(total) }
             try transaction.execute(
                 """
-                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash)
+                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash, subsidies)
                 values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)),
-                    \(StaffAndCash.cashSum(where: "school_id = \(school) and month = \(closing.first)")))
+                    \(StaffAndCash.cashSum(where: "school_id = \(school) and month = \(closing.first)")),
+                    \(MonthBooks.subsidiesByDay(among: Transaction.monthOfMeals(closing, of: school))))
                 """)
             try PublishMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)
             closing = closing.next
         }
     }
 
-    /// The first month that has a sale, or may have a compensation at home.
-    private func firstOfMeals(_ books: MonthBooks, in transaction: borrowing Transaction) throws -> Month {
+    private func firstMonth(_ books: MonthBooks, in transaction: borrowing Transaction) throws -> Month {
+        let months: [Month] = try Self.possibleFirstMonths(before: month, books, in: transaction)
+        return months.last { $0 >= (since ?? month) } ?? months.first ?? month
+    }
+
+    /// Returns the months with which a first closing may begin: that of the first sale, and back from it those with a rate at home.
+    static func possibleFirstMonths(before month: Month, _ books: MonthBooks, in transaction: borrowing Transaction) throws -> [Month] {
+        let school: UUID = books.school
         let sold = try books.months(changedSince: Date(timeIntervalSince1970: 0), in: transaction).first
         let rates = try transaction.rows(
             "select rates from meal_category where school_id = \(school) and kind = 'home' and not ended", as: JSON<[MealRate]>.self)
         let atHome = rates.flatMap(\.value).map(\.from).min().map { Month(of: max($0, month.first - Self.mostDaysBack)) }
         let inCash: Day? = try transaction.first(
             "select month from cash_movement where school_id = \(school) order by month limit 1", as: Day.self)
-        return min(month, sold ?? month, atHome ?? month, inCash.map(Month.init(of:)) ?? month)
+        let begun: Month = min(month, sold ?? month, inCash.map(Month.init(of:)) ?? month)
+        return Array(sequence(first: begun) { $0 > (atHome ?? begun) ? $0.previous : nil })
     }
 }

@@ -17,6 +17,8 @@ struct MonthWording: Codable, Sendable, Equatable {
     let categories: [Category]
     /// Whether the act has a column for each budget; nil for a month that was closed, and signed, with one for all.
     let isActBySource: Bool?
+    /// Who held the parents' money; nil for a month that was signed as one act, with no holder and no quantities in its recounts.
+    var holders: [HolderSetting]?
 }
 
 extension MonthWording {

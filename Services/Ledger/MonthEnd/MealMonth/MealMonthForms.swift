@@ -18,6 +18,9 @@ struct MealMonthForms {
 
     struct Closing: Inputs {
         let month = MealMonthForms.month
+        let since: Input<Month?> = Input.month(
+            "since", .tr("The rate at home is older than the first sale. From which month is compensation paid here?")
+        ).optional
         /// The total that the page showed.
         let kopecks = Input.line("kopecks", maximumLength: 17)
             .converted(.tr("Choose one."), read: { Int64($0).map(Money.init(kopecks:)) }, written: { "\($0.kopecks)" }).optional
@@ -43,8 +46,8 @@ struct MealMonthForms {
     func close(_ visit: Visit) async throws -> Answer {
         let school = try visit.uuid("school")
         let inputs = Self.closing
-        let (month, expected) = try await visit.formReader().read(inputs.month, inputs.kopecks)
-        let closing = CloseMealMonth(school: school, month: month, expected: expected, by: visit.viewer.personID)
+        let (month, expected, since) = try await visit.formReader().read(inputs.month, inputs.kopecks, inputs.since)
+        let closing = CloseMealMonth(school: school, month: month, expected: expected, by: visit.viewer.personID, since: since)
         do {
             try await database.transaction { [outbox] in try closing.run(in: $0, outbox, at: visit.now) }
         } catch let refused as CloseMealMonth.Refused {

@@ -28,6 +28,8 @@ struct MealMonthPage: Page {
         let question: String
         /// The warning that earlier months are closed with this one; nil if none is open.
         let earlier: String?
+        /// The question about the months before the school's first sale; nil unless they may have a compensation.
+        let since: Field?
     }
 
     struct RecountStep: Encodable, Sendable, Equatable {
@@ -91,6 +93,9 @@ extension MealMonthPage {
         let name: String
         let mayClose: Bool
         let firstOpen: Month?
+        /// The months with which the school's first closing may begin; empty once it has closed one.
+        var firstMonths: [Month] = []
+        let terms: SupplyTerms
         let waitingRefunds: Int
         /// How many accounts a recount would correct.
         let differing: Int
@@ -98,6 +103,10 @@ extension MealMonthPage {
         init(_ school: UUID, _ month: Month, _ visit: Visit, in transaction: borrowing Transaction) throws {
             let books = try MonthBooks.of(school, in: transaction)
             sums = try books?.sums(of: month, in: transaction) ?? []
+            terms = try SupplyTerms(of: school, in: transaction)
+            if let books, try books.lastClosed(in: transaction) == nil {
+                firstMonths = try CloseMealMonth.possibleFirstMonths(before: month, books, in: transaction)
+            }
             others = try StaffAndCash.of(school, in: month, transaction)
             closed = try transaction.closedMealMonth(month, of: school)
             signers = try closed?.signers ?? transaction.signers(of: school)
@@ -160,10 +169,12 @@ extension MealMonthPage {
             form.field(inputs.telephone, read.signers.telephone),
         ]
         signerFields = isEditable ? fields : []
-        refusal = form.errors[MealMonthForms.month] ?? form.errors[MealMonthForms.closing.kopecks]
+        refusal =
+            form.errors[MealMonthForms.month] ?? form.errors[MealMonthForms.closing.kopecks]
+            ?? form.errors[MealMonthForms.closing.since]
         isSigningOpen = refusal == nil && form.typed != nil
         closing = isEditable ? Self.closing(of: shown, read, visit) : nil
-        documents = Self.documents(of: id, query, visit)
+        documents = Self.documents(of: id, query, visit) + Self.acts(of: shown, read, visit)
         supplier = read.mayClose ? Routes.address("/ledger/schools/{school}/supplier", id) : nil
         signersAddress = Routes.address("/ledger/schools/{school}/month/signers", id)
         closingAddress = Routes.address("/ledger/schools/{school}/month/closing", id)
@@ -179,9 +190,12 @@ extension MealMonthPage {
                 nil
             }
         let earlier = read.firstOpen.flatMap { $0 < month ? $0 : nil }
+        let months: [(value: Month?, title: String)] = read.firstMonths.map { ($0, visit.monthWithYear($0)) }
+        let since: Field = FormRenderer(for: visit, typed: nil).field(MealMonthForms.closing.since, read.firstMonths.first, among: months)
         return Closing(
             obstacle: obstacle, question: visit.tr("Close %@?", visit.monthWithYear(month)),
-            earlier: earlier.map { visit.tr("Earlier months are closed with it. The first that is open: %@.", visit.monthWithYear($0)) })
+            earlier: earlier.map { visit.tr("Earlier months are closed with it. The first that is open: %@.", visit.monthWithYear($0)) },
+            since: months.count > 1 ? since : nil)
     }
 
     private static func documents(of school: UUID, _ query: KeyValuePairs<String, (any AddressValue)?>, _ visit: Visit) -> [Document] {
@@ -201,12 +215,24 @@ extension MealMonthPage {
                 page: Routes.address("/canteen/schools/{school}/compensation", school, query: query),
                 pdf: Routes.address("/canteen/schools/{school}/compensation.pdf", school, query: query),
                 xlsx: Routes.address("/canteen/schools/{school}/compensation.xlsx", school, query: query)),
-            Document(
-                title: visit.tr("The supplier's act"), about: visit.tr("school and supplier sign"),
-                page: Routes.address("/ledger/schools/{school}/act", school, query: query),
-                pdf: Routes.address("/ledger/schools/{school}/act.pdf", school, query: query),
-                xlsx: Routes.address("/ledger/schools/{school}/act.xlsx", school, query: query)),
         ]
+    }
+
+    /// Returns an act for each contract that holds in the month, or whose meals it corrects.
+    private static func acts(of month: Month, _ read: Reading, _ visit: Visit) -> [Document] {
+        let terms: SupplyTerms = read.terms
+        let isOneAct: Bool = read.closed != nil && read.closed?.wording.holders == nil
+        let corrected: [UUID] = isOneAct ? [] : read.sums.map { terms.contract(on: $0.day).id }
+        let contracts: [MealContract] = terms.contracts.filter { $0.overlaps(month) || corrected.contains($0.id) }
+        return contracts.map { contract in
+            let query: KeyValuePairs<String, (any AddressValue)?> = ["month": month.iso, "contract-id": terms.link(to: contract)]
+            return Document(
+                title: visit.tr("The supplier's act") + (contracts.count > 1 ? ": \(visit.title(of: contract))" : ""),
+                about: visit.tr("school and supplier sign"),
+                page: Routes.address("/ledger/schools/{school}/act", terms.school, query: query),
+                pdf: Routes.address("/ledger/schools/{school}/act.pdf", terms.school, query: query),
+                xlsx: Routes.address("/ledger/schools/{school}/act.xlsx", terms.school, query: query))
+        }
     }
 
     /// Redirects to the month page of the viewer's first school.

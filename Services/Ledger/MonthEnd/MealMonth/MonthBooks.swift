@@ -75,6 +75,14 @@ struct MonthBooks: Sendable {
         }
     }
 
+    /// Returns SQL for a JSON object of what subsidies paid for each day, among these rows `l` of `meal_line`.
+    static func subsidiesByDay(among lines: SQL) -> SQL {
+        """
+        (select coalesce(jsonb_object_agg(day, amount), '{}')
+        from (select l.day, sum(l.subsidised) as amount from \(lines) and l.subsidised <> 0 group by l.day) paid)
+        """
+    }
+
     /// The last month that is closed.
     func lastClosed(in transaction: borrowing Transaction) throws -> Month? {
         try transaction.first("select month from closed_month where school_id = \(school) order by month desc limit 1", as: Day.self)

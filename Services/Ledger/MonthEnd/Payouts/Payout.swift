@@ -18,16 +18,25 @@ struct Payout: Sendable, Equatable {
         let day: Day
         let amount: Money
         let payee: BankParty
+        /// Nil if the payer's details were not stored with the order.
+        let payer: SupplyParty?
+        let madeAt: Date
     }
 
     let id: UUID
     let child: UUID
     let ground: Ground
-    /// What was paid or ordered; until then the sum of the list or of the request.
-    let amount: Money
+    /// What was paid or ordered; until then what is owed.
+    var amount: Money
     let order: Order?
     /// The number of the order by which it was paid; nil until then, and empty if it was closed without payment.
     let paper: String?
+    /// The sum of the list or of the request; zero for a further payout.
+    var listed: Money = .zero
+    /// What a compensation's own days come to after corrections; nil if Canteen does not say it.
+    var owed: Money?
+    /// Whether it pays what corrections have added after all of the child's lists were ordered.
+    var isRest: Bool = false
 
     var isPaid: Bool { paper != nil }
     /// Whether it was closed without payment, because later corrections took it back.
@@ -41,12 +50,15 @@ extension Payout: Record {
             try month.map { .compensation(Month(of: $0)) }
             ?? .cashOut(account: row["account_number"], details: row["details"])
         let order: Order? = try row["number", as: Int?.self].map { number in
-            try Order(number: number, day: row["day"], amount: row["ordered"], payee: BankParty(row: row))
+            try Order(
+                number: number, day: row["day"], amount: row["ordered"], payee: BankParty(row: row),
+                payer: row["payer", as: JSON<SupplyParty>?.self]?.value, madeAt: row["made_at"])
         }
         let listed: Money = try row["listed"]
         try self.init(
             id: row["id"], child: row["person_id"], ground: ground,
-            amount: row["paid", as: Money?.self] ?? order?.amount ?? listed, order: order, paper: row["paper"])
+            amount: row["paid", as: Money?.self] ?? order?.amount ?? listed, order: order, paper: row["paper"], listed: listed,
+            owed: row["owed"], isRest: row["is_rest"])
     }
 }
 
@@ -58,11 +70,15 @@ extension Transaction {
 
     /// Returns a school's compensation, oldest first.
     func compensations(of school: UUID) throws -> [Payout] {
-        try payouts(
+        let stored: [Payout] = try payouts(
             among: """
-                select id, person_id, month, amount as listed, paid, paper, '' as account_number, '' as details
+                select id, person_id, month, amount as listed, paid, paper, '' as account_number, '' as details, owed, false as is_rest
                 from compensation where school_id = \(school) and (amount > 0 or paid is not null)
+                union all
+                select id, person_id, month, 0, paid, paper, '', '', 0, true from compensation_rest where school_id = \(school)
                 """)
+        let settled: [Payout] = Dictionary(grouping: stored, by: \.child).values.flatMap(Payout.settled)
+        return settled.sorted { ($0.month?.iso ?? "", $0.id.text) < ($1.month?.iso ?? "", $1.id.text) }
     }
 
     /// Returns a school's cash-outs by bank that wait or were paid by an order made here; or the one of an id.
@@ -70,7 +86,7 @@ extension Transaction {
         try payouts(
             among: """
                 select c.id, m.person_id, null::date as month, c.amount as listed, null::bigint as paid, c.paper,
-                    m.number as account_number, c.details
+                    m.number as account_number, c.details, null::bigint as owed, false as is_rest
                 from cash_out c join meals_account m on m.id = c.account_id
                 where c.school_id = \(school) and c.way = 'bank' and c.state in ('asked', 'paid') and coalesce(
                     c.id = \(id)::uuid, c.state = 'asked' or exists (select from payout_order made where made.id = c.id))
@@ -87,7 +103,7 @@ extension Transaction {
     private func payouts(among due: SQL) throws -> [Payout] {
         try records(
             """
-            select d.id, d.person_id, d.month, d.listed, d.paid, d.paper, d.account_number, d.details,
+            select d.id, d.person_id, d.month, d.listed, d.paid, d.paper, d.account_number, d.details, d.owed, d.is_rest, o.payer, o.made_at,
                 o.number, o.day, o.amount as ordered, o.name, o.inn, '' as kpp, o.account, o.bank, o.city, o.bic,
                 o.correspondent, '' as kbk, '' as oktmo
             from (\(due)) d left join payout_order o on o.id = d.id order by d.month, o.day, d.id
@@ -98,6 +114,7 @@ extension Transaction {
 extension Visit {
     func title(of payout: Payout) -> String {
         switch payout.ground {
+        case .compensation(let month) where payout.isRest: tr("Further compensation after the list for %@", monthWithYear(month))
         case .compensation(let month): tr("Compensation for %@", monthWithYear(month))
         case .cashOut(let account, _): tr("Money back from account %@", account.spacedNumber)
         }
@@ -107,6 +124,6 @@ extension Visit {
         if payout.isWaived { return tr("closed without payment") }
         if let paper = payout.paper { return tr("paid by order no. %@", paper) }
         if let order = payout.order { return tr("order no. %@ is made", order.number) }
-        return tr("not paid yet")
+        return payout.isWaiting ? tr("not paid yet") : tr("taken back by corrections")
     }
 }

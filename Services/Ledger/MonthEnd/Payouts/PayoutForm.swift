@@ -12,6 +12,8 @@ struct PayoutForm {
         let payee = BankPartyInputs(isPerson: true)
         let number: Input<Int> = .orderNumber
         let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -366...30)
+        /// The sum that the page showed, in kopecks; without it any sum is taken.
+        let kopecks: Input<Int?> = Input.whole("kopecks", in: 0...1_000_000_000).optional
     }
 
     struct Marking: Inputs {
@@ -31,23 +33,27 @@ struct PayoutForm {
     /// Stores the order. Until the payout is paid its details can be corrected; its sum stays.
     func order(_ visit: Visit) async throws -> Answer {
         let inputs: Ordering = Self.ordering
-        let (payee, number, day) = try await visit.formReader().read(inputs.payee, inputs.number, inputs.day)
+        let (payee, number, day, seen) = try await visit.formReader().read(inputs.payee, inputs.number, inputs.day, inputs.kopecks)
         return try await change(visit) { payout, school, tx in
             guard !payout.isPaid else { throw Self.paidAlready(visit) }
+            guard payout.isWaiting, seen.map({ Int64($0) == payout.amount.kopecks }) ?? true else {
+                throw FieldErrors(["id": visit.tr("The sum has changed meanwhile. Check it, and save the order again.")])
+            }
+            let payer: SupplyParty? = try payout.payer(under: SupplyTerms(of: school, in: tx), on: visit.today)
             guard try !tx.isOrderNumberTaken(number, on: day, at: school, besides: payout.id) else {
                 throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
             }
             try tx.execute(
                 """
                 insert into payout_order (id, school_id, person_id, number, day, amount, name, inn, account, bank, city,
-                    bic, correspondent, made_by, made_at)
+                    bic, correspondent, made_by, made_at, payer)
                 values (\(payout.id), \(school), \(payout.child), \(number), \(day), \(payout.amount), \(payee.name),
                     \(payee.inn), \(payee.account), \(payee.bank), \(payee.city), \(payee.bic), \(payee.correspondent),
-                    \(visit.viewer.personID), \(visit.now))
+                    \(visit.viewer.personID), \(visit.now), \(payer.map { JSON($0) }))
                 on conflict (id) do update set number = excluded.number, day = excluded.day, name = excluded.name,
                     inn = excluded.inn, account = excluded.account, bank = excluded.bank, city = excluded.city,
                     bic = excluded.bic, correspondent = excluded.correspondent, made_by = excluded.made_by,
-                    made_at = excluded.made_at
+                    made_at = excluded.made_at, payer = excluded.payer
                 """)
         }
     }
@@ -62,7 +68,7 @@ struct PayoutForm {
             return try await change(visit) { [outbox] payout, school, tx in
                 guard payout.paper != paper else { return }
                 guard !payout.isPaid else { throw Self.paidAlready(visit) }
-                if let seen, Int64(seen) != payout.amount.kopecks {
+                if !payout.isWaiting || seen.map({ Int64($0) != payout.amount.kopecks }) == true {
                     throw FieldErrors(["id": visit.tr("The sum has changed meanwhile. Check it, and mark it again.")])
                 }
                 guard case .compensation = payout.ground else {
@@ -72,7 +78,7 @@ struct PayoutForm {
                 }
                 try tx.execute(
                     """
-                    update compensation set paid = \(payout.amount), paper = \(paper),
+                    update \(payout.table) set paid = \(payout.amount), paper = \(paper),
                         marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
                     where id = \(payout.id)
                     """)
@@ -82,7 +88,7 @@ struct PayoutForm {
         }
     }
 
-    /// Closes a compensation without payment. Canteen does not hear of it, and withholds its corrections as before.
+    /// Closes a compensation without payment. Whatever is still owed for its days passes to the next payout.
     private func waive(_ visit: Visit) async throws -> Answer {
         try await change(visit) { payout, _, tx in
             guard case .compensation = payout.ground else { throw Problem.notFound }
@@ -90,7 +96,7 @@ struct PayoutForm {
             guard !payout.isPaid else { throw Self.paidAlready(visit) }
             try tx.execute(
                 """
-                update compensation set paid = 0, paper = '', marked_by = \(visit.viewer.personID),
+                update \(payout.table) set paid = 0, paper = '', marked_by = \(visit.viewer.personID),
                     marked_at = \(visit.now)
                 where id = \(payout.id)
                 """)
@@ -103,7 +109,7 @@ struct PayoutForm {
             guard case .compensation = payout.ground else { throw Problem.notFound }
             try tx.execute(
                 """
-                update compensation set paid = null, paper = null, marked_by = \(visit.viewer.personID),
+                update \(payout.table) set paid = null, paper = null, marked_by = \(visit.viewer.personID),
                     marked_at = \(visit.now)
                 where id = \(payout.id) and paid is not null
                 """)
@@ -113,13 +119,13 @@ struct PayoutForm {
     func file(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
         let id: UUID = try visit.uuid("payout")
-        let (payout, payer) = try await database.read {
-            try ($0.payout(id, of: school), $0.supplyParties(of: school)[.payer])
+        let (payout, terms) = try await database.read {
+            try ($0.payout(id, of: school), SupplyTerms(of: school, in: $0))
         }
         guard !payout.isPaid else {
             throw Problem(.conflict, "This is paid already: its order is not given out again.")
         }
-        guard let payer, let order = payout.paymentOrder(from: payer) else {
+        guard let payer = payout.recordedPayer(under: terms), let order = payout.paymentOrder(from: payer) else {
             throw Problem(.conflict, "A payment order needs the details of payee and payer.")
         }
         return order.download(madeOn: visit.today)
@@ -141,13 +147,24 @@ struct PayoutForm {
             if let cashOut = try tx.bankCashOuts(of: school, id: id).first {
                 _ = try tx.lock(accounts: [Account.id(of: cashOut.child)])
             }
-            try act(tx.payout(id, of: school), school, tx)
+            let payout: Payout = try tx.payout(id, of: school)
+            if payout.isRest {
+                try tx.execute(
+                    """
+                    insert into compensation_rest (id, school_id, person_id, month)
+                    values (\(id), \(school), \(payout.child), \(payout.month?.first)) on conflict do nothing
+                    """)
+            }
+            try act(payout, school, tx)
         }
         return .seeOther(Routes.address("/ledger/schools/{school}/payouts/{payout}", school, id, query: ["saved": 1]))
     }
 }
 
 extension Payout {
+    /// The table that has a compensation's mark.
+    fileprivate var table: SQL { isRest ? "compensation_rest" : "compensation" }
+
     /// The order for the bank; nil until the payee is entered. Its purpose says nothing of the child's health.
     func paymentOrder(from payer: SupplyParty) -> PaymentOrder? {
         guard let order else { return nil }

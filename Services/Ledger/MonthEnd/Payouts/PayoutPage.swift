@@ -32,6 +32,9 @@ struct PayoutPage: Page {
     let kopecks: Int64
     let paper: Field
     let unmarking: String?
+    let isWaiting: Bool
+    /// Whether the sum is the list's, because Canteen does not say what corrections have made of it.
+    let isUncorrected: Bool
 }
 
 extension PayoutPage {
@@ -41,14 +44,18 @@ extension PayoutPage {
         /// Who was paid the child's last compensation.
         let lastPayee: BankParty?
         let number: Int
+        /// The id under which Canteen's list has the child.
+        let listedAs: UUID
 
         init(_ id: UUID, of school: UUID, on today: Day, in tx: borrowing Transaction) throws {
             let found: Payout = try tx.payout(id, of: school)
             payout = found
-            payer = try tx.supplyParties(of: school)[.payer]
+            let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+            payer = found.recordedPayer(under: terms) ?? found.payer(under: terms, on: today)
             number = try tx.nextOrderNumber(of: school, on: today)
-            lastPayee = try tx.compensations(of: school).last { $0.child == found.child && $0.order != nil }?.order?
-                .payee
+            let own: [Payout] = try tx.compensations(of: school).filter { $0.child == found.child }
+            lastPayee = own.last { $0.order != nil }?.order?.payee
+            listedAs = own.first { $0.ground == found.ground && !$0.isRest }?.id ?? id
         }
 
         /// The payee that the form proposes. A cash-out never gets a compensation's, which would tell whose that is.
@@ -75,6 +82,8 @@ extension PayoutPage {
         kopecks = payout.amount.kopecks
         isPaid = payout.isPaid
         isWaived = payout.isWaived
+        isWaiting = payout.isWaiting
+        isUncorrected = payout.isUncorrected
         facts = Self.facts(of: read, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = sent.errors["id"] ?? sent.errors[PayoutForm.marking.kopecks]
@@ -82,7 +91,7 @@ extension PayoutPage {
         if case .compensation(let month) = payout.ground {
             list = Routes.address(
                 "/canteen/schools/{school}/compensation", school, query: ["month": month.iso],
-                fragment: "payout-\(id.text)")
+                fragment: "payout-\(read.listedAs.text)")
             let undoing: String = Routes.address("/ledger/schools/{school}/payouts/{payout}/unmarking", school, id)
             unmarking = payout.isPaid ? undoing : nil
         } else {
@@ -118,6 +127,13 @@ extension PayoutPage {
         var facts: [Fact] = [
             Fact(name: visit.tr("Sum"), value: "\(visit.money(payout.amount)) · \(visit.state(of: payout))")
         ]
+        if let owed = payout.owed, !payout.isRest, owed != payout.listed || owed != payout.amount {
+            facts.append(Fact(name: visit.tr("On the closed list"), value: visit.money(payout.listed)))
+            facts.append(Fact(name: visit.tr("For the month's days, after corrections"), value: visit.money(owed)))
+            if owed != payout.amount {
+                facts.append(Fact(name: visit.tr("Settled with the family's other payouts"), value: visit.signed(payout.amount - owed)))
+            }
+        }
         if case .cashOut(_, let details) = payout.ground {
             facts.append(Fact(name: visit.tr("The request says"), value: details))
         }

@@ -23,6 +23,8 @@ struct PayoutsPage: Page {
     let nothing: StateBlock
     /// Whether a compensation waits, which a later correction may have taken back.
     let hasCompensation: Bool
+    /// Whether Canteen tells only the listed sum of one of them.
+    let isUncorrected: Bool
 }
 
 extension PayoutsPage {
@@ -39,7 +41,7 @@ extension PayoutsPage {
                 words: words.compactMap(\.self).joined(separator: " · "), amount: payout.amount,
                 amountText: visit.money(payout.amount))
         }
-        let open: [Payout] = kinds.joined().filter { !$0.isPaid }
+        let open: [Payout] = kinds.joined().filter(\.isWaiting)
         let sum: Money = open.map(\.amount).total
         title = visit.tr("Payouts to families")
         schoolName = name ?? ""
@@ -48,6 +50,7 @@ extension PayoutsPage {
         totalText = visit.money(sum)
         waiting = open.map(row)
         hasCompensation = open.contains { if case .compensation = $0.ground { true } else { false } }
+        isUncorrected = open.contains(where: \.isUncorrected)
         paid = kinds.flatMap { $0.filter(\.isPaid).suffix(Self.mostPaid).reversed().map(row) }
         nothing = .empty(
             visit.tr("Nothing is to be paid to families"),

@@ -38,6 +38,9 @@ struct ProviderOrder: Sendable, Equatable {
     let isPaid: Bool
     let isCancelled: Bool
     let isReturn: Bool
+    /// Nil if the payer's details were not stored with the order.
+    let payer: SupplyParty?
+    let madeAt: Date
 
     var isWaiting: Bool { !isPaid && !isCancelled }
 }
@@ -46,7 +49,8 @@ extension ProviderOrder: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             id: row["id"], number: row["number"], day: row["day"], amount: row["amount"], payee: BankParty(row: row),
-            isPaid: row["is_paid"], isCancelled: row["is_cancelled"], isReturn: row["is_return"])
+            isPaid: row["is_paid"], isCancelled: row["is_cancelled"], isReturn: row["is_return"],
+            payer: row["payer", as: JSON<SupplyParty>?.self]?.value, madeAt: row["made_at"])
     }
 }
 
@@ -86,7 +90,7 @@ extension Transaction {
     func providerOrders(to provider: UUID, of school: UUID) throws -> [ProviderOrder] {
         try records(
             """
-            select id, number, day, amount, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, is_return,
+            select id, number, day, amount, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, is_return, payer, made_at,
                 marked_at is not null as is_paid, cancelled_at is not null as is_cancelled
             from provider_order where provider_id = \(provider) and school_id = \(school) order by made_at desc, id desc
             """, as: ProviderOrder.self)

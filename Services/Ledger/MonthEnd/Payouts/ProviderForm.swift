@@ -50,13 +50,14 @@ struct ProviderForm {
             guard try !tx.isOrderNumberTaken(number, on: day, at: school, besides: id) else {
                 throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
             }
+            let payer: SupplyParty? = try SupplyTerms(of: school, in: tx).payer
             try tx.execute(
                 """
                 insert into provider_order (id, school_id, provider_id, number, day, amount, name, inn, kpp, account,
-                    bank, city, bic, correspondent, kbk, oktmo, made_by, made_at)
+                    bank, city, bic, correspondent, kbk, oktmo, made_by, made_at, payer)
                 values (\(id), \(school), \(provider), \(number), \(day), \(amount), \(payee.name), \(payee.inn),
                     \(payee.kpp), \(payee.account), \(payee.bank), \(payee.city), \(payee.bic), \(payee.correspondent),
-                    \(payee.kbk), \(payee.oktmo), \(visit.viewer.personID), \(visit.now))
+                    \(payee.kbk), \(payee.oktmo), \(visit.viewer.personID), \(visit.now), \(payer.map { JSON($0) }))
                 """)
         }
         return try Self.back(visit)
@@ -124,11 +125,12 @@ struct ProviderForm {
 
     func file(_ visit: Visit) async throws -> Answer {
         let school: UUID = try visit.uuid("school")
-        let (order, payer) = try await database.read {
-            try (Self.order(of: visit, in: $0), $0.supplyParties(of: school)[.payer])
+        let (order, terms) = try await database.read {
+            try (Self.order(of: visit, in: $0), SupplyTerms(of: school, in: $0))
         }
         guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
         guard !order.isPaid else { throw Problem(.conflict, "This is paid already: its order is not given out again.") }
+        let payer: SupplyParty? = order.payer ?? terms.payer(at: order.madeAt)
         guard let payer else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
         return PaymentOrder(
             number: order.number, day: order.day, amount: order.amount, payer: payer.details, payee: order.payee,

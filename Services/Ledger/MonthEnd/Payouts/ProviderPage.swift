@@ -47,7 +47,7 @@ extension ProviderPage {
         let (debt, made, hasPayer, number) = try await database.read { tx in
             try (
                 tx.providerDebt(provider, of: school), tx.providerOrders(to: provider, of: school),
-                tx.supplyParties(of: school)[.payer] != nil, tx.nextOrderNumber(of: school, on: visit.today)
+                SupplyTerms(of: school, in: tx).payer != nil, tx.nextOrderNumber(of: school, on: visit.today)
             )
         }
         let form = try await FormRenderer(for: visit, errors: errors)

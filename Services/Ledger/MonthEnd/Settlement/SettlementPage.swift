@@ -71,6 +71,11 @@ struct SettlementPage: Page {
     /// What was sold for cash, which the supplier has already.
     let cash: Money
     let cashText: String?
+    /// Who has the parents' money at the month's end.
+    let holder: String
+    /// What the month's meals took of the money that was paid in to the supplier himself; the text is nil for nothing.
+    let setOff: Money
+    let setOffText: String?
 }
 
 extension SettlementPage {
@@ -82,7 +87,7 @@ extension SettlementPage {
         let names: [UUID: String]
         let school: UUID
         let settlement: Settlement
-        let supplier: SupplierAccount
+        let suppliers: SupplierAccounts
         let others: StaffAndCash
         let today: Day
         let betweenSchools: [BetweenSchools]
@@ -101,7 +106,7 @@ extension SettlementPage {
             let names = Dictionary(try Directory.schools(schools, in: tx).map { ($0.id, $0.name) }, uniquingKeysWith: { $1 })
             return try Reading(
                 schools: schools, names: names, school: school,
-                settlement: tx.settlement(of: school, in: month, zone), supplier: tx.supplierAccount(of: school),
+                settlement: tx.settlement(of: school, in: month, zone), suppliers: SupplierAccounts(of: school, in: tx),
                 others: StaffAndCash.of(school, in: month, tx), today: zone.day(of: visit.now),
                 betweenSchools: BetweenSchools.all(
                     of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first), visit,
@@ -109,8 +114,10 @@ extension SettlementPage {
         }
         guard let read else { throw Problem.notFound }
         let settlement = read.settlement
-        let paid = read.supplier.payments.filter { Month(of: $0.paidOn) == month }.map(\.amount).total
-        let owed = read.supplier.debt(after: month)
+        let supplier: SupplierAccount = read.suppliers.account(of: nil)
+        let setOff: Money = supplier.acts.first { $0.month == month }?.shares.withSupplier ?? .zero
+        let paid = supplier.payments.filter { Month(of: $0.paidOn) == month }.map(\.amount).total
+        let owed = supplier.debt(after: month)
         func lines(_ condition: (Settlement.Line) -> Bool) -> [Line] {
             settlement.lines.filter(condition).map {
                 Line(title: visit.words($0), count: $0.count, amount: $0.amount, amountText: visit.signed($0.amount))
@@ -141,7 +148,9 @@ extension SettlementPage {
             providersPath: Routes.address("/ledger/schools/{school}/providers", read.school),
             tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools,
             staff: read.others.staff, staffText: read.others.staff == .zero ? nil : visit.money(read.others.staff),
-            cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash))
+            cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
+            holder: visit.sentence(about: read.suppliers.terms.holder(on: min(month.next.first - 1, read.today))),
+            setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff))
     }
 
     /// The same as a file for an office program.
@@ -153,7 +162,7 @@ extension SettlementPage {
         func unlessZero(_ title: String, _ sum: Money) -> [TableRow] {
             sum == .zero ? [] : [TableRow([.text(title), .empty, .empty, .money(sum)])]
         }
-        var all = rows(visit.tr("Came"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
+        var all = rows(visit.tr("Accrued"), page.came) + rows(visit.tr("For the supplier"), page.supplied)
         all += rows(visit.tr("Went back"), page.went)
         all += unlessZero(visit.tr("With pupils and staff of other schools"), page.moved)
         all += unlessZero(visit.tr("Meals booked in another month than their own"), page.ofOtherMonths)
@@ -161,12 +170,13 @@ extension SettlementPage {
         let others: [(String, Money)] = [
             (visit.tr("Of it, purchases of staff"), page.staff),
             (visit.tr("Cash that the supplier took at the till"), page.cash),
+            (visit.tr("Set off against money paid in to the supplier"), page.setOff),
         ].filter { $0.1 != .zero }
         let table = Spreadsheet(
             name: visit.tr("Settlement"), heading: "\(visit.tr("Settlement")) \(page.month). \(page.schoolName)",
             facts: [
                 (visit.tr("Owed to the payers before"), .money(page.opening)), (visit.tr("Owed to the payers after"), .money(page.closing)),
-                (visit.tr("Due to the supplier"), .money(page.dueToSupplier)),
+                (visit.tr("Accrued to the supplier"), .money(page.dueToSupplier)),
             ] + (others + providers).map { ($0.0, TableCell.money($0.1)) },
             table: DataTable(
                 columns: [

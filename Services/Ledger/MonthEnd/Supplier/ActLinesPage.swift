@@ -10,6 +10,7 @@ struct ActLines: Sendable {
         let month = MealMonthForms.month
         let row = Input.identifier("row")
         let payer = Input.choice("payer", of: Shares.Payer.allCases)
+        let contract: Input<UUID?> = MealContract.input
     }
 
     static let query = Query()
@@ -18,17 +19,20 @@ struct ActLines: Sendable {
     let month: Month
     let row: UUID?
     let payer: Shares.Payer?
+    let contract: UUID?
 
     /// The URL of the figure's sums by day.
     var address: String {
-        Routes.address("/ledger/schools/{school}/act/lines", school, query: ["month": month.iso, "row": row, "payer": payer?.rawValue])
+        Routes.address(
+            "/ledger/schools/{school}/act/lines", school,
+            query: ["month": month.iso, "row": row, "payer": payer?.rawValue, "contract-id": contract])
     }
 
     /// Returns the URL of the figure's movements on a day.
     func address(on day: Day, page: Int? = nil) -> String {
         Routes.address(
             "/ledger/schools/{school}/act/movements", school,
-            query: ["month": month.iso, "row": row, "payer": payer?.rawValue, "day": day, "page": page])
+            query: ["month": month.iso, "row": row, "payer": payer?.rawValue, "day": day, "page": page, "contract-id": contract])
     }
 
     /// Returns the parts of a line that count towards this figure.
@@ -50,7 +54,7 @@ extension ActLines {
         self.init(
             school: try visit.uuid("school"), month: visit.mealMonth,
             row: visit.query(Self.query.row),
-            payer: visit.query(Self.query.payer))
+            payer: visit.query(Self.query.payer), contract: visit.query(Self.query.contract))
     }
 }
 
@@ -85,8 +89,9 @@ extension ActLinesPage {
     static func days(for visit: Visit, _ database: Database) async throws -> ActLinesPage {
         let figure = try ActLines(for: visit)
         let (lines, decision) = try await database.read { tx in
-            try (
-                tx.mealLines(of: figure.school, in: figure.month),
+            let sides: SupplyContract = try SupplyContract(for: visit, month: figure.month, in: tx)
+            return try (
+                tx.mealLines(of: figure.school, in: figure.month).filter { sides.owner(of: $0.day, in: figure.month) == sides.chosen.id },
                 Directory.decide(visit.viewer, .closeMealMonth, about: .school(figure.school), on: visit.today, in: tx)
             )
         }
@@ -97,7 +102,8 @@ extension ActLinesPage {
         let total = rows.map(\.amount).total
         return ActLinesPage(
             title: visit.tr("The act by days"), about: figure.words(days.values.first?.first?.key, visit),
-            back: ActPage.address(figure.school, figure.month), backTitle: visit.tr("The supplier's act"), heading: visit.tr("Day"),
+            back: ActPage.address(figure.school, figure.month, contract: figure.contract),
+            backTitle: visit.tr("The supplier's act"), heading: visit.tr("Day"),
             rows: rows, count: rows.reduce(0) { $0 + $1.count }, total: total, totalText: visit.plain(total), pages: nil)
     }
 

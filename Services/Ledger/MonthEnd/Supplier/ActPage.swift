@@ -30,6 +30,8 @@ struct ActPage: Page {
     /// The names of the supplier and the school.
     let sides: String
     let months: Pager
+    /// The month's acts under its other contracts; nil where it has one.
+    let contracts: LinkRow?
     let unfinished: String?
     /// The URL of Canteen's fragment that says whether its sales agree with the books.
     let agreement: String
@@ -37,7 +39,9 @@ struct ActPage: Page {
     let total: Figure
     let shares: [Figure]
     let parts: [Figure]
-    /// What is left to pay after the cash that the supplier took; nil where he took none.
+    /// What the meals took of the money that was paid in to the supplier himself; nil for nothing.
+    let setOffText: String?
+    /// What is left to pay after that and the cash that he took; nil where there is neither.
     let dueText: String?
     let pdf: String
     let xlsx: String
@@ -48,8 +52,8 @@ struct ActPage: Page {
     let details: String?
     let nothing: StateBlock
 
-    static func address(_ school: UUID, _ month: Month) -> String {
-        Routes.address("/ledger/schools/{school}/act", school, query: ["month": month.iso])
+    static func address(_ school: UUID, _ month: Month, contract: UUID? = nil) -> String {
+        Routes.address("/ledger/schools/{school}/act", school, query: ["month": month.iso, "contract-id": contract])
     }
 }
 
@@ -73,7 +77,7 @@ extension ActPage {
         unfinished = read.unfinished(visit)
         rows = read.act.rows.map { row in
             Row(
-                title: visit.words(row.key), count: row.count, hasPortions: read.hasPortions(row),
+                title: read.title(of: row, visit), count: row.count, hasPortions: read.hasPortions(row),
                 price: row.key.subject.price.map { visit.plain($0) },
                 sum: figure(row.shares, of: row.key, by: nil),
                 shares: payers.map { figure(row.shares, of: row.key, by: $0) },
@@ -83,15 +87,19 @@ extension ActPage {
         total = figure(totals, of: nil, by: nil)
         shares = payers.map { figure(totals, of: nil, by: $0) }
         parts = columns.map { figure(totals, of: nil, by: $0) }
-        dueText = totals.cash == .zero ? nil : visit.plain(read.act.due)
-        pdf = Routes.address("/ledger/schools/{school}/act.pdf", school, query: ["month": month.iso])
-        xlsx = Routes.address("/ledger/schools/{school}/act.xlsx", school, query: ["month": month.iso])
-        statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)
+        setOffText = totals.withSupplier == .zero ? nil : visit.plain(totals.withSupplier)
+        dueText = totals.cash == .zero && totals.withSupplier == .zero ? nil : visit.plain(read.act.due)
+        contracts = visit.choice(among: read.contracts, current: contract.chosen) { Self.address(school, month, contract: $0) }
+        let query: KeyValuePairs<String, (any AddressValue)?> = ["month": month.iso, "contract-id": contract.link]
+        pdf = Routes.address("/ledger/schools/{school}/act.pdf", school, query: query)
+        xlsx = Routes.address("/ledger/schools/{school}/act.xlsx", school, query: query)
+        statement = Routes.address("/ledger/schools/{school}/supplier/statement", school, query: ["contract-id": contract.link])
         let isAccountant = contract.isAccountant
-        payments = isAccountant ? Routes.address("/ledger/schools/{school}/supplier", school, query: ["month": month.iso]) : nil
+        payments = isAccountant ? Routes.address("/ledger/schools/{school}/supplier", school, query: query) : nil
         settlement = isAccountant ? Routes.address("/ledger/settlement", query: ["school": school, "month": month.iso]) : nil
         details =
-            isAccountant && contract.parties[.supplier] == nil ? Routes.address("/ledger/schools/{school}/supplier/details", school) : nil
+            isAccountant && contract.parties[.supplier] == nil
+            ? Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["contract-id": contract.link]) : nil
         nothing = .empty(visit.tr("No meals in this month"), visit.tr("What the canteen serves appears here, ration by ration."))
     }
 }

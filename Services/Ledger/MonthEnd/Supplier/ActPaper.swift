@@ -9,12 +9,19 @@ import Web
 struct ActPaper: Sendable {
     let act: SupplierAct
     let contract: SupplyContract
+    /// The contracts that have an act in this month.
+    let contracts: [MealContract]
 
     static func of(_ visit: Visit, _ database: Database) async throws -> ActPaper {
         let month = visit.mealMonth
         return try await database.read { tx in
             let contract = try SupplyContract(for: visit, month: month, in: tx)
-            return try ActPaper(act: tx.supplierAct(of: contract.school, month: month), contract: contract)
+            let lines: [UUID: [MealLine]] = Dictionary(grouping: try tx.mealLines(of: contract.school, in: month)) {
+                contract.owner(of: $0.day, in: month)
+            }
+            return ActPaper(
+                act: SupplierAct(lines[contract.chosen.id] ?? [], month: month, holders: contract.holders), contract: contract,
+                contracts: contract.terms.contracts.filter { $0.overlaps(month) || lines[$0.id] != nil || $0 == contract.chosen })
         }
     }
 
@@ -30,12 +37,19 @@ struct ActPaper: Sendable {
     func lines(behind shares: Shares, of key: SupplierAct.Key?, by payer: Shares.Payer?) -> String? {
         guard payer == nil || shares[payer] != .zero else { return nil }
         let school: UUID = contract.school
-        return ActLines(school: school, month: act.month, row: key?.id(at: school), payer: payer).address
+        return ActLines(school: school, month: act.month, row: key?.id(at: school), payer: payer, contract: contract.link).address
     }
 
     /// False for a row that only moves money between payers. An act signed with one column for all keeps its figures.
     func hasPortions(_ row: SupplierAct.Row) -> Bool {
         row.count != 0 || row.shares.amount != .zero || !contract.isBySource
+    }
+
+    /// Returns a row's title. A correction says how many portions have passed to another payer, which adds none to the act.
+    func title(of row: SupplierAct.Row, _ visit: Visit) -> String {
+        let title: String = visit.words(row.key)
+        guard row.recounted > 0, row.key.corrected != nil, !contract.isOneAct else { return title }
+        return "\(title) (\(visit.trn(row.recounted, "%d portion recounted", "%d portions recounted")))"
     }
 
     /// Returns a row for each ration, then the total.
@@ -45,7 +59,7 @@ struct ActPaper: Sendable {
         let rows = act.rows.enumerated().map { place, row -> TableRow in
             let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
             let portions: [TableCell] = [hasPortions(row) ? .number(row.count) : .empty, price]
-            let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key))] + portions
+            let ration: [TableCell] = [.number(place + 1), .text(title(of: row, visit))] + portions
             return TableRow(ration + sums(row.shares))
         }
         let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares)
@@ -60,8 +74,11 @@ struct ActPaper: Sendable {
 
     /// Returns what each source is to pay, with its КБК where the payer has one.
     private func dues(_ visit: Visit) -> [Paper.Block] {
-        guard !sources.isEmpty else { return [] }
-        let holders: String = act.payers.filter { $0 != .budget && $0 != .cash }.map { visit.words($0).lowercased() }
+        guard !sources.isEmpty || act.shares.withAgent != .zero else { return [] }
+        let isOnlySubsidies: Bool =
+            act.shares.part(of: .accounts) == act.shares.subsidies && contract.holders.contains { $0.kind != .school }
+        let holders: String = act.payers.filter { isOnlySubsidies ? $0 == .subsidies : $0 != .budget && $0 != .cash }
+            .map { visit.words($0).lowercased() }
             .joined(separator: ", ")
         // An act without staff reads as it was signed.
         let accounts: String =
@@ -89,6 +106,11 @@ struct ActPaper: Sendable {
         }
         if act.shares.cash != .zero {
             blocks.append(.fact(visit.tr("Cash that the supplier took at the till") + ", ₽", .money(act.shares.cash)))
+        }
+        if act.shares.withSupplier != .zero {
+            blocks.append(.fact(visit.tr("Set off against money paid in to the supplier") + ", ₽", .money(act.shares.withSupplier)))
+        }
+        if act.shares.cash != .zero || act.shares.withSupplier != .zero {
             blocks.append(.fact(visit.tr("Due to the supplier") + ", ₽", .money(act.due)))
         }
         blocks.append(.text(visit.tr("The supplier has served these meals, and the customer has accepted them.")))

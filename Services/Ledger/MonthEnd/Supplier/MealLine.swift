@@ -25,6 +25,9 @@ struct Shares: Sendable, Equatable {
     var regional: Money = .zero
     var staff: Money = .zero
     var cash: Money = .zero
+    /// What of the money of parents and staff was paid in to the supplier himself, and what to a payment agent.
+    var withSupplier: Money = .zero
+    var withAgent: Money = .zero
 
     var municipal: Money { budget - federal - regional }
     var parents: Money { amount - budget - subsidies - staff - cash }
@@ -48,14 +51,15 @@ struct Shares: Sendable, Equatable {
         Shares(
             amount: left.amount + right.amount, budget: left.budget + right.budget,
             subsidies: left.subsidies + right.subsidies, federal: left.federal + right.federal,
-            regional: left.regional + right.regional, staff: left.staff + right.staff, cash: left.cash + right.cash)
+            regional: left.regional + right.regional, staff: left.staff + right.staff, cash: left.cash + right.cash,
+            withSupplier: left.withSupplier + right.withSupplier, withAgent: left.withAgent + right.withAgent)
     }
 
     static func * (shares: Shares, count: Int) -> Shares {
         Shares(
             amount: shares.amount * count, budget: shares.budget * count, subsidies: shares.subsidies * count,
             federal: shares.federal * count, regional: shares.regional * count, staff: shares.staff * count,
-            cash: shares.cash * count)
+            cash: shares.cash * count, withSupplier: shares.withSupplier * count, withAgent: shares.withAgent * count)
     }
 }
 
@@ -140,7 +144,9 @@ struct MealLine: Sendable {
             var moved = Shares(budget: claim.amount, subsidies: place == 0 ? shares.subsidies : .zero)
             moved.attribute(claim.amount, to: claim.source)
             let key: SupplierAct.Key = .init(corrected: day < month.first ? Month(of: day).first : nil, subject: subject)
-            return SupplierAct.Row(key: key, count: 0, shares: moved * count)
+            // A meal that passes from one category to another has two claims.
+            let isFirst: Bool = !claims.prefix(place).contains { $0.meal == claim.meal }
+            return SupplierAct.Row(key: key, count: 0, shares: moved * count, recounted: isFirst ? count : 0)
         }
     }
 

@@ -17,6 +17,13 @@ struct PartyForm: Inputs {
         .assisted(placeholder: .verbatim("№ 12 от 28.08.2026")).or("")
     let vatPercent = Input.whole("vat", .tr("VAT, %"), in: 0...50, hint: .tr("Included in the prices. Leave it empty if there is no VAT."))
         .optional
+    let contractID: Input<UUID?> = MealContract.input
+    let startsOn: Input<Day?> = Input.day(
+        "starts", .tr("First day of meals"), hint: .tr("Earlier meals, with their debts, stay under the previous contract.")
+    ).optional
+    let endsOn: Input<Day?> = Input.day("ends", .tr("Last day of the contract"), hint: .tr("It may be left empty.")).optional
+    /// Confirms that another INN corrects a mistake, and names no new supplier.
+    let isMistake: Input<Bool> = .tick("mistake")
     /// The payer's КБК, each named `kbk-` and its key in `SupplyParty.expenseCodes`.
     let codes: [Input<String>] = [
         BankPartyInputs.kbk(
@@ -42,19 +49,27 @@ struct PartyForm: Inputs {
             side: side, details: read, signer: signer, contract: contract, vatPercent: vat, expenseCodes: expenseCodes)
     }
 
-    static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox) async throws -> Answer {
+    /// - Parameter isNew: whether the form is that of a new contract.
+    static func save(_ visit: Visit, _ database: Database, _ outbox: Outbox, isNew: Bool = false) async throws -> Answer {
         let school = try visit.uuid("school")
-        let party = try inputs.party(in: await visit.formReader())
-        try await database.transaction { tx in
-            let before = try tx.supplyParties(of: school)[party.side]
-            try tx.save(party, of: school, by: visit.viewer.personID, at: visit.now)
-            guard before?.destination != party.destination else { return }
+        let reader = try await visit.formReader()
+        let party = try inputs.party(in: reader)
+        let contract: UUID? = try await database.transaction { tx in
+            let terms: SupplyTerms = try tx.lockedSupplyTerms(of: school)
+            let contract: MealContract? =
+                try party.side == .payer ? nil : ContractForm(terms: terms, reader: reader).store(party, isNew: isNew, in: tx)
+            let before: SupplyParty? = party.side == .payer ? terms.payer : contract?.supplier
+            try tx.save(party, of: school, contract: contract?.id, by: visit.viewer.personID, at: visit.now)
+            guard before?.destination != party.destination else { return contract?.id }
             let change = SupplyAccountChanged(
                 changeID: .v7(at: visit.now), schoolID: school, isSupplier: party.side == .supplier,
                 accountEnding: String(party.details.account.suffix(4)), changedBy: visit.viewer.personID, at: visit.now)
             try outbox.publish(change, in: tx)
+            return contract?.id
         }
         return .seeOther(
-            Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": party.side.rawValue, "saved": 1]))
+            Routes.address(
+                "/ledger/schools/{school}/supplier/details", school,
+                query: ["side": party.side.rawValue, "contract-id": contract, "saved": 1]))
     }
 }

@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// The details of the supplier, or of the payer.
+/// The details of the supplier with his contract, or of the payer; also the form for a new contract.
 struct PartyPage: Page {
     static let template = "supplier/details"
     let title: String
@@ -16,24 +16,46 @@ struct PartyPage: Page {
     let saved: String?
     /// The notice shown while the fields hold proposed, unsaved details.
     let proposed: String?
+    let isNew: Bool
+    /// The contract that the form changes; nil for the payer and for a new one.
+    let contract: UUID?
+    /// The URL of the form for a new contract; nil until the first has its supplier.
+    let newContract: String?
+    /// Why another organisation was not written over the supplier.
+    let replacing: String?
+    /// The URL that cancels the contract; nil for the first one, and once it has a closed month.
+    let cancelling: String?
 }
 
 extension PartyPage {
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, isNew: Bool = false, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
         let inputs = PartyForm.inputs
         let form = try await FormRenderer(for: visit, errors: errors)
-        let chosen = (form.reader ?? visit.queryReader)[inputs.side] ?? .supplier
-        let (stored, paidInto) = try await database.read { try ($0.supplyParties(of: school)[chosen], $0.bankDetails(of: school)) }
+        let request: FormReader = form.reader ?? visit.queryReader
+        let chosen: SupplyParty.Side = isNew ? .supplier : request[inputs.side] ?? .supplier
+        let (terms, lastClosed) = try await database.read { tx in
+            try (SupplyTerms(of: school, in: tx), MonthBooks.of(school, in: tx)?.lastClosed(in: tx))
+        }
+        let named: MealContract = try terms.contract(request[inputs.contractID]) ?? terms.contract(on: visit.today)
+        let edited: MealContract? = isNew || chosen == .payer ? nil : named
+        let stored: SupplyParty? = chosen == .payer ? terms.payer : edited?.supplier
         // Payments usually leave the account into which the parents pay.
-        let proposal = stored == nil && chosen == .payer ? paidInto?.asPayer : nil
+        let proposal = stored == nil && chosen == .payer ? terms.itself.details.map { SupplyParty(side: .payer, details: $0) } : nil
         let party = stored ?? proposal
         func address(_ side: SupplyParty.Side) -> String {
             Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": side.rawValue])
         }
-        title = visit.tr("Bank details")
-        back = Routes.address("/ledger/schools/{school}/supplier", school)
-        action = Routes.address("/ledger/schools/{school}/supplier/details", school)
+        let contracts: String = Routes.address("/ledger/schools/{school}/supplier/contracts", school)
+        let isOpen: Bool = edited?.startsOn.map { $0 >= (lastClosed?.next.first ?? $0) } ?? false
+        self.isNew = isNew
+        title = isNew ? visit.tr("New contract") : visit.tr("Bank details")
+        back = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": terms.link(to: named)])
+        action = isNew ? contracts : Routes.address("/ledger/schools/{school}/supplier/details", school)
+        contract = edited?.id
+        newContract = edited?.supplier == nil ? nil : contracts
+        replacing = form.errors[inputs.isMistake]
+        cancelling = isOpen ? Routes.address("/ledger/schools/{school}/supplier/contracts/cancellation", school) : nil
         side = chosen.rawValue
         sides = LinkRow(
             visit.tr("Whose details"),
@@ -44,20 +66,13 @@ extension PartyPage {
         let common: [Field] = inputs.details.fields(form, party?.details, isPayee: chosen == .supplier)
         let ofSupplier = [
             form.field(inputs.contract, party?.contract), form.field(inputs.vatPercent, party?.vatPercent),
-            form.field(inputs.signer, party?.signer),
+            form.field(inputs.signer, party?.signer), form.field(inputs.endsOn, edited?.endsOn),
         ]
         let ofPayer: [Field] = inputs.codes.map { form.field($0, party?.expenseCodes[PartyForm.key(of: $0)]) }
-        fields = common + (chosen == .supplier ? ofSupplier : ofPayer)
+        let asksStart: Bool = isNew || isOpen || form.errors[inputs.startsOn] != nil
+        let start: [Field] = asksStart ? [form.field(inputs.startsOn, edited?.startsOn ?? visit.today)] : []
+        fields = start + common + (chosen == .supplier ? ofSupplier : ofPayer)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         proposed = proposal == nil ? nil : visit.tr("Not saved yet: these are the details of the account into which parents pay.")
-    }
-}
-
-extension BankDetails {
-    fileprivate var asPayer: SupplyParty {
-        let details = BankParty(
-            name: payee, inn: inn ?? "", kpp: kpp ?? "", account: account, bank: bank, city: "", bic: bic,
-            correspondent: correspondent == "0" ? "" : correspondent)
-        return SupplyParty(side: .payer, details: details)
     }
 }

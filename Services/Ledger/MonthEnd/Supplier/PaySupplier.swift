@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Records a payment to the supplier, once however often it is asked.
+/// Records a payment to the supplier, or money that he has sent back, once however often it is asked.
 struct PaySupplier: Sendable {
     enum Refused: Error, Equatable {
         /// Another payment is already recorded under this ID.
@@ -11,6 +11,10 @@ struct PaySupplier: Sendable {
         case numberTaken
         /// Only so much is left to pay of the act.
         case beyondAct(left: Money)
+        /// Only so much was paid from this source, so no more can come back.
+        case beyondPaid(Money)
+        /// The source is a payment agent, and the school had none.
+        case noAgent
     }
 
     let id: UUID
@@ -23,16 +27,28 @@ struct PaySupplier: Sendable {
     let by: UUID
     /// Whose money it is; nil pays any part of the act.
     var fund: Fund?
+    /// Nil for the contract of the act, or of the day of an advance.
+    var contract: UUID?
+    var isReturn: Bool = false
 
     /// Records the payment, or throws ``Refused``.
     func run(in tx: borrowing Transaction, at now: Date) throws {
         try tx.lockSupplierPayments(of: school)
-        let account = try tx.supplierAccount(of: school)
-        let payment = SupplierPayment(
-            id: id, amount: amount, paidOn: paidOn, number: number, month: month, reverses: nil, reason: "", fund: fund)
-        if let known = account.payments.first(where: { $0.id == id }) {
-            guard known == payment else { throw Refused.differs }
+        let all: SupplierAccounts = try SupplierAccounts(of: school, in: tx)
+        let chosen: MealContract = try all.terms.contract(contract) ?? all.contract(for: month, on: paidOn)
+        let account: SupplierAccount = all.account(of: chosen.id)
+        let payment = try SupplierPayment(
+            id: id, amount: isReturn ? -amount : amount, paidOn: paidOn, number: number, month: month, reverses: nil, reason: "",
+            fund: fund, isReturn: isReturn, contract: chosen.id, payer: payer(under: all.terms), payee: payee(under: chosen, in: tx))
+        if let known = all.account(of: nil).payments.first(where: { $0.id == id }) {
+            guard known.amount == payment.amount, known.paidOn == paidOn, known.number == number, known.month == month,
+                known.fund == fund, contract == nil || known.contract == contract
+            else { throw Refused.differs }
             return
+        }
+        if isReturn {
+            guard amount <= account.paid(from: fund) else { throw Refused.beyondPaid(max(.zero, account.paid(from: fund))) }
+            return try tx.post(payment, of: school, by: by, at: now)
         }
         guard try !tx.isOrderNumberTaken(number, on: paidOn, at: school, besides: id) else { throw Refused.numberTaken }
         if let month {
@@ -41,6 +57,22 @@ struct PaySupplier: Sendable {
             guard amount <= left else { throw Refused.beyondAct(left: left) }
         }
         try tx.post(payment, of: school, by: by, at: now)
+    }
+
+    private func payer(under terms: SupplyTerms) throws -> SupplyParty? {
+        guard fund == .agent else { return terms.payer }
+        guard let start = terms.startOfAgent(in: month ?? Month(of: paidOn)) else { throw Refused.noAgent }
+        return terms.payerOfBalances(on: start)
+    }
+
+    /// The money goes to the supplier's present account, under the number and VAT that his act was signed with.
+    private func payee(under contract: MealContract, in tx: borrowing Transaction) throws -> SupplyParty? {
+        var payee: SupplyParty? = contract.supplier
+        if let month, let signed = try contract.supplier(closedAt: tx.closedMealMonth(month, of: school)?.closedAt) {
+            payee?.contract = signed.contract
+            payee?.vatPercent = signed.vatPercent
+        }
+        return payee
     }
 }
 
@@ -59,28 +91,30 @@ struct ReverseSupplierPayment: Sendable {
         guard !payments.contains(where: { $0.reverses == payment }) else { return true }
         let reversal = SupplierPayment(
             id: .derived(from: payment, "reversal"), amount: -wrong.amount, paidOn: max(today, wrong.paidOn), number: wrong.number,
-            month: wrong.month, reverses: payment, reason: reason, fund: wrong.fund)
+            month: wrong.month, reverses: payment, reason: reason, fund: wrong.fund, isReturn: wrong.isReturn, contract: wrong.contract)
         try tx.post(reversal, of: school, by: by, at: now)
         return true
     }
 }
 
 extension Transaction {
-    fileprivate func lockSupplierPayments(of school: UUID) throws {
+    func lockSupplierPayments(of school: UUID) throws {
         try execute(
             "insert into supplier_paid as p (school_id) values (\(school)) on conflict (school_id) do update set balance = p.balance")
     }
 
     fileprivate func post(_ payment: SupplierPayment, of school: UUID, by person: UUID, at now: Date) throws {
-        let (source, target) = payment.reverses == nil ? ("bank", "supplier") : ("supplier", "bank")
+        let (source, target) = payment.amount > .zero ? ("bank", "supplier") : ("supplier", "bank")
         try execute(
             """
             with paid as (update supplier_paid set balance = balance + \(payment.amount) where school_id = \(school))
             insert into supplier_payment
-                (id, school_id, source, target, amount, paid_on, number, month, reverses, reason, fund, made_by, made_at)
+                (id, school_id, source, target, amount, paid_on, number, month, reverses, reason, fund, made_by, made_at,
+                    is_return, contract_id, payer, payee)
             values (\(payment.id), \(school), \(source), \(target), \(payment.amount.absolute), \(payment.paidOn), \(payment.number),
                 \(payment.month?.first), \(payment.reverses), \(payment.reason), \(payment.fund?.rawValue),
-                \(person), \(now))
+                \(person), \(now), \(payment.isReturn), \(payment.contract), \(payment.payer.map { JSON($0) }),
+                \(payment.payee.map { JSON($0) }))
             """)
     }
 }

@@ -15,6 +15,9 @@ struct PaymentForm {
         let amount = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
         let day = Input.day("day", .tr("Day of the payment")).within(days: -1830...0)
         let number: Input<Int> = .orderNumber
+        let contract: Input<UUID?> = MealContract.input
+        /// Sent to record that the supplier has sent an overpayment back.
+        let returned: Input<Int?> = Input.whole("returned", in: 1...1).optional
     }
 
     static let fields = Fields()
@@ -27,10 +30,11 @@ struct PaymentForm {
         let inputs = Self.fields
         let (month, fund, amount, day, number) = try reader.read(
             inputs.month, inputs.fund, inputs.amount, inputs.day, inputs.number)
+        let (contract, returned) = try reader.read(inputs.contract, inputs.returned)
         let id = reader.form.newID("supplier payment", of: school, token: inputs.token.name, at: visit.now)
         let payment = PaySupplier(
-            id: id, school: school, amount: amount, paidOn: day, number: number, month: month, by: visit.viewer.personID,
-            fund: fund)
+            id: id, school: school, amount: amount, paidOn: day, number: number, month: returned == nil ? month : nil,
+            by: visit.viewer.personID, fund: fund, contract: contract, isReturn: returned != nil)
         do {
             try await database.transaction { try payment.run(in: $0, at: visit.now) }
         } catch let refused as PaySupplier.Refused {
@@ -40,6 +44,9 @@ struct PaymentForm {
                     "form": visit.tr("This form has recorded another payment: see the list. Send it again for a second one.")
                 ])
             case .numberTaken: throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
+            case .noAgent: throw FieldErrors(inputs.fund, visit.tr("The school had no payment agent then."))
+            case .beyondPaid(let paid):
+                throw FieldErrors(inputs.amount, visit.tr("Under this contract this source has paid only %@.", visit.money(paid)))
             case .beyondAct(let left):
                 let sum: String = visit.money(left)
                 let message: String =
@@ -65,6 +72,7 @@ struct PaymentForm {
 
     func order(_ visit: Visit) async throws -> Answer {
         let read = try await RecordedPayment(for: visit, database)
+        guard !read.payment.isReturn else { throw Problem.notFound }
         guard read.reversal == nil else { throw Problem(.conflict, "This payment is reversed: it has no payment order.") }
         guard let order = read.order else { throw Problem(.conflict, "A payment order needs the details of supplier and payer.") }
         return order.download(madeOn: visit.today)
@@ -75,20 +83,19 @@ struct PaymentForm {
 struct RecordedPayment: Sendable {
     let payment: SupplierPayment
     let reversal: SupplierPayment?
-    let parties: [SupplyParty.Side: SupplyParty]
 
     init(for visit: Visit, _ database: Database) async throws {
         let school = try visit.uuid("school")
         let id = try visit.uuid("order")
-        let (payments, parties) = try await database.read { try ($0.supplierPayments(of: school), $0.supplyParties(of: school)) }
+        let payments = try await database.read { try $0.supplierPayments(of: school) }
         guard let payment = payments.first(where: { $0.id == id && $0.reverses == nil }) else { throw Problem.notFound }
-        (self.payment, self.parties) = (payment, parties)
+        self.payment = payment
         reversal = payments.first { $0.reverses == id }
     }
 
     /// The payment order for the bank; nil while a side's details are missing.
     var order: PaymentOrder? {
-        guard let payer = parties[.payer], let supplier = parties[.supplier] else { return nil }
+        guard !payment.isReturn, let payer = payment.payer, let supplier = payment.payee else { return nil }
         let act: String? = payment.month.map { "по акту № \($0.iso) от \(($0.next.first - 1).dotted)" }
         let what: String = act.map { "Оплата за питание обучающихся \($0)" } ?? "Аванс за питание обучающихся"
         let contract: String = supplier.contract.isEmpty ? "" : ", договор \(supplier.contract)"

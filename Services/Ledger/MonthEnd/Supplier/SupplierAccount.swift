@@ -1,11 +1,10 @@
 import Foundation
 import Kernel
-import Postgres
 
-/// A payment to the supplier, or the reversal of one.
+/// A payment to the supplier, an overpayment that he has sent back, or the reversal of either.
 struct SupplierPayment: Sendable, Equatable {
     let id: UUID
-    /// The sum paid; negative for a reversal.
+    /// The sum paid; negative for what goes back.
     let amount: Money
     let paidOn: Day
     /// The number of the payment order.
@@ -16,26 +15,23 @@ struct SupplierPayment: Sendable, Equatable {
     let reason: String
     /// Whose money it is; nil where that was not said.
     var fund: Fund?
+    /// Whether the supplier has sent it back, by an order of his own.
+    var isReturn: Bool = false
+    var contract: UUID?
+    /// The order's two sides as they were when it was recorded; nil while a side is not entered.
+    var payer: SupplyParty?
+    var payee: SupplyParty?
 }
 
-extension SupplierPayment: Record {
-    init(row: DatabaseRow) throws {
-        try self.init(
-            id: row["id"], amount: row["amount"], paidOn: row["paid_on"], number: row["number"],
-            month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"],
-            fund: row["fund", as: String?.self].flatMap(Fund.init(rawValue:)))
-    }
-}
-
-/// All that a school's supplier has served and was paid.
+/// All that a supplier has served and was paid under one contract.
 struct SupplierAccount: Sendable {
     struct Act: Sendable, Equatable {
         let month: Month
         let shares: Shares
         let isClosed: Bool
 
-        /// What he was to be paid, which is without the cash that he took at the till.
-        var total: Money { shares.amount - shares.cash }
+        /// What he was to be paid, which is without the cash that he took at the till and what was paid in to him.
+        var total: Money { shares.amount - shares.cash - shares.withSupplier }
         /// The act's date in the account: the last day of its month.
         var day: Day { month.next.first - 1 }
     }
@@ -64,6 +60,9 @@ struct SupplierAccount: Sendable {
         let reversed = Set(payments.compactMap(\.reverses))
         return payments.filter { $0.reverses == nil && !reversed.contains($0.id) }
     }
+
+    /// What a source has paid, less what has come back to it.
+    func paid(from fund: Fund?) -> Money { standing.filter { $0.fund == fund }.map(\.amount).total }
 
     /// What is left to pay of each act.
     var unpaid: [(act: Act, left: Money)] {
@@ -117,94 +116,20 @@ struct SupplierAccount: Sendable {
                 ahead[fund, default: .zero] += rest
             }
         }
+        // What has come back beyond a source's overpayment is owed again, with the last act.
+        for fund in payers {
+            guard let rest = ahead[fund], rest < .zero, let month = acts.last?.month ?? made.last.map({ Month(of: $0.paidOn) }) else {
+                continue
+            }
+            let owing: Fund = fund ?? .accounts
+            if let place = open.firstIndex(where: { $0.month == month && $0.fund == owing }) {
+                open[place].left -= rest
+            } else {
+                open.append(Due(month: month, fund: owing, left: -rest))
+            }
+            ahead[fund] = .zero
+        }
         for fund in payers { ahead[fund] = pay(ahead[fund] ?? .zero, from: fund, for: nil) }
         return (open.filter { $0.left > .zero }, ahead.filter { $0.value > .zero })
-    }
-}
-
-extension Transaction {
-    func supplierAccount(of school: UUID) throws -> SupplierAccount {
-        let budgets = try CategoryBudgets(of: school, in: self)
-        let (lastClosed, lastSummed): (Day?, Day?) =
-            try first(
-                """
-                select (select max(month) from closed_month where school_id = \(school)),
-                    (select max(month) from told_month where school_id = \(school) and is_closed)
-                """, as: Day?.self, Day?.self) ?? (nil, nil)
-        // Nothing is added to a closed month, so its sums are those of its closing. Only the later months are counted.
-        let beginning: Day = SchoolZone.moscow.day(of: Date(timeIntervalSince1970: 0))
-        let counted: Day = lastSummed.map { Month(of: $0).next.first } ?? beginning
-        let sums: [(Day, UUID?, Money, Money)] = try rows(
-            """
-            with line as materialized (
-                select movement_id, kind, month, amount, budget from meal_line
-                where supplier_id = \(OrganisationAccount.supplier.id(of: school)) and month >= \(counted)
-                    and made_at >= \(SchoolZone.moscow.start(of: counted - 1))
-            ), closed as materialized (
-                select t.month, s."categoryID" as category_id, sum(s.amount)::bigint as amount
-                from told_month t, jsonb_to_recordset(t.sums) s ("categoryID" uuid, amount bigint)
-                where t.school_id = \(school) and t.is_closed and t.month < \(counted) group by 1, 2
-            )
-            select month, null::uuid, sum(amount)::bigint, sum(budget)::bigint from line group by month
-            union all
-            select month, category_id, 0, sum(amount)::bigint from budget_part
-            where school_id = \(school) and month >= \(counted)
-                and movement_id in (select movement_id from line where budget <> 0 or kind <> 'charge')
-            group by month, category_id
-            union all
-            select month, null, amount, case when category_id is null then 0 else amount end from closed
-            union all
-            select month, category_id, 0, amount from closed where category_id is not null
-            """, as: Day.self, UUID?.self, Money.self, Money.self)
-        var months: [Day: Shares] = [:]
-        for (first, category, amount, budget) in sums {
-            var shares: Shares = months[first] ?? Shares()
-            if let category {
-                shares.attribute(budget, to: budgets.budget(of: category, in: Month(of: first)))
-            } else {
-                shares = shares + Shares(amount: amount, budget: budget)
-            }
-            months[first] = shares
-        }
-        let inCash: [(Day, Money)] = try rows(
-            """
-            select c.month,
-                coalesce(c.cash, \(StaffAndCash.cashSum(where: "school_id = c.school_id and month = c.month")))
-            from closed_month c where c.school_id = \(school) and c.month < \(counted)
-            union all
-            select month, sum(\(CashSales.signedAmount))::bigint from cash_movement
-            where school_id = \(school) and month >= \(counted) group by month
-            """, as: Day.self, Money.self)
-        for (first, cash) in inCash { months[first] = (months[first] ?? Shares()) + Shares(amount: cash, cash: cash) }
-        let acts: [SupplierAccount.Act] = months.filter { $0.value != Shares() }.sorted { $0.key < $1.key }
-            .map { first, shares in
-                .init(month: Month(of: first), shares: shares, isClosed: lastClosed.map { first <= $0 } ?? false)
-            }
-        return SupplierAccount(acts: acts, payments: try supplierPayments(of: school))
-    }
-
-    /// Counts the closed acts that are not paid in full. It reads the months' published sums instead of every sale.
-    func unpaidActs(of school: UUID) throws -> Int {
-        let totals: [(Day, Money)] = try rows(
-            """
-            select month, (select coalesce(sum((s ->> 'amount')::bigint), 0)::bigint from jsonb_array_elements(sums) s)
-            from told_month where school_id = \(school) and is_closed order by month
-            """, as: Day.self, Money.self)
-        guard let last = totals.last.map({ Month(of: $0.0) }) else { return 0 }
-        let acts: [SupplierAccount.Act] = totals.map {
-            .init(month: Month(of: $0.0), shares: Shares(amount: $0.1), isClosed: true)
-        }
-        var payments: [SupplierPayment] = try supplierPayments(of: school).filter { ($0.month ?? last) <= last }
-        for place in payments.indices { payments[place].fund = nil }
-        return SupplierAccount(acts: acts, payments: payments).unpaid.count { $0.left > .zero }
-    }
-
-    func supplierPayments(of school: UUID) throws -> [SupplierPayment] {
-        try records(
-            """
-            select id, case target when 'supplier' then amount else -amount end as amount, paid_on, number, month, reverses, reason,
-                fund
-            from supplier_payment where school_id = \(school) order by paid_on, made_at, reverses is not null, number
-            """, as: SupplierPayment.self)
     }
 }

@@ -51,6 +51,8 @@ struct SupplierAct: Sendable, Equatable {
         let key: Key
         var count: Int
         var shares: Shares
+        /// How many portions a recount has passed to another payer. They are no part of `count`.
+        var recounted: Int = 0
     }
 
     /// Canteen's codes of the meals, in the order of a day.
@@ -59,11 +61,16 @@ struct SupplierAct: Sendable, Equatable {
     let month: Month
     let rows: [Row]
 
-    init(_ lines: [MealLine], month: Month) {
+    init(_ lines: [MealLine], month: Month, holders: [HolderSetting] = []) {
         var rows: [Key: Row] = [:]
-        for part in lines.flatMap({ $0.parts(in: month) }) {
-            let known = rows[part.key]
-            rows[part.key] = Row(key: part.key, count: part.count + (known?.count ?? 0), shares: part.shares + (known?.shares ?? Shares()))
+        for line in lines {
+            for part in line.parts(in: month) {
+                var row: Row = rows[part.key] ?? Row(key: part.key, count: 0, shares: Shares())
+                row.count += part.count
+                row.recounted += part.recounted
+                row.shares = row.shares + part.shares.held(by: holders.kind(on: line.day))
+                rows[part.key] = row
+            }
         }
         self.month = month
         self.rows = rows.values.filter { $0.count != 0 || $0.shares != Shares() }.sorted { $0.key.order < $1.key.order }
@@ -71,8 +78,8 @@ struct SupplierAct: Sendable, Equatable {
 
     var shares: Shares { rows.reduce(Shares()) { $0 + $1.shares } }
     var total: Money { shares.amount }
-    /// What is left to pay after the cash that the supplier took at the till.
-    var due: Money { shares.amount - shares.cash }
+    /// What is left to pay after the cash that the supplier took at the till, and what was paid in to him.
+    var due: Money { shares.amount - shares.cash - shares.withSupplier }
     var budget: Money { shares.budget }
     var parents: Money { shares.parents }
 
@@ -91,6 +98,7 @@ struct SupplierAct: Sendable, Equatable {
 }
 
 extension Transaction {
+    /// Returns what was served in a month under all contracts together.
     func supplierAct(of school: UUID, month: Month) throws -> SupplierAct {
         SupplierAct(try mealLines(of: school, in: month), month: month)
     }

@@ -25,13 +25,26 @@ struct SupplierPage: Page {
     }
 
     /// The query: the act and the source that the form proposes to pay.
-    static let query: any Inputs = PaymentForm.fields.month.and(PaymentForm.fields.fund)
+    static let query: any Inputs = PaymentForm.fields.month.and(PaymentForm.fields.fund).and(MealContract.input)
     static let template = "supplier/show"
     let title: String
     let section = "settlement"
     let back: String
     let tabs: LinkRow
     let supplier: String?
+    let contract: UUID
+    /// The contract's number and days.
+    let term: String
+    /// The warning that the contract has run out and has no successor.
+    let expired: String?
+    /// The school's other contracts, each with its debt.
+    let otherContracts: [Row]
+    let newContract: String
+    /// Who has the parents' money, unless it is the school.
+    let holder: String?
+    /// The fields for money that the supplier has sent back; empty while he was paid nothing.
+    let returnFields: [Field]
+    let isReturnOpen: Bool
     /// What the supplier is owed; negative after an advance.
     let debt: Money
     let debtTitle: String
@@ -57,27 +70,70 @@ struct SupplierPage: Page {
 extension SupplierPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school = try visit.uuid("school")
-        let form = try await FormRenderer(for: visit, errors: errors)
-        let (account, parties, number) = try await database.read { tx in
-            try (
-                tx.supplierAccount(of: school), tx.supplyParties(of: school),
-                tx.nextOrderNumber(of: school, on: visit.today)
-            )
+        let sentForm = try await FormRenderer(for: visit, errors: errors)
+        let blank = FormRenderer(for: visit, typed: nil)
+        let inputs = PaymentForm.fields
+        isReturnOpen = sentForm.reader?.has(inputs.returned) ?? false
+        let form: FormRenderer = isReturnOpen ? blank : sentForm
+        let (all, number) = try await database.read { tx in
+            try (SupplierAccounts(of: school, in: tx), tx.nextOrderNumber(of: school, on: visit.today))
         }
+        let request: FormReader = sentForm.reader ?? visit.queryReader
+        let chosen: MealContract =
+            try all.terms.contract(request[inputs.contract]) ?? all.contract(for: request[inputs.month], on: visit.today)
+        let link: UUID? = all.terms.link(to: chosen)
+        let account: SupplierAccount = all.account(of: chosen.id)
+        contract = chosen.id
+        term = [chosen.supplier?.contract ?? "", Self.days(of: chosen, visit)].filter { !$0.isEmpty }.joined(separator: " · ")
+        let hasExpired: Bool = chosen.replacedOn == nil && (chosen.endsOn ?? visit.today) < visit.today
+        expired = hasExpired ? visit.tr("The contract has run out. Meals stay in its acts until you enter a new one.") : nil
+        otherContracts = Self.contracts(of: all, besides: chosen, visit)
+        newContract = Routes.address("/ledger/schools/{school}/supplier/contracts", school)
+        let present: MoneyHolder = all.terms.holder(on: visit.today)
+        holder = present.kind == .school ? nil : visit.sentence(about: present)
+        returnFields = Self.returnFields(of: account, isReturnOpen ? sentForm : blank)
         let dues: [SupplierAccount.Due] = account.dues.open
         let unpaid = account.unpaid
         title = visit.tr("Payments to the supplier")
         back = Routes.address("/ledger/schools/{school}/month", school)
         tabs = SettlementTab.supplier.row(at: school, visit)
-        sources = Self.sources(of: account, at: school, visit)
+        sources = Self.sources(of: account, at: school, contract: link, visit)
         split = Self.split(of: account, visit)
-        supplier = parties[.supplier]?.details.name
+        supplier = chosen.supplier?.details.name
         debt = account.debt()
         debtTitle = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
         debtText = visit.money(debt.absolute)
         unfinished =
             account.acts.contains { !$0.isClosed } ? visit.tr("With months that are not closed: their acts may still change.") : nil
-        acts = unpaid.reversed().map { act, left in
+        acts = Self.acts(of: account, at: school, contract: link, visit)
+        payments = Self.payments(of: account, at: school, visit)
+        action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
+        token = UUID.v7(at: visit.now).text
+        let asked: Month? = visit.queryReader[inputs.month]
+        let askedFund: Fund? = visit.queryReader[inputs.fund]
+        let sent: Month? = form.reader?[inputs.month]
+        let ofAct: [SupplierAccount.Due] = dues.filter { $0.month == asked }
+        let proposed: SupplierAccount.Due? = ofAct.first { $0.fund == askedFund } ?? ofAct.first ?? dues.first
+        let choices: [(value: Month?, title: String)] = unpaid.filter { $0.left > .zero || $0.act.month == sent }
+            .map { act, left in (act.month, "\(visit.monthWithYear(act.month)): \(visit.money(left))") }
+        let hasAgent: Bool = all.terms.separateHolders.contains { $0.kind == .agent }
+        let funds: [(value: Fund?, title: String)] = Fund.allCases.filter { hasAgent || $0 != .agent }.map { ($0, visit.words($0)) }
+        fields = [
+            form.field(inputs.month, proposed?.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
+            form.field(inputs.fund, proposed?.fund ?? Fund.accounts, among: funds),
+            form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today),
+            form.field(inputs.number, number),
+        ]
+        isFormOpen = form.typed != nil || !ofAct.isEmpty
+        alarm = sentForm.errors["form"]
+        details = Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["contract-id": link])
+        statement = Routes.address("/ledger/schools/{school}/supplier/statement", school, query: ["contract-id": link])
+        nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
+    }
+
+    private static func acts(of account: SupplierAccount, at school: UUID, contract: UUID?, _ visit: Visit) -> [Row] {
+        let dues: [SupplierAccount.Due] = account.dues.open
+        return account.unpaid.reversed().map { act, left in
             let parts: [String] = dues.reversed().filter { $0.month == act.month }.map {
                 "\(visit.words($0.fund).lowercased()) \(visit.money($0.left))"
             }
@@ -86,11 +142,17 @@ extension SupplierPage {
             if act.shares.cash != .zero {
                 paid += " · " + visit.tr("without %@ taken in cash", visit.money(act.shares.cash))
             }
+            if act.shares.withSupplier != .zero {
+                paid += " · " + visit.tr("without %@ paid in to the supplier", visit.money(act.shares.withSupplier))
+            }
             return Row(
-                title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month),
+                title: visit.title(ofAct: act.month), address: ActPage.address(school, act.month, contract: contract),
                 words: act.isClosed ? paid : "\(visit.tr("not closed")) · \(paid)", amount: act.total, amountText: visit.money(act.total))
         }
-        payments = account.payments.reversed().map { payment in
+    }
+
+    private static func payments(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Row] {
+        account.payments.reversed().map { payment in
             let object = visit.object(of: payment)
             return Row(
                 title: visit.title(of: payment),
@@ -98,28 +160,39 @@ extension SupplierPage {
                 words: account.reversal(of: payment.id) == nil ? object : "\(object) · \(visit.tr("reversed by a later entry"))",
                 amount: payment.amount, amountText: visit.money(payment.amount))
         }
-        action = Routes.address("/ledger/schools/{school}/supplier/payments", school)
-        token = UUID.v7(at: visit.now).text
-        let inputs = PaymentForm.fields
-        let asked: Month? = visit.queryReader[inputs.month]
-        let askedFund: Fund? = visit.queryReader[inputs.fund]
-        let sent: Month? = form.reader?[inputs.month]
-        let ofAct: [SupplierAccount.Due] = dues.filter { $0.month == asked }
-        let proposed: SupplierAccount.Due? = ofAct.first { $0.fund == askedFund } ?? ofAct.first ?? dues.first
-        let choices: [(value: Month?, title: String)] = unpaid.filter { $0.left > .zero || $0.act.month == sent }
-            .map { act, left in (act.month, "\(visit.monthWithYear(act.month)): \(visit.money(left))") }
-        let funds: [(value: Fund?, title: String)] = Fund.allCases.map { ($0, visit.words($0)) }
-        fields = [
-            form.field(inputs.month, proposed?.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
-            form.field(inputs.fund, proposed?.fund ?? Fund.accounts, among: funds),
-            form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today),
-            form.field(inputs.number, number),
+    }
+
+    private static func days(of contract: MealContract, _ visit: Visit) -> String {
+        visit.term(from: contract.startsOn, through: contract.replacedOn.map { $0 - 1 } ?? contract.endsOn) ?? ""
+    }
+
+    private static func contracts(of all: SupplierAccounts, besides shown: MealContract, _ visit: Visit) -> [Row] {
+        all.terms.contracts.reversed().filter { $0.id != shown.id }.map { contract in
+            let debt: Money = all.account(of: contract.id).debt()
+            let state: String = debt < .zero ? visit.tr("Paid in advance") : visit.tr("Owed to the supplier")
+            return Row(
+                title: visit.title(of: contract),
+                address: Routes.address("/ledger/schools/{school}/supplier", all.terms.school, query: ["contract-id": contract.id]),
+                words: "\(days(of: contract, visit)) · \(state.lowercased())", amount: debt, amountText: visit.money(debt.absolute))
+        }
+    }
+
+    private static func returnFields(of account: SupplierAccount, _ form: FormRenderer) -> [Field] {
+        let visit: Visit = form.visit
+        let inputs: PaymentForm.Fields = PaymentForm.fields
+        let all: [Fund?] = Fund.allCases.map { Optional($0) } + [nil]
+        let paying: [Fund?] = all.filter { account.paid(from: $0) > .zero }
+        guard !paying.isEmpty || form.typed != nil else { return [] }
+        let ahead: [Fund?: Money] = account.dues.ahead
+        let proposed: Fund?? = (paying.filter { ahead[$0] != nil } + paying).first
+        let funds: [(value: Fund?, title: String)] = paying.map { fund in
+            (fund, fund.map { visit.words($0) } ?? visit.tr("Without a source"))
+        }
+        return [
+            form.field(inputs.fund, proposed, among: funds, id: "returned-source"),
+            form.field(inputs.amount, proposed.flatMap { ahead[$0] }, id: "returned-amount"),
+            form.field(inputs.day, visit.today, id: "returned-day"), form.field(inputs.number, id: "returned-number"),
         ]
-        isFormOpen = form.typed != nil || !ofAct.isEmpty
-        alarm = form.errors["form"]
-        details = Routes.address("/ledger/schools/{school}/supplier/details", school)
-        statement = Routes.address("/ledger/schools/{school}/supplier/statement", school)
-        nothing = .empty(visit.tr("No meals were served yet"), visit.tr("Each month's act appears here, with what is left to pay."))
     }
 
     private static func split(of account: SupplierAccount, _ visit: Visit) -> String? {
@@ -130,7 +203,7 @@ extension SupplierPage {
         return visit.tr("Payments without a source have covered: %@.", parts.joined(separator: "; "))
     }
 
-    private static func sources(of account: SupplierAccount, at school: UUID, _ visit: Visit) -> [Source] {
+    private static func sources(of account: SupplierAccount, at school: UUID, contract: UUID?, _ visit: Visit) -> [Source] {
         let (open, ahead) = account.dues
         let used: [Fund] = Fund.allCases.filter { fund in
             ahead[fund] != nil || account.acts.contains { $0.shares.part(of: fund) != .zero }
@@ -144,7 +217,7 @@ extension SupplierPage {
             let address: String? = own.first.map {
                 Routes.address(
                     "/ledger/schools/{school}/supplier", school,
-                    query: ["month": $0.month.iso, "source": fund.rawValue], fragment: "pay")
+                    query: ["month": $0.month.iso, "source": fund.rawValue, "contract-id": contract], fragment: "pay")
             }
             return source(visit.words(fund), own.map(\.left).total - (ahead[fund] ?? .zero), address)
         }

@@ -35,7 +35,7 @@ extension SupplierPaymentPage {
         let payment = read.payment
         let form = try await FormRenderer(for: visit, errors: errors)
         title = visit.title(of: payment)
-        back = Routes.address("/ledger/schools/{school}/supplier", school)
+        back = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": payment.contract])
         amount = payment.amount
         let ofOrder: [Fact] =
             read.order.map { order in
@@ -54,8 +54,10 @@ extension SupplierPaymentPage {
         reversed = read.reversal.map { visit.tr("Reversed on %@: %@", $0.paidOn.dotted, $0.reason) }
         saved = visit.isAsked(.saved) && read.reversal == nil ? visit.tr("The payment is recorded") : nil
         order = read.order.map { _ in Routes.address("/ledger/schools/{school}/supplier/payments/{order}/order.txt", school, payment.id) }
-        details = SupplyParty.Side.allCases.first { read.parties[$0] == nil }.map {
-            Routes.address("/ledger/schools/{school}/supplier/details", school, query: ["side": $0.rawValue])
+        let missing: SupplyParty.Side? = payment.payee == nil ? .supplier : payment.payer == nil ? .payer : nil
+        details = (payment.isReturn ? nil : missing).map {
+            Routes.address(
+                "/ledger/schools/{school}/supplier/details", school, query: ["side": $0.rawValue, "contract-id": payment.contract])
         }
         action = Routes.address("/ledger/schools/{school}/supplier/payments/{order}/reversal", school, payment.id)
         reason = form.field(PaymentForm.reason)
@@ -72,7 +74,8 @@ extension Visit {
 
     /// Returns what a payment is for: a month's act, or an advance.
     func object(of payment: SupplierPayment) -> String {
-        let act: String = payment.month.map(title(ofAct:)) ?? tr("Advance, without an act")
+        let other: String = payment.isReturn ? tr("Overpayment sent back by the supplier") : tr("Advance, without an act")
+        let act: String = payment.month.map(title(ofAct:)) ?? other
         return payment.fund.map { "\(act) · \(words($0))" } ?? act
     }
 

@@ -1,7 +1,9 @@
 import Directory
+import HTTPTypes
 import Messaging
 import Paper
 import Postgres
+import Service
 import Web
 
 /// The routes of the supplier's acts, payments and reconciliation statement (SM-11, EX-9).
@@ -12,7 +14,8 @@ struct SupplierRoutes {
     func add(to book: inout RouteBook) {
         let database = database
         let school = RouteSubject.school(parameter: "school")
-        book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: MealMonthForms.month) {
+        let ofAct = MealMonthForms.month.and(MealContract.input)
+        book.report("/ledger/schools/{school}/act", .seeMealMonth, about: school, inputs: ofAct) {
             try await ActPage(ActPaper.of($0, database), $0)
         }
         book.report("/ledger/schools/{school}/supplier/statement", .seeMealMonth, about: school, inputs: SupplierStatement.query) {
@@ -21,7 +24,7 @@ struct SupplierRoutes {
         for file in Paper.File.allCases {
             book.file(
                 "/ledger/schools/{school}/act.\(file.rawValue)", .seeMealMonth, about: school, holding: .noNames,
-                inputs: MealMonthForms.month
+                inputs: ofAct
             ) {
                 try await ActPaper.of($0, database).paper($0).answer(file, $0)
             }
@@ -38,6 +41,24 @@ struct SupplierRoutes {
             try await ActLinesPage.movements(for: $0, database)
         }
         addSupplierPayments(to: &book)
+        addContracts(to: &book)
+    }
+
+    private func addContracts(to book: inout RouteBook) {
+        let database: Database = database
+        let school: RouteSubject = .school(parameter: "school")
+        let contracts: String = "/ledger/schools/{school}/supplier/contracts"
+        book.page(contracts, .closeMealMonth, about: school) { try await PartyPage(for: $0, database, isNew: true) }
+        book.form(
+            contracts, .closeMealMonth, about: school, inputs: PartyForm.inputs,
+            again: { try await PartyPage(for: $0, database, isNew: true, errors: $1) }
+        ) { [outbox] in try await PartyForm.save($0, database, outbox, isNew: true) }
+        book.post("\(contracts)/cancellation", .closeMealMonth, about: school, inputs: MealContract.input) {
+            try await ContractForm.cancel($0, database)
+        }
+        book.askAgain(before: .post, contracts)
+        // Older ones would neither log the new supplier's account nor warn the director of it.
+        book.awaitUpgrade(of: ["identity", "notifier"], to: "0.4.0", at: contracts, database)
     }
 
     private func addSupplierPayments(to book: inout RouteBook) {
@@ -48,7 +69,8 @@ struct SupplierRoutes {
             try await SupplierPage(for: $0, database)
         }
         book.page(
-            "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school, inputs: PartyForm.inputs.side.and(Input.saved)
+            "/ledger/schools/{school}/supplier/details", .closeMealMonth, about: school,
+            inputs: PartyForm.inputs.side.and(Input.saved).and(MealContract.input)
         ) {
             try await PartyPage(for: $0, database)
         }

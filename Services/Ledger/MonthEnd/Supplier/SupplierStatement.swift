@@ -19,6 +19,7 @@ struct SupplierStatement: Sendable {
     struct Query: Inputs {
         let first = Input.month("first", .tr("From the month"))
         let last = Input.month("last", .tr("To the month"))
+        let contract: Input<UUID?> = MealContract.input
     }
 
     static let query = Query()
@@ -40,12 +41,12 @@ struct SupplierStatement: Sendable {
         let school = try visit.uuid("school")
         let present = Month(of: visit.today)
         return try await database.read { tx in
-            let account = try tx.supplierAccount(of: school)
+            let contract = try SupplyContract(for: visit, month: present, in: tx)
+            let account = try SupplierAccounts(of: school, in: tx).account(of: contract.chosen.id)
             let earliest = (account.acts.map(\.month) + account.payments.map { Month(of: $0.paidOn) }).reduce(present, min)
             let last = min(visit.query(query.last) ?? present, present)
             let january = Month(of: Day(year: last.year, month: 1, day: 1) ?? last.first)
             let first = min(visit.query(query.first) ?? min(max(january, earliest), last), present)
-            let contract = try SupplyContract(for: visit, month: present, in: tx)
             return SupplierStatement(account, min(first, last)...max(first, last), earliest: earliest, contract, visit)
         }
     }
@@ -55,22 +56,26 @@ struct SupplierStatement: Sendable {
         end = min(months.upperBound.next.first - 1, visit.today)
         opening = account.debt(after: months.lowerBound.previous)
         closing = account.debt(after: months.upperBound)
-        let acts = account.acts.filter { months.contains($0.month) && ($0.total != .zero || $0.shares.cash != .zero) }
+        let acts = account.acts.filter { months.contains($0.month) && ($0.total != .zero || $0.shares.amount != .zero) }
         let served = acts.flatMap { act -> [Line] in
             let title = visit.title(ofAct: act.month)
             let whole = Line(
                 day: min(act.day, visit.today), title: act.isClosed ? title : "\(title) (\(visit.tr("not closed")))",
-                address: ActPage.address(contract.school, act.month), served: act.shares.amount, paid: nil)
-            guard act.shares.cash != .zero else { return [whole] }
-            let inCash: String = visit.tr("Cash that the supplier took at the till")
-            let cash = Line(
-                day: whole.day, title: inCash, address: whole.address, served: nil, paid: act.shares.cash)
-            return [whole, cash]
+                address: ActPage.address(contract.school, act.month, contract: contract.link), served: act.shares.amount, paid: nil)
+            let received: [(title: String, sum: Money)] = [
+                (visit.tr("Cash that the supplier took at the till"), act.shares.cash),
+                (visit.tr("Set off against money paid in to the supplier"), act.shares.withSupplier),
+            ]
+            let setOff: [Line] = received.filter { $0.sum != .zero }.map {
+                Line(day: whole.day, title: $0.title, address: whole.address, served: nil, paid: $0.sum)
+            }
+            return [whole] + setOff
         }
         let paid = account.payments.filter { months.contains(Month(of: $0.paidOn)) }.map { payment in
             let page = Routes.address("/ledger/schools/{school}/supplier/payments/{order}", contract.school, payment.reverses ?? payment.id)
+            let title: String = visit.title(of: payment) + (payment.isReturn ? " · \(visit.object(of: payment))" : "")
             return Line(
-                day: payment.paidOn, title: visit.title(of: payment), address: contract.isAccountant ? page : nil, served: nil,
+                day: payment.paidOn, title: title, address: contract.isAccountant ? page : nil, served: nil,
                 paid: payment.amount)
         }
         lines = (paid + served).sorted { $0.day < $1.day }

@@ -20,6 +20,8 @@ struct SupplierStatementPage: Page {
     let backTitle: String
     let address: String
     let period: String
+    let contract: UUID
+    let contracts: LinkRow?
     let fields: [Field]
     let unfinished: String?
     let opening: Money
@@ -46,10 +48,17 @@ extension SupplierStatementPage {
             120
         )
         .map { ($0, visit.monthWithYear($0)) }
+        let link: UUID? = statement.contract.link
+        let asked: KeyValuePairs<String, (any AddressValue)?> = ["first": first.iso, "last": last.iso, "contract-id": link]
+        let payments: String = Routes.address("/ledger/schools/{school}/supplier", school, query: ["contract-id": link])
+        contract = statement.contract.chosen.id
+        contracts = visit.choice(among: statement.contract.terms.contracts, current: statement.contract.chosen) {
+            Routes.address("/ledger/schools/{school}/supplier/statement", school, query: ["contract-id": $0])
+        }
         title = visit.tr("Reconciliation statement")
         (back, backTitle) =
             statement.contract.isAccountant
-            ? (Routes.address("/ledger/schools/{school}/supplier", school), visit.tr("Payments to the supplier"))
+            ? (payments, visit.tr("Payments to the supplier"))
             : (ActPage.address(school, last), visit.tr("The supplier's act"))
         address = Routes.address("/ledger/schools/{school}/supplier/statement", school)
         period = [statement.contract.parties[.supplier]?.details.name, statement.period].compactMap(\.self).joined(separator: " · ")
@@ -63,7 +72,7 @@ extension SupplierStatementPage {
             let amount = (line.served ?? .zero) - (line.paid ?? .zero)
             return Row(date: line.day.dotted, title: line.title, address: line.address, amount: amount, amountText: visit.signed(amount))
         }
-        pdf = Routes.address("/ledger/schools/{school}/supplier/statement.pdf", school, query: ["first": first.iso, "last": last.iso])
-        xlsx = Routes.address("/ledger/schools/{school}/supplier/statement.xlsx", school, query: ["first": first.iso, "last": last.iso])
+        pdf = Routes.address("/ledger/schools/{school}/supplier/statement.pdf", school, query: asked)
+        xlsx = Routes.address("/ledger/schools/{school}/supplier/statement.xlsx", school, query: asked)
     }
 }

@@ -13,6 +13,13 @@ struct SupplyContract: Sendable {
     let closedOn: Day?
     /// Whether the act has a column for each budget.
     let isBySource: Bool
+    /// Whether the month was signed as one act, whoever had served the meals that it corrects.
+    let isOneAct: Bool
+    let terms: SupplyTerms
+    /// The contract that the request names; by default that of the month's last day, or of today.
+    let chosen: MealContract
+    /// Who held the parents' money, as was known at the closing.
+    let holders: [HolderSetting]
     let schoolName: String
     let parties: [SupplyParty.Side: SupplyParty]
     let signers: MealSigners
@@ -27,10 +34,23 @@ struct SupplyContract: Sendable {
         closedOn = closed?.closedOn
         isBySource = closed == nil || closed?.wording.isActBySource == true
         schoolName = try closed?.wording.school ?? Directory.school(school, in: tx)?.name ?? ""
-        parties = try tx.supplyParties(of: school, at: closed?.closedAt)
+        isOneAct = closed != nil && closed?.wording.holders == nil
+        let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+        self.terms = terms
+        chosen = try terms.contract(visit.query(MealContract.input)) ?? terms.contract(on: min(month.next.first - 1, visit.today))
+        holders = closed.map { $0.wording.holders ?? [] } ?? terms.separateHolders
+        let payer: SupplyParty? = closed.flatMap { terms.payers.party(at: $0.closedAt) } ?? terms.payer
+        let sides: [SupplyParty.Side: SupplyParty?] = [.supplier: chosen.supplier(closedAt: closed?.closedAt), .payer: payer]
+        parties = sides.compactMapValues { $0 }
         signers = try closed?.signers ?? tx.signers(of: school)
         isAccountant = try Directory.decide(visit.viewer, .closeMealMonth, about: .school(school), on: visit.today, in: tx) == .allowed
     }
+
+    /// The chosen contract's id for links.
+    var link: UUID? { terms.link(to: chosen) }
+
+    /// Returns the id of the contract in whose act of a month the meals of a day stand.
+    func owner(of day: Day, in month: Month) -> UUID { terms.contract(on: isOneAct ? month.first : day).id }
 
     func facts(_ visit: Visit) -> [Paper.Block] {
         func named(_ side: SupplyParty.Side) -> String? {

@@ -69,7 +69,9 @@ struct Obligations {
             .money("Начислено", "c.amount"), .money("Выплачено", "c.paid"), .text("Документ", "c.paper"),
         ]
         let source: SQL = """
-            compensation c left join meals_account m on m.person_id = c.person_id
+            (select id, school_id, person_id, month, amount, paid, paper from compensation
+                union all select id, school_id, person_id, month, 0, paid, paper from compensation_rest) c
+            left join meals_account m on m.person_id = c.person_id
             where c.school_id = \(school) order by c.month, m.number, c.id
             """
         let about = "компенсации за питание детей, которые учатся на дому, за все годы."
@@ -79,16 +81,16 @@ struct Obligations {
     private func supplierPayments(in tx: borrowing Transaction) throws -> ExportTable {
         let funds: [String: String] = [
             "federal": "федеральный бюджет", "regional": "региональный бюджет", "municipal": "муниципальный бюджет",
-            "accounts": "лицевые счета",
+            "accounts": "лицевые счета", "agent": "платёжный агент",
         ]
         let columns: [Column] = [
             .day("День", "paid_on"), .text("Поручение", "number"), .text("За месяц", "to_char(month, 'YYYY-MM')"),
             .text("Источник", "fund", words: funds),
-            .money("Сумма", "case when reverses is null then amount else -amount end"),
-            .text("Причина отмены", "reason"),
+            .money("Сумма", "case when target = 'supplier' then amount else -amount end"),
+            .text("Причина отмены", "reason"), .text("Получатель", "payee #>> '{details,name}'"), .text("Договор", "payee ->> 'contract'"),
         ]
         let source: SQL = "supplier_payment where school_id = \(school) order by paid_on, made_at, id"
-        let about = "платежи поставщику питания за все годы. У аванса нет месяца, отмена стоит с минусом."
+        let about = "платежи поставщику питания за все годы. У аванса нет месяца, отмена и возврат стоят с минусом."
         return try ExportTable("supplier-payments", about: about, columns, from: source, in: tx)
     }
 }

@@ -24,6 +24,7 @@ struct AccountantsQueues {
 
         // What is still to be paid.
         lines += try payments(in: tx)
+        lines += try holders(in: tx)
         lines.append(try formerStaff(in: tx))
 
         // Certificates.
@@ -39,7 +40,7 @@ struct AccountantsQueues {
     private func payments(in tx: borrowing Transaction) throws -> [WaitingLine] {
         [
             WaitingLine(
-                title: visit.tr("Compensation to be paid"), count: try tx.compensations(of: school).count { !$0.isPaid },
+                title: visit.tr("Compensation to be paid"), count: try tx.compensations(of: school).count(where: \.isWaiting),
                 address: Routes.address("/ledger/schools/{school}/payouts", school)),
             WaitingLine(
                 title: visit.tr("Supplier's acts to be paid"), count: try tx.unpaidActs(of: school),
@@ -48,6 +49,20 @@ struct AccountantsQueues {
                 title: visit.tr("Organisations to be paid"),
                 count: try tx.debtsToOthers(of: school).count { $0.unpaid > .zero },
                 address: Routes.address("/ledger/schools/{school}/providers", school)),
+        ]
+    }
+
+    /// The question about the holder is asked once a school has a supplier or an account for its families' payments.
+    private func holders(in tx: borrowing Transaction) throws -> [WaitingLine] {
+        let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
+        let debts: [HolderDebt] = try HolderDebt.all(under: terms, on: visit.today, in: tx)
+        let isAsked: Bool = terms.holders.isEmpty && (terms.paidInto != nil || !terms.suppliers.isEmpty)
+        let address: String = Routes.address("/ledger/schools/{school}/holders", school)
+        return [
+            WaitingLine(title: visit.tr("Say who receives the parents' money"), count: isAsked ? 1 : 0, address: address),
+            WaitingLine(
+                title: visit.tr("Parents' money to be passed on"), count: debts.count { $0.debtor.school == school && $0.unpaid > .zero },
+                address: address),
         ]
     }
 

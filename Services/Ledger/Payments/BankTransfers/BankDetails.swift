@@ -17,6 +17,12 @@ struct BankDetails: Equatable, Sendable {
     let kpp: String?
     /// Of the payment codes.
     var encoding = PaymentCode.Encoding.utf8
+    /// The budget classification code (КБК) of a payee at the Treasury, which goes with his municipality's code (ОКТМО).
+    var kbk: String?
+    var oktmo: String?
+
+    /// Whether the account is at the Treasury and lacks the codes without which banks do not pay to it.
+    var lacksTreasuryCodes: Bool { account.hasPrefix("03") && (kbk == nil || oktmo == nil) }
 
     /// Which accounts cannot be at the bank of the BIC, a sentence each. Details of the Treasury are not checked.
     var doubts: [String] {
@@ -32,7 +38,8 @@ struct BankDetails: Equatable, Sendable {
     func code(for accountNumber: String, sum: Money? = nil) throws(PaymentCode.Refused) -> PaymentCode {
         try PaymentCode(
             payee: payee, account: account, bank: bank, bic: bic, correspondent: correspondent, inn: inn, kpp: kpp,
-            purpose: "Питание, лицевой счёт \(accountNumber)", personalAccount: accountNumber, sum: sum, encoding: encoding)
+            purpose: "Питание, лицевой счёт \(accountNumber)", personalAccount: accountNumber, sum: sum, encoding: encoding,
+            kbk: kbk, oktmo: oktmo)
     }
 }
 
@@ -40,7 +47,8 @@ extension BankDetails: Record {
     init(row: DatabaseRow) throws {
         try self.init(
             payee: row["payee"], account: row["account"], bank: row["bank"], bic: row["bic"], correspondent: row["correspondent"],
-            inn: row["inn"], kpp: row["kpp"], encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8)
+            inn: row["inn"], kpp: row["kpp"], encoding: PaymentCode.Encoding(rawValue: row["encoding"]) ?? .utf8, kbk: row["kbk"],
+            oktmo: row["oktmo"])
     }
 }
 
@@ -48,7 +56,10 @@ extension Transaction {
     /// A school's details; nil while it has told none.
     func bankDetails(of schoolID: UUID) throws -> BankDetails? {
         try record(
-            "select payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details where school_id = \(schoolID)",
+            """
+            select payee, account, bank, bic, correspondent, inn, kpp, encoding, kbk, oktmo from bank_details
+            where school_id = \(schoolID)
+            """,
             as: BankDetails.self)
     }
 
@@ -56,13 +67,14 @@ extension Transaction {
     func set(_ details: BankDetails, of schoolID: UUID, by: UUID? = nil, _ outbox: Outbox, at now: Date) throws {
         try execute(
             """
-            insert into bank_details (school_id, payee, account, bank, bic, correspondent, inn, kpp, encoding, changed_at)
+            insert into bank_details (school_id, payee, account, bank, bic, correspondent, inn, kpp, encoding, changed_at, kbk, oktmo)
             values (\(schoolID), \(details.payee), \(details.account), \(details.bank), \(details.bic),
-                \(details.correspondent), \(details.inn), \(details.kpp), \(details.encoding.rawValue), \(now))
+                \(details.correspondent), \(details.inn), \(details.kpp), \(details.encoding.rawValue), \(now),
+                \(details.kbk), \(details.oktmo))
             on conflict (school_id) do update
             set payee = excluded.payee, account = excluded.account, bank = excluded.bank, bic = excluded.bic,
                 correspondent = excluded.correspondent, inn = excluded.inn, kpp = excluded.kpp, encoding = excluded.encoding,
-                changed_at = excluded.changed_at, version = bank_details.version + 1
+                kbk = excluded.kbk, oktmo = excluded.oktmo, changed_at = excluded.changed_at, version = bank_details.version + 1
             """)
         for var changed in try bankDetails("school_id = \(schoolID)") {
             changed.changedBy = by
@@ -77,11 +89,15 @@ extension Transaction {
 
     private func bankDetails(_ condition: SQL) throws -> [BankDetailsChanged] {
         try records(
-            "select school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding from bank_details where \(condition)"
+            """
+            select school_id, version, payee, account, bank, bic, correspondent, inn, kpp, encoding, kbk, oktmo
+            from bank_details where \(condition)
+            """
         ) { row in
             try BankDetailsChanged(
                 schoolID: row["school_id"], version: row["version"], payee: row["payee"], account: row["account"], bank: row["bank"],
-                bic: row["bic"], correspondent: row["correspondent"], inn: row["inn"], kpp: row["kpp"], encoding: row["encoding"])
+                bic: row["bic"], correspondent: row["correspondent"], inn: row["inn"], kpp: row["kpp"], encoding: row["encoding"],
+                kbk: row["kbk"], oktmo: row["oktmo"])
         }
     }
 }
@@ -109,8 +125,11 @@ struct TransferCode: Encodable, Sendable, Equatable {
             Line(name: visit.tr("Payee"), value: details.payee), Line(name: visit.tr("Payee's account"), value: details.account),
             Line(name: visit.tr("Bank"), value: details.bank), Line(name: visit.tr("BIC"), value: details.bic),
         ]
+        if details.correspondent != "0" { lines.append(Line(name: visit.tr("Correspondent account"), value: details.correspondent)) }
         if let inn = details.inn { lines.append(Line(name: visit.tr("INN"), value: inn)) }
         if let kpp = details.kpp { lines.append(Line(name: visit.tr("KPP"), value: kpp)) }
+        if let kbk = details.kbk { lines.append(Line(name: visit.tr("KBK"), value: kbk)) }
+        if let oktmo = details.oktmo { lines.append(Line(name: visit.tr("OKTMO"), value: oktmo)) }
         lines.append(Line(name: visit.tr("Personal account"), value: account.number.spacedNumber))
         self.lines = lines
     }

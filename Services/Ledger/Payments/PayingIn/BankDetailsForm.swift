@@ -17,6 +17,8 @@ struct BankDetailsForm: Inputs {
     let bic: Input<String> = BankDetailsForm.party.bic
     let bank: Input<String> = BankPartyInputs.text("bank", .tr("Bank"), maximumLength: 45)
     let correspondent: Input<String> = BankDetailsForm.party.correspondent
+    let kbk: Input<String> = BankDetailsForm.party.kbk
+    let oktmo: Input<String> = BankDetailsForm.party.oktmo
     let encoding: Input<PaymentCode.Encoding> = Input.choice(
         "encoding", .tr("Encoding of the QR code"), of: PaymentCode.Encoding.allCases,
         hint: .tr("Sberbank's conditions for transfers name only windows-1251.")
@@ -26,12 +28,15 @@ struct BankDetailsForm: Inputs {
     func details(in reader: FormReader) throws -> BankDetails {
         var errors = FieldErrors()
         Self.party.noteMismatches(in: reader, &errors)
-        for input in [payee, inn, kpp, account, bic, bank, correspondent] { _ = reader.read(input, noting: &errors) }
+        for input in [payee, inn, kpp, account, bic, bank, correspondent, kbk, oktmo] { _ = reader.read(input, noting: &errors) }
         let letters: PaymentCode.Encoding = try reader.read(encoding, besides: errors)
         func text(_ input: Input<String>) -> String? { reader[input].flatMap { $0.isEmpty ? nil : $0 } }
         let details = BankDetails(
             payee: text(payee) ?? "", account: text(account) ?? "", bank: text(bank) ?? "", bic: text(bic) ?? "",
-            correspondent: text(correspondent) ?? "0", inn: text(inn), kpp: text(kpp), encoding: letters)
+            correspondent: text(correspondent) ?? "0", inn: text(inn), kpp: text(kpp), encoding: letters, kbk: text(kbk),
+            oktmo: text(oktmo))
+        // A program that knows no such fields stores the account as before, and the accountant's page warns of it.
+        if details.lacksTreasuryCodes, reader.has(kbk) { throw FieldErrors(kbk, reader.visit.treasuryWarning) }
         do {
             _ = try details.code(for: "0000000000")
         } catch .field(let name) {

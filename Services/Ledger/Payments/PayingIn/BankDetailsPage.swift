@@ -25,7 +25,7 @@ extension BankDetailsPage {
             form.field(inputs.kpp, stored?.kpp), form.field(inputs.account, stored?.account),
             form.field(inputs.bic, stored?.bic), form.field(inputs.bank, stored?.bank),
             form.field(inputs.correspondent, stored?.correspondent == "0" ? nil : stored?.correspondent),
-            form.field(inputs.encoding, stored?.encoding),
+            form.field(inputs.kbk, stored?.kbk), form.field(inputs.oktmo, stored?.oktmo), form.field(inputs.encoding, stored?.encoding),
         ]
     }
 }

@@ -39,12 +39,18 @@ extension PayingInPage {
                 let details: BankDetails? = try tx.bankDetails(of: id)
                 let lines: [Line] = [
                     Self.line(shop, of: id, visit), Self.line(try tx.cardTerms(of: id), shop, of: id, visit),
-                    Self.line(details, shop, of: id, visit),
+                    Self.line(details, shop, of: id, visit), Self.line(try SupplyTerms(of: id, in: tx), visit),
                 ]
                 schools.append(School(name: try Directory.school(id, in: tx)?.name, lines: lines))
             }
             return schools
         }
+    }
+
+    private static func line(_ terms: SupplyTerms, _ visit: Visit) -> Line {
+        Line(
+            title: visit.tr("Who receives the parents' money"), path: Routes.address("/ledger/schools/{school}/holders", terms.school),
+            state: visit.sentence(about: terms.holder(on: visit.today)), warnings: terms.warningAboutCode(visit).map { [$0] } ?? [])
     }
 
     private static func line(_ shop: SchoolShop?, of school: UUID, _ visit: Visit) -> Line {
@@ -79,7 +85,7 @@ extension PayingInPage {
     }
 
     private static func line(_ details: BankDetails?, _ shop: SchoolShop?, of school: UUID, _ visit: Visit) -> Line {
-        var warnings: [String] = []
+        var warnings: [String] = details?.lacksTreasuryCodes == true ? [visit.treasuryWarning] : []
         if let inn = details?.inn, let ofShop = shop?.standing?.inn, inn != ofShop {
             warnings.append(visit.tr("The shop has another INN, %@: its money goes to another organisation.", ofShop))
         }
@@ -92,6 +98,8 @@ extension PayingInPage {
 }
 
 extension Visit {
+    var treasuryWarning: String { tr("Banks pay to an account at the Treasury only with a KBK and an OKTMO.") }
+
     var feeWarning: String {
         tr("A seller may not pass the bank's fee on to the payer (law on consumers' rights, art. 16.1, p. 4).")
     }

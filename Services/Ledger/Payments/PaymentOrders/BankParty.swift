@@ -1,7 +1,7 @@
 import Postgres
 
 /// Who pays or is paid, as a payment order names him.
-struct BankParty: Sendable, Equatable {
+struct BankParty: Codable, Sendable, Equatable {
     /// At the Treasury it includes the personal account: «УФК по г. Москве (ГБОУ Школа № 1, л/с 20736X12340)».
     let name: String
     /// Empty for a person who has given none.
@@ -10,7 +10,7 @@ struct BankParty: Sendable, Equatable {
     let kpp: String
     let account: String
     let bank: String
-    let city: String
+    var city: String
     let bic: String
     /// The bank's correspondent account; empty for an account at the Bank of Russia.
     let correspondent: String

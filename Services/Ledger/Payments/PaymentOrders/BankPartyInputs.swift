@@ -21,8 +21,10 @@ struct BankPartyInputs: Inputs, ReadableInput {
             read: { $0.groupedDigits.flatMap { [8, 11].contains($0.count) ? $0 : nil } }, written: { $0 }
         ).or("")
 
-    /// - Parameter isPerson: whether the details are a private person's, who need not give his ИНН or his bank's town.
-    init(isPerson: Bool = false) {
+    /// - Parameters:
+    ///   - isPerson: whether the details are a private person's, who need not give his ИНН or his bank's town.
+    ///   - needsCity: false where the details are proposed from a QR code's, which have no town.
+    init(isPerson: Bool = false, needsCity: Bool = true) {
         name = Self.text(
             "name", isPerson ? .tr("Payee's full name") : .tr("Name of the organisation"), maximumLength: 160)
         let lengths: [Int] = isPerson ? [12] : [10, 12]
@@ -36,7 +38,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
             }
         inn = isPerson ? number.or("") : number
         let town: Input<String> = Self.text("city", .tr("The bank's town"), maximumLength: 60)
-        city = isPerson ? town.or("") : town
+        city = isPerson || !needsCity ? town.or("") : town
     }
 
     /// Returns an optional input for a budget classification code. Its target article may hold letters.

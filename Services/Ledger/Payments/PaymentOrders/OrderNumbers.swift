@@ -30,7 +30,8 @@ extension Transaction {
         """
         select p.id, p.number, p.paid_on as day,
             not exists (select from supplier_payment r where r.reverses = p.id) as stands
-        from supplier_payment p where p.school_id = \(school) and p.reverses is null
+        from supplier_payment p where p.school_id = \(school) and p.reverses is null and not p.is_return
+        union all select id, number, day, cancelled_at is null from holder_order where school_id = \(school)
         union all select id, number, day, true from payout_order where school_id = \(school)
         union all select id, number, day, cancelled_at is null from provider_order
         where school_id = \(school) and not is_return

@@ -7,8 +7,8 @@ import Postgres
 
 /// When a pupil is to move to another school, his account goes with him, number, balance and limit (SC-01).
 ///
-/// The payment agent owes the family what is on the account, whatever the school (SC-08); so the account is the same one,
-/// no money is posted, and only the school whose supplier is paid from it changes, by `WhenPupilAppears`.
+/// The account is the same one and no money is posted: only its school changes, by `WhenPupilAppears`. The trigger `note_crossing`
+/// records the balance, which the old school's holder then owes the new one's.
 enum WhenPupilIsTransferred {
     static let hearing = Hearing(
         queue: "ledger.transfers", [.each(TransferChanged.self) { try react(to: $0, in: $1, $2, at: Date()) }])

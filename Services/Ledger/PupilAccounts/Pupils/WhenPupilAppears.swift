@@ -22,6 +22,8 @@ struct WhenPupilAppears {
             values (\(id), 'meals', \(pupil.schoolID), \(pupil.personID), \(now))
             on conflict do nothing
             """)
+        // `note_crossing` dates a move by the same clock as the account's movements.
+        try transaction.execute("select set_config('ledger.moved_at', \(String(now.timeIntervalSince1970)), true)")
         let changed: Int
         do {
             changed = try transaction.execute(

@@ -172,7 +172,7 @@ extension SchoolOfTests {
             ])
         let parts: [[Int64]] = line.parts(in: month).map { row in Fund.allCases.map { row.shares.part(of: $0).kopecks }
         }
-        #expect(parts == [[7_100, 0, 0, 400], [0, 11_000, 0, 0]])
+        #expect(parts == [[7_100, 0, 0, 400, 0], [0, 11_000, 0, 0, 0]])
     }
 
     @Test("EX-8: a payee at the Treasury gets its fields, and a long purpose is cut to what banks take")

@@ -3,8 +3,8 @@ import Kernel
 import Postgres
 
 /// A side of the contract for meals, as acts and payment orders name it.
-struct SupplyParty: Sendable, Equatable {
-    enum Side: String, CaseIterable, Sendable {
+struct SupplyParty: Codable, Sendable, Equatable {
+    enum Side: String, Codable, CaseIterable, Sendable {
         case supplier, payer
     }
 
@@ -16,7 +16,7 @@ struct SupplyParty: Sendable, Equatable {
     var contract = ""
     /// The VAT rate included in the prices; nil without VAT.
     var vatPercent: Int?
-    /// The payer's budget classification codes (КБК), by the raw value of a ``Fund`` or by `compensationKey`.
+    /// The payer's budget classification codes (КБК), by the raw value of a source of money or by `compensationKey`.
     var expenseCodes: [String: String] = [:]
 
     static let compensationKey = "compensation"
@@ -43,29 +43,17 @@ extension SupplyParty: Record {
 }
 
 extension Transaction {
-    /// The sides whose details a school has entered.
-    ///
-    /// - Parameter moment: as they stood then, if they were entered by then; nil for today's.
-    func supplyParties(of school: UUID, at moment: Date? = nil) throws -> [SupplyParty.Side: SupplyParty] {
-        let parties = try records(
-            """
-            select distinct on (side) side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo,
-                signer, contract, vat_percent, expense_codes
-            from supply_party where school_id = \(school) order by side, changed_at > \(moment)::timestamptz, number desc
-            """, as: SupplyParty.self)
-        return Dictionary(parties.map { ($0.side, $0) }, uniquingKeysWith: { $1 })
-    }
-
-    func save(_ party: SupplyParty, of school: UUID, by person: UUID, at now: Date) throws {
+    /// - Parameter contract: the contract whose supplier this is; nil for the payer.
+    func save(_ party: SupplyParty, of school: UUID, contract: UUID? = nil, by person: UUID, at now: Date) throws {
         let details: BankParty = party.details
         try execute(
             """
             insert into supply_party (school_id, side, name, inn, kpp, account, bank, city, bic, correspondent,
-                kbk, oktmo, signer, contract, vat_percent, expense_codes, changed_by, changed_at)
+                kbk, oktmo, signer, contract, vat_percent, expense_codes, changed_by, changed_at, contract_id)
             values (\(school), \(party.side.rawValue), \(details.name), \(details.inn), \(details.kpp),
                 \(details.account), \(details.bank), \(details.city), \(details.bic), \(details.correspondent),
                 \(details.kbk), \(details.oktmo), \(party.signer), \(party.contract), \(party.vatPercent),
-                \(JSON(party.expenseCodes)), \(person), \(now))
+                \(JSON(party.expenseCodes)), \(person), \(now), \(contract))
             """)
     }
 }

@@ -1,0 +1,110 @@
+import Directory
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// Making the order for a debt between holders, marking it as paid, and cancelling it. Only the debtor's school does these.
+struct HolderOrderForm {
+    struct Ordering: Inputs {
+        let id: Input<UUID> = Input.identifier("id")
+        let amount: Input<Money> = Input.sum("amount", .tr("Sum"), upTo: .mostWritten)
+        let payee = BankPartyInputs(needsCity: false)
+        let number: Input<Int> = .orderNumber
+        let day: Input<Day> = Input.day("day", .tr("Day of the payment")).within(days: -1830...30)
+    }
+
+    static let ordering = Ordering()
+    let database: Database
+
+    /// Stores an order for no more than is left to pay. The same form twice stores one.
+    func order(_ visit: Visit) async throws -> Answer {
+        let inputs: Ordering = Self.ordering
+        let school: UUID = try visit.uuid("school")
+        let (token, amount, payee, number, day) = try await visit.formReader()
+            .read(inputs.id, inputs.amount, inputs.payee, inputs.number, inputs.day)
+        let id: UUID = try .derived(from: visit.uuid("debt"), "order \(school.text) \(token.text)")
+        // The claims are several sums of one moment, which sales at the till would pull apart under the lock.
+        let claims: [HolderClaim] = try await database.read { try HolderDebt.named(by: visit, in: $0).claims }
+        try await database.transaction { tx in
+            try tx.lockPayouts(of: school)
+            let debt: HolderDebt = try HolderDebt.named(by: visit, among: HolderDebt.all(claims, HolderOrder.all(of: school, in: tx)))
+            if let known = debt.orders.first(where: { $0.id == id }) {
+                if known.amount == amount, known.payee == payee, known.number == number, known.day == day { return }
+                throw FieldErrors(inputs.id, visit.tr("This form was already sent with other contents. Nothing was asked a second time."))
+            }
+            let left: Money = debt.debtor.school == school ? debt.left : .zero
+            guard amount <= left else {
+                throw FieldErrors(inputs.amount, visit.tr("Only %@ is owed and not yet in an order.", visit.money(left)))
+            }
+            if let inn = debt.creditor.inn, inn != payee.inn {
+                throw FieldErrors(inputs.payee.inn, visit.tr("The money is owed to the organisation with INN %@.", inn))
+            }
+            guard try !tx.isOrderNumberTaken(number, on: day, at: school, besides: id) else {
+                throw FieldErrors(inputs.number, visit.tr("An order of this number and day is recorded already."))
+            }
+            try tx.execute(
+                """
+                insert into holder_order (id, school_id, other_school_id, debtor, creditor, number, day, amount, payee, made_by, made_at)
+                values (\(id), \(school), \(debt.creditor.school), \(JSON(debt.debtor)), \(JSON(debt.creditor)), \(number), \(day),
+                    \(amount), \(JSON(payee)), \(visit.viewer.personID), \(visit.now))
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    func mark(_ visit: Visit) async throws -> Answer {
+        try await database.transaction { tx in
+            try tx.lockPayouts(of: visit.uuid("school"))
+            let order: HolderOrder = try Self.order(of: visit, in: tx)
+            guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
+            try tx.execute(
+                """
+                update holder_order set marked_by = \(visit.viewer.personID), marked_at = \(visit.now)
+                where id = \(order.id) and marked_at is null
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    /// Cancels an order, with its mark if it has one, so that its sum is owed again.
+    func cancel(_ visit: Visit) async throws -> Answer {
+        try await database.transaction { tx in
+            try tx.lockPayouts(of: visit.uuid("school"))
+            let order: HolderOrder = try Self.order(of: visit, in: tx)
+            try tx.execute(
+                """
+                update holder_order set cancelled_by = \(visit.viewer.personID), cancelled_at = \(visit.now)
+                where id = \(order.id) and cancelled_at is null
+                """)
+        }
+        return try Self.back(visit)
+    }
+
+    func file(_ visit: Visit) async throws -> Answer {
+        let order: HolderOrder = try await database.read { try Self.order(of: visit, in: $0) }
+        guard !order.isCancelled else { throw Problem(.conflict, "This payment order is cancelled.") }
+        guard !order.isPaid else { throw Problem(.conflict, "This is paid already: its order is not given out again.") }
+        guard let payer = order.debtor.details else { throw Problem(.conflict, "A payment order needs the details of payee and payer.") }
+        return PaymentOrder(
+            number: order.number, day: order.day, amount: order.amount, payer: payer, payee: order.payee,
+            subject: "Перечисление средств родителей с лицевых счетов обучающихся"
+        ).download(madeOn: visit.today)
+    }
+
+    private static func order(of visit: Visit, in tx: borrowing Transaction) throws -> HolderOrder {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try visit.uuid("disbursement")
+        guard let order = try HolderOrder.all(of: school, in: tx).first(where: { $0.id == id }), order.debtor.school == school,
+            try HolderDebt.id(order.debtor, order.creditor) == visit.uuid("debt")
+        else { throw Problem.notFound }
+        return order
+    }
+
+    private static func back(_ visit: Visit) throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let debt: UUID = try visit.uuid("debt")
+        return .seeOther(Routes.address("/ledger/schools/{school}/holders/debts/{debt}", school, debt, query: ["saved": 1]))
+    }
+}

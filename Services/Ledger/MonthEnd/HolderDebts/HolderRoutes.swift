@@ -1,0 +1,38 @@
+import Directory
+import HTTPTypes
+import Messaging
+import Postgres
+import Web
+
+/// The routes of the holder of the parents' money, and of the debts between holders.
+struct HolderRoutes {
+    let database: Database
+    let outbox: Outbox
+
+    func add(to book: inout RouteBook) {
+        let database: Database = database
+        let school: RouteSubject = .school(parameter: "school")
+        let form = HolderOrderForm(database: database)
+        let holders: String = "/ledger/schools/{school}/holders"
+        let orders: String = "/ledger/schools/{school}/holders/debts/{debt}/orders"
+        book.page(holders, .closeMealMonth, about: school, inputs: Input.saved) { try await HoldersPage(for: $0, database) }
+        book.form(
+            holders, .closeMealMonth, about: school, inputs: HolderForm.inputs,
+            again: { try await HoldersPage(for: $0, database, errors: $1) }
+        ) { [outbox] in try await HolderForm.save($0, database, outbox) }
+        book.post("\(holders)/cancellation", .closeMealMonth, about: school, inputs: HolderForm.entry) {
+            try await HolderForm.cancel($0, database)
+        }
+        book.page("\(holders)/debts/{debt}", .closeMealMonth, about: school, inputs: Input.saved) {
+            try await HolderDebtPage(for: $0, database)
+        }
+        book.form(
+            orders, .closeMealMonth, about: school, inputs: HolderOrderForm.ordering,
+            again: { try await HolderDebtPage(for: $0, database, errors: $1) }
+        ) { try await form.order($0) }
+        book.file("\(orders)/{disbursement}/order.txt", .closeMealMonth, about: school, holding: .noNames) { try await form.file($0) }
+        book.post("\(orders)/{disbursement}/payment", .closeMealMonth, about: school) { try await form.mark($0) }
+        book.post("\(orders)/{disbursement}/cancellation", .closeMealMonth, about: school) { try await form.cancel($0) }
+        book.askAgain(before: .post, holders, orders)
+    }
+}

@@ -1,0 +1,107 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Web
+
+/// Begins a contract with a supplier, changes its days, or cancels it. None of these reaches into a closed month.
+struct ContractForm {
+    let terms: SupplyTerms
+    let reader: FormReader
+
+    private var visit: Visit { reader.visit }
+    private var inputs: PartyForm { PartyForm.inputs }
+
+    /// Stores the contract to which the submitted supplier belongs, and returns it with its earlier details.
+    ///
+    /// Another organisation that comes without a contract's id begins a contract today.
+    func store(_ party: SupplyParty, isNew: Bool, in tx: borrowing Transaction) throws -> MealContract {
+        let (named, startsOn, endsOn) = try reader.read(inputs.contractID, inputs.startsOn, inputs.endsOn)
+        var contract: MealContract = try terms.contract(named) ?? terms.contract(on: visit.today)
+        let isAnother: Bool = contract.supplier.map { $0.details.inn != party.details.inn } ?? false
+        if isNew || (isAnother && named == nil) {
+            guard startsOn != nil || !isNew else { throw FieldErrors(inputs.startsOn, visit.tr("Write the first day.")) }
+            let first: Day = startsOn ?? visit.today
+            if let same = terms.contracts.first(where: { $0.startsOn == first && $0.supplier == party }) { return same }
+            contract = MealContract(id: .v7(at: visit.now), startsOn: first)
+            try check(first, in: tx)
+        } else {
+            if isAnother { try checkReplacing(in: contract, tx) }
+            if let before = contract.startsOn, let startsOn, startsOn != before {
+                guard try !tx.isClosed(before, at: terms.school) else {
+                    throw FieldErrors(inputs.startsOn, visit.tr("The contract has a closed month, so its first day stays."))
+                }
+                try check(startsOn, in: tx)
+                contract.startsOn = startsOn
+            }
+        }
+        if reader.has(inputs.endsOn) { contract.endsOn = endsOn }
+        if let first = contract.startsOn, let last = contract.endsOn, last < first {
+            throw FieldErrors(inputs.endsOn, visit.tr("The contract cannot end before it begins."))
+        }
+        try tx.execute(
+            """
+            insert into supply_contract (id, school_id, starts_on, ends_on)
+            values (\(contract.id), \(terms.school), \(contract.startsOn), \(contract.endsOn))
+            on conflict (id) do update set starts_on = excluded.starts_on, ends_on = excluded.ends_on
+            """)
+        return contract
+    }
+
+    private func check(_ first: Day, in tx: borrowing Transaction) throws {
+        guard (-1830...366).contains(visit.today.days(until: first)) else {
+            throw FieldErrors(inputs.startsOn, visit.tr("Choose a day of the last five years or of the coming one."))
+        }
+        guard try !tx.isClosed(first, at: terms.school) else {
+            throw FieldErrors(inputs.startsOn, visit.tr("This day's month is closed, and its act is signed. Choose a later day."))
+        }
+        guard !terms.contracts.contains(where: { $0.startsOn == first }) else {
+            throw FieldErrors(inputs.startsOn, visit.tr("Another contract begins on this day."))
+        }
+    }
+
+    /// Another organisation takes a contract over only as the correction of a mistake that no signed act and no order repeats.
+    private func checkReplacing(in contract: MealContract, _ tx: borrowing Transaction) throws {
+        guard reader[inputs.isMistake] == true else {
+            throw FieldErrors(inputs.isMistake, visit.tr("This is another organisation. A new supplier needs a new contract."))
+        }
+        let isSigned: Bool? = try tx.first(
+            """
+            select true from closed_month where school_id = \(terms.school) and closed_at >= \(contract.versions.first?.changedAt)
+                and month >= \(Month(of: contract.startsOn ?? SupplyTerms.beginning).first) limit 1
+            """, as: Bool.self)
+        guard isSigned == nil, try !Self.hasPayments(contract, under: terms, in: tx) else {
+            throw FieldErrors(inputs.isMistake, visit.tr("A closed act or a payment names this supplier, so he cannot be replaced."))
+        }
+    }
+
+    private static func hasPayments(_ contract: MealContract, under terms: SupplyTerms, in tx: borrowing Transaction) throws -> Bool {
+        try SupplierAccount(acts: [], payments: tx.supplierPayments(under: terms)).standing.contains { $0.contract == contract.id }
+    }
+
+    /// Cancels a contract that was entered by mistake; its meals return to the previous one.
+    static func cancel(_ visit: Visit, _ database: Database) async throws -> Answer {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID? = try await visit.formReader().read(MealContract.input)
+        try await database.transaction { tx in
+            let terms: SupplyTerms = try tx.lockedSupplyTerms(of: school)
+            guard let contract = try terms.contract(id), let first = contract.startsOn else { throw Problem.notFound }
+            guard try !tx.isClosed(first, at: school), try !hasPayments(contract, under: terms, in: tx) else {
+                throw Problem(.conflict, "A contract with a closed month or a payment cannot be cancelled.")
+            }
+            try tx.execute("update supply_contract set is_cancelled = true where id = \(contract.id)")
+        }
+        return .seeOther(Routes.address("/ledger/schools/{school}/supplier", school))
+    }
+}
+
+extension Transaction {
+    /// Returns a school's terms, and keeps closings, payments and other changes of them waiting until the transaction ends.
+    func lockedSupplyTerms(of school: UUID) throws -> SupplyTerms {
+        try execute("select from school_books where school_id = \(school) for share")
+        try lockSupplierPayments(of: school)
+        return try SupplyTerms(of: school, in: self)
+    }
+
+    fileprivate func isClosed(_ day: Day, at school: UUID) throws -> Bool { try closedMealMonth(Month(of: day), of: school) != nil }
+}

@@ -1,0 +1,122 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Who feeds a school, who pays him, and who holds the parents' money, on any day.
+struct SupplyTerms: Sendable {
+    /// A day before all records.
+    static let beginning: Day = Day(daysSince1970: 0)
+
+    let school: UUID
+    let schoolName: String
+    /// Oldest first. A school has its first contract even before the supplier is entered.
+    let contracts: [MealContract]
+    let holders: [HolderSetting]
+    /// The school's own details, oldest first.
+    let payers: [PartyVersion]
+    /// The details of all suppliers, in the order of their entering.
+    let suppliers: [PartyVersion]
+    /// The account that the families' QR code names today.
+    let paidInto: BankParty?
+
+    init(of school: UUID, in tx: borrowing Transaction) throws {
+        let versions: [PartyVersion] = try tx.records(
+            """
+            select side, name, inn, kpp, account, bank, city, bic, correspondent, kbk, oktmo, signer, contract, vat_percent,
+                expense_codes, contract_id, changed_at
+            from supply_party where school_id = \(school) order by number
+            """
+        ) { try PartyVersion(party: SupplyParty(row: $0), contract: $0["contract_id"], changedAt: $0["changed_at"]) }
+        var rows: [(UUID, Day?, Day?, String?)] = try tx.rows(
+            """
+            select id, starts_on, ends_on, former_inn from supply_contract
+            where school_id = \(school) and not is_cancelled order by starts_on nulls first
+            """, as: UUID.self, Day?.self, Day?.self, String?.self)
+        if rows.first?.0 != school { rows.insert((school, nil, nil, nil), at: 0) }
+        let suppliers: [PartyVersion] = versions.filter { $0.party.side == .supplier }
+        let nextDays: [Day?] = rows.dropFirst().map(\.1) + [nil]
+        contracts = zip(rows, nextDays).map { row, next in
+            let (id, startsOn, endsOn, formerINN) = row
+            let own: [PartyVersion] = suppliers.filter { version in
+                if let named = version.contract { return named == id }
+                return formerINN == nil ? id == school : formerINN == version.party.details.inn
+            }
+            return MealContract(id: id, startsOn: startsOn, endsOn: endsOn, replacedOn: next, versions: own)
+        }
+        self.school = school
+        self.suppliers = suppliers
+        schoolName = try Directory.school(school, in: tx)?.name ?? ""
+        payers = versions.filter { $0.party.side == .payer }
+        holders = try tx.holderSettings(of: school)
+        paidInto = try tx.bankDetails(of: school).map {
+            BankParty(
+                name: $0.payee, inn: $0.inn ?? "", kpp: $0.kpp ?? "", account: $0.account, bank: $0.bank, city: "", bic: $0.bic,
+                correspondent: $0.correspondent == "0" ? "" : $0.correspondent, kbk: $0.kbk ?? "", oktmo: $0.oktmo ?? "")
+        }
+    }
+
+    var payer: SupplyParty? { payers.last?.party }
+
+    /// The days on which a contract or a holder begins, in their order.
+    var changes: [Day] { Set(contracts.compactMap(\.startsOn) + holders.compactMap(\.startsOn)).sorted() }
+
+    /// Whether anybody but the school has ever held the money.
+    var hasOutsideHolder: Bool { holders.contains { $0.kind != .school } }
+
+    /// The entries as acts need them. An agent who is entered as the school's payer pays all of an act, so he gets no part of his own.
+    var separateHolders: [HolderSetting] {
+        holders.map { setting in
+            guard let agent = setting.agent, agent.inn == payer?.details.inn else { return setting }
+            return HolderSetting(id: setting.id, startsOn: setting.startsOn, kind: .school, agent: nil)
+        }
+    }
+
+    /// Returns the payer of an order that was recorded without him: as he was then, or as he was first entered later.
+    func payer(at moment: Date) -> SupplyParty? { payers.party(at: moment) ?? payers.first?.party }
+
+    func contract(on day: Day) -> MealContract { contracts.last { ($0.startsOn ?? day) <= day } ?? MealContract(id: school) }
+
+    /// Returns the contract that a request names, if it names one; throws `Problem.notFound` for another school's.
+    func contract(_ id: UUID?) throws -> MealContract? {
+        guard let id else { return nil }
+        guard let found = contracts.first(where: { $0.id == id }) else { throw Problem.notFound }
+        return found
+    }
+
+    /// Returns a contract's id for a link; nil where the school has no other.
+    func link(to contract: MealContract) -> UUID? { contracts.count > 1 ? contract.id : nil }
+
+    /// The school itself as a holder. The QR code's account is its own only if it has never had another holder.
+    var itself: MoneyHolder {
+        MoneyHolder(school: school, kind: .school, name: schoolName, details: payer?.details ?? (hasOutsideHolder ? nil : paidInto))
+    }
+
+    func holder(on day: Day) -> MoneyHolder {
+        guard let setting = holders.setting(on: day), setting.kind != .school else { return itself }
+        // An agent who has changed his bank is paid at the new one.
+        let agent: BankParty? = holders.compactMap(\.agent).last { $0.inn == setting.agent?.inn }
+        let details: BankParty? = agent ?? contract(on: day).supplier?.details
+        return MoneyHolder(school: school, kind: setting.kind, name: details?.name ?? "", details: details)
+    }
+
+    /// Returns the first day of the agent who pays the agents' part of a month's act: the last who had begun by its end.
+    func startOfAgent(in month: Month) -> Day? {
+        holders.filter { $0.kind == .agent }.map { $0.startsOn ?? Self.beginning }.last { $0 < month.next.first }
+    }
+
+    /// Returns who pays a balance back on a day.
+    func payerOfBalances(on day: Day) -> SupplyParty? {
+        let holder: MoneyHolder = holder(on: day)
+        return holder.kind == .school ? payer : holder.details.map { SupplyParty(side: .payer, details: $0) }
+    }
+
+    /// Returns a warning if the families' QR code names another organisation than today's holder.
+    func warningAboutCode(_ visit: Visit) -> String? {
+        guard !holders.isEmpty, let paidInto, !paidInto.inn.isEmpty, let inn = holder(on: visit.today).inn, inn != paidInto.inn else {
+            return nil
+        }
+        return visit.tr("The families' QR code names another organisation: %@. Change the details for a transfer.", paidInto.name)
+    }
+}
