@@ -11,6 +11,8 @@ struct DayCover: Sendable {
         let meeting: SchoolTimetable.Meeting
         let bell: SchoolTimetable.Bell?
         let decision: Decision
+        /// The titles of the groups whose meeting it is; empty for a class's lesson.
+        let clubs: [String]
     }
 
     let day: Day
@@ -32,7 +34,8 @@ struct DayCover: Sendable {
             day.lessons(of: absence.person).map { meeting in
                 Lesson(
                     absence: absence, meeting: meeting, bell: day.timetable.bell(meeting.slot.number, of: meeting.classes[0], on: day.day),
-                    decision: Decision(of: meeting, without: absence.person, on: day))
+                    decision: Decision(of: meeting, without: absence.person, on: day),
+                    clubs: meeting.classes.compactMap { day.timetable.clubs.group($0)?.title })
             }
         }
         self.lessons = lessons.sorted { $0.hour < $1.hour }
@@ -51,7 +54,7 @@ extension DayCover.Lesson {
     var hour: (minutes: Int, number: Int) { (bell?.starts.minutes ?? 0, meeting.slot.number) }
 
     func classNames(among classes: [ClassRecord]) -> String {
-        classes.filter { meeting.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
+        (classes.filter { meeting.classes.contains($0.id) }.map(\.name.text) + clubs).joined(separator: ", ")
     }
 }
 
@@ -109,7 +112,8 @@ struct CoverTable: Encodable, Sendable, Equatable {
             columns.append(lesson)
         }
         func title(_ lesson: DayCover.Lesson) -> String {
-            [visit.tr("No. %@", lesson.hour.number), lesson.bell?.starts.text].compactMap(\.self).joined(separator: ", ")
+            let number: String? = lesson.meeting.isOfClub ? nil : visit.tr("No. %@", lesson.hour.number)
+            return [number, lesson.bell?.starts.text].compactMap(\.self).joined(separator: ", ")
         }
         hours = columns.map { Hour(title: title($0), isNow: $0.bell.map { $0.starts <= time && time < $0.ends } ?? false) }
         rows = shown.map { teacher in

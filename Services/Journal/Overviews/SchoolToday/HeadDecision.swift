@@ -29,9 +29,11 @@ struct HeadDecision: Encodable, Sendable, Equatable {
                 return minutes < 60
                     ? visit.trn(minutes, "begins in %d minute", "begins in %d minutes") : visit.tr("begins at %@", bell.starts.text)
             }
-            return HeadDecision(
-                text: visit.tr("Lesson %@ in %@ has no teacher", lesson.hour.number, lesson.classNames(among: classes)), detail: when ?? "",
-                action: visit.tr("Assign"), address: today.address(of: lesson), isMain: true)
+            let who: String = lesson.classNames(among: classes)
+            let text: String =
+                lesson.meeting.isOfClub
+                ? visit.tr("A meeting has no teacher: %@", who) : visit.tr("Lesson %@ in %@ has no teacher", lesson.hour.number, who)
+            return HeadDecision(text: text, detail: when ?? "", action: visit.tr("Assign"), address: today.address(of: lesson), isMain: true)
         }
         guard let next, let first = next.open.first else { return nil }
         return HeadDecision(

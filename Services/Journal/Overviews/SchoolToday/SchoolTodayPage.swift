@@ -77,7 +77,10 @@ extension SchoolTodayPage {
             let day = visit.today
             let timetable = try SchoolTimetable.of(school: school, in: tx)
             let classes = try Directory.classes(ofSchool: school, in: tx)
-            let next = (1...daysAhead).map { day + $0 }.first { next in classes.contains { !timetable.plan(of: $0.id, on: next).isEmpty } }
+            let ahead: [Day] = (1...daysAhead).map { day + $0 }
+            let next: Day? =
+                ahead.first { next in classes.contains { !timetable.plan(of: $0.id, on: next).isEmpty } }
+                ?? ahead.first { next in !timetable.clubs.plan(on: next) { !$0.isClosed }.isEmpty }
             let days = try SchoolDay.of(timetable, day...(next ?? day), order: classes.map(\.id), in: tx)
             let absences = try AbsentTeacher.of(school: school, from: day, to: next ?? day, in: tx)
             self.timetable = timetable
@@ -89,8 +92,10 @@ extension SchoolTodayPage {
             seesNeeds = roles.contains { Permission.seeSchoolNeeds.roles[$0.role] != nil }
             today = days[0]
             cover = DayCover(days[0], absences)
-            nextCover = days.dropFirst().last.map { DayCover($0, absences) }
-            let taught = days[0].meetings.isEmpty ? [] : classes
+            // A club may meet before the next school day.
+            let covers: [DayCover] = days.dropFirst().map { DayCover($0, absences) }
+            nextCover = covers.first { !$0.open.isEmpty } ?? covers.last
+            let taught = days[0].meetings.allSatisfy(\.isOfClub) ? [] : classes
             presence = ClassPresence.of(taught, try ClassToday.of(taught, on: day, visit.zone, in: tx), visit)
             gradebooks = try SchoolGradebooks(timetable, classes, today: day, in: tx)
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
@@ -160,7 +165,7 @@ extension SchoolTodayPage {
     /// Returns the time and what the school is doing now, such as «10:04, идёт 2-й урок.»
     private static func hour(_ day: SchoolDay, _ visit: Visit) -> String {
         let time = visit.zone.timeOfDay(of: visit.now)
-        let held = day.meetings.filter(\.slot.isHeld)
+        let held = day.meetings.filter { $0.slot.isHeld && !$0.isOfClub }
         guard !held.isEmpty else {
             let holidays = day.timetable.calendar.holidayWords(on: day.day, visit)
             return holidays.map { $0 + "." } ?? visit.tr("There are no lessons today.")

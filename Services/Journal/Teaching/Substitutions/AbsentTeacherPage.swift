@@ -14,6 +14,8 @@ struct AbsentTeacherPage: Page {
 
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
+        /// The lesson's number as `3.`, or the time at which a group's meeting begins.
+        let ordinal: String
         let time: String
         let who: String
         let what: String
@@ -87,7 +89,8 @@ extension AbsentTeacherPage {
                     let chosen = form.text(input, present)
                     let usual = Self.content(of: meeting, for: absence.person)
                     return Row(
-                        number: meeting.slot.number, time: planner.time(meeting.hour, on: day.day), who: planner.who(meeting),
+                        number: meeting.slot.number, ordinal: planner.ordinal(meeting, on: day.day),
+                        time: planner.time(meeting.hour, on: day.day), who: planner.who(meeting),
                         what: ([usual.subject] + usual.rooms).joined(separator: ", "),
                         note: Self.note(meeting, day, absence.person, planner, visit), field: input.name,
                         wasField: SubstitutionForms.decisions.was.row(lesson.text).name, was: present.text,

@@ -29,6 +29,9 @@ struct ChangeLessons {
             try change.save(school: school, by: person, at: now, in: transaction)
         }
         try AnnounceClassDays(school: school).run(at: now, in: transaction, outbox: outbox)
+        if changes.contains(where: { $0.held.number >= ClubLessons.number }) {
+            try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox)
+        }
     }
 
     /// Clears the absences of a lesson that is cancelled, moved or given another subject. Refuses if it has marks.

@@ -43,8 +43,9 @@ extension LessonChangePage {
         }
         guard let meeting = present.meeting(lesson) else { throw Problem.notFound }
         let slot = meeting.slot
-        title = "\(planner.who(meeting)) \(slot.subject)"
-        when = "\(visit.format.longDate(day)), \(visit.tr("lesson %@", slot.number))"
+        title = planner.heading(meeting)
+        let hour: String = meeting.isOfClub ? planner.time(meeting.hour, on: day) : visit.tr("lesson %@", slot.number)
+        when = "\(visit.format.longDate(day)), \(hour)"
         usual = slot.change?.was.map(planner.words)
         note = ChangeNote(slot, on: day, visit)
         address = Routes.address("/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson)
@@ -52,7 +53,7 @@ extension LessonChangePage {
         fields = LessonFieldsOfDay(planner, present, meeting, form).all
         subjects = planner.subjects(inYearWith: day)
         let isCancelled = slot.change?.isCancelled ?? false
-        let hours = isCancelled ? (free: [], swaps: []) : present.otherHours(for: meeting)
+        let hours = isCancelled || meeting.isOfClub ? (free: [], swaps: []) : present.otherHours(for: meeting)
         func link(_ number: Int, _ title: String, swap: String? = nil) -> LinkRow.Link {
             let address = Routes.address(
                 "/journal/schools/{school}/substitutions/{day}/{lesson}", school, day, lesson, query: ["number": number, "swap": swap],
@@ -75,7 +76,7 @@ extension LessonChangePage {
         let isAsked = (form.reader ?? visit.queryReader).has(inputs.swap)
         let isElsewhere = form.reader.map { $0[inputs.edit.day] != day || $0[inputs.edit.number] != slot.number } ?? false
         (mayPass, isSwap) = (isClash, isAsked)
-        maySwap = isAsked || isClash && isElsewhere
+        maySwap = !meeting.isOfClub && (isAsked || isClash && isElsewhere)
         cancelling =
             isCancelled
             ? nil
@@ -106,7 +107,7 @@ struct LessonFieldsOfDay {
         let visit = form.visit
         let slot = meeting?.slot
         // The form's own hour, or the one by whose link one came.
-        let asked = form.sentOrLinked(inputs.number)
+        let asked = meeting?.isOfClub == true ? nil : form.sentOrLinked(inputs.number)
         let number = asked ?? slot?.number ?? planner.timetable.numbers.filter { $0 > 0 }.min() ?? 1
         let learners =
             meeting != nil ? nil : form.reader?[SubstitutionForms.added.group] ?? visit.query(SubstitutionsPage.query.schoolClass)
@@ -117,11 +118,13 @@ struct LessonFieldsOfDay {
         let there = meeting == nil && asked == nil ? [] : day.held(at: hour, except: own)
         let others = planner.staff.filter { [$0.id] != teachers }.map { person in
             let busy = there.first { $0.slot.teachers.contains(person.id) }
-            let note = day.absent.contains(person.id) ? visit.tr("absent that day") : busy.map { "\(planner.who($0)) \($0.slot.subject)" }
+            let note = day.absent.contains(person.id) ? visit.tr("absent that day") : busy.map(planner.heading)
             return (id: person.id, title: person.listedName + (note.map { " (\($0))" } ?? ""), isFree: note == nil)
         }
         let present = teachers.isEmpty ? [] : [(teachers, teachers.map(planner.name).joined(separator: ", "))]
-        let known = Set(planner.timetable.lines(inYearWith: day.day).flatMap(\.rooms)).sorted()
+        let ofClubs: [String] = planner.timetable.clubs.groups.filter { !$0.isClosed && $0.purpose != .individual }
+            .compactMap { planner.timetable.clubs.hours[$0.id]?.last?.room }
+        let known = Set(planner.timetable.lines(inYearWith: day.day).flatMap(\.rooms) + ofClubs).sorted()
         let taken = Set(there.flatMap(\.slot.rooms))
         let room = slot?.rooms.joined(separator: ", ") ?? ""
         let rooms = known.filter { $0 != room }.map { ($0, taken.contains($0) ? visit.tr("%@ (taken)", $0) : $0) }
@@ -132,14 +135,19 @@ struct LessonFieldsOfDay {
         let nobody: [([UUID], String)] = [([], visit.tr("nobody"))]
         let staff = (others.filter(\.isFree) + others.filter { !$0.isFree }).map { ([$0.id], $0.title) }
         let roomChoices: [(String, String)] = (room.isEmpty ? [] : [(room, room)]) + [("", visit.tr("none"))] + rooms
+        let teaching: Field = form.field(inputs.teachers, teachers, among: present + nobody + staff)
+        let place: Field = form.field(inputs.rooms, room, among: roomChoices)
+        let remark: Field = form.field(inputs.remark, slot?.change?.remark)
+        guard meeting?.isOfClub != true else {
+            all = [teaching, place, remark]
+            return
+        }
         let numbers = Set(planner.timetable.numbers).union([number, slot?.number].compactMap(\.self)).sorted().map {
             ($0, "\($0). \(planner.time(.init(number: $0, classes: hour.classes), on: day.day))")
         }
         let usual = [
-            form.field(inputs.teachers, teachers, among: present + nobody + staff),
-            form.field(inputs.subject, slot?.subject).askingAboutSpelling,
-            form.field(inputs.rooms, room, among: roomChoices), form.field(inputs.day, day.day),
-            form.field(inputs.number, number, among: numbers), form.field(inputs.remark, slot?.change?.remark),
+            teaching, form.field(inputs.subject, slot?.subject).askingAboutSpelling, place, form.field(inputs.day, day.day),
+            form.field(inputs.number, number, among: numbers), remark,
         ]
         all = (twins.isEmpty ? [] : [joining]) + usual
     }

@@ -23,12 +23,21 @@ struct LessonEdit: Sendable, Equatable {
 
     static let inputs = Fields()
 
-    /// - Parameter present: the lesson's current teachers, who may stay in it even if they have left the school.
-    init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = []) throws {
+    /// - Parameters:
+    ///   - present: the lesson's current teachers, who may stay in it even if they have left the school.
+    ///   - fixed: a group's meeting, which keeps its subject and its time whatever the form says.
+    init(_ reader: FormReader, _ planner: Planner, keeping present: [UUID] = [], fixed: SchoolTimetable.Meeting? = nil) throws {
         let inputs = Self.inputs
         var errors = FieldErrors()
         if reader[inputs.teachers]?.allSatisfy({ planner.mayTeach($0) || present.contains($0) }) == false {
             errors[inputs.teachers] = reader.visit.tr("Choose the teacher.")
+        }
+        if let fixed {
+            let (teachers, room, remark) = try reader.read(inputs.teachers, inputs.rooms, inputs.remark, besides: errors)
+            content = .init(subject: fixed.slot.subject, teachers: teachers, rooms: room.isEmpty ? [] : [room])
+            place = fixed.lessons[0].key.dayAndNumber
+            self.remark = remark
+            return
         }
         let (teachers, subject, room, day, number, remark) = try reader.read(
             inputs.teachers, inputs.subject, inputs.rooms, inputs.day, inputs.number, inputs.remark, besides: errors)

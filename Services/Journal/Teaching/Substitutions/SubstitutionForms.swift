@@ -147,7 +147,8 @@ struct SubstitutionForms {
         let reader = try await visit.formReader()
         let held = try await database.transaction { tx -> Day in
             let (planner, day, meeting) = try Self.named(visit, in: tx)
-            let edit = try LessonEdit(reader, planner, keeping: meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? []))
+            let present: [UUID] = meeting.slot.teachers + (meeting.slot.change?.was?.teachers ?? [])
+            let edit = try LessonEdit(reader, planner, keeping: present, fixed: meeting.isOfClub ? meeting : nil)
             if edit.place.day != day.day { try Self.checkOpen(edit.place.day, for: meeting.classes, planner, visit) }
             let target = edit.place.day == day.day ? day : try planner.day(edit.place.day, in: tx)
             let own = Set(meeting.lessons.map(\.key.lessonID))

@@ -3,7 +3,7 @@ import Kernel
 
 /// The lessons that each teacher taught as a substitute, and what became of those he missed (LS-13).
 struct SubstitutionHours: Sendable, Equatable {
-    /// What a teacher did for others.
+    /// What a teacher did for others, in hours. A lesson is one hour, and a group's meeting may be several.
     struct Given: Sendable, Equatable {
         var substituted = 0
         /// The number of lessons in which the teacher took a second group along with his own.
@@ -37,6 +37,8 @@ struct SubstitutionHours: Sendable, Equatable {
         let absent: [UUID]
         let substitutes: [UUID]
         let isHeld: Bool
+        /// How many hours it counts as.
+        let length: Int
 
         var change: LessonChange { changes[0] }
         var groups: [UUID] { changes.map(\.group) }
@@ -99,21 +101,22 @@ struct SubstitutionHours: Sendable, Equatable {
             // A lesson of which one class's part is cancelled has been held for the other.
             let held: [LessonChange] = same.filter { !$0.isCancelled }
             let counted: [LessonChange] = held.isEmpty ? same : held
-            count(counted, isFact: counted.contains(where: hasHappened))
+            let length: Int = counted.compactMap { timetable?.teachingHours(at: $0.held, of: $0.group) }.max() ?? 1
+            count(counted, length: length, isFact: counted.contains(where: hasHappened))
         }
     }
 
-    private mutating func count(_ changes: [LessonChange], isFact: Bool) {
+    private mutating func count(_ changes: [LessonChange], length: Int, isFact: Bool) {
         let change: LessonChange = changes[0]
         let usual: [UUID] = change.was?.teachers ?? []
         let others: [UUID] = change.isCancelled ? [] : change.now.teachers.filter { !usual.contains($0) }
         let absent: [UUID] = usual.filter { change.isCancelled || !change.now.teachers.contains($0) }
         if !others.isEmpty {
-            lessons.append(Lesson(changes: changes, absent: absent, substitutes: others, isHeld: isFact))
+            lessons.append(Lesson(changes: changes, absent: absent, substitutes: others, isHeld: isFact, length: length))
         }
         let hours: WritableKeyPath<Given, Int> =
             !isFact ? \.assigned : change.joined == nil ? \.substituted : \.together
-        for teacher in others { given[teacher, default: Given()][keyPath: hours] += 1 }
+        for teacher in others { given[teacher, default: Given()][keyPath: hours] += length }
         let outcome: WritableKeyPath<Missed, Int> =
             switch change.kind {
             case .cancelled: \.cancelled

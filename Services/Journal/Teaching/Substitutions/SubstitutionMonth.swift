@@ -69,7 +69,16 @@ struct SubstitutionMonth: Sendable {
     func names(ofGroups groups: [UUID]) -> String {
         let homes: [ClassName] = Set(groups.flatMap(planner.timetable.classes).compactMap { classes[$0] }).sorted()
         let parts: Set<String> = Set(groups.compactMap(planner.timetable.part).filter { !$0.isWhole }.map(\.title))
-        return (homes.map(\.text) + parts.sorted()).joined(separator: ", ")
+        let clubs: [String] = groups.compactMap { planner.timetable.clubs.group($0)?.title }
+        return (homes.map(\.text) + parts.union(clubs).sorted()).joined(separator: ", ")
+    }
+
+    /// Returns a lesson's number, or the time of a group's meeting with the hours that it counts as.
+    func hour(of lesson: SubstitutionHours.Lesson, _ visit: Visit) -> TableCell {
+        let change: LessonChange = lesson.change
+        guard change.held.number >= ClubLessons.number else { return .number(change.held.number) }
+        let time: String? = planner.timetable.clockHours(at: change.held, of: change.group)
+        return .text([time, visit.tr("%@ h", lesson.length)].compactMap(\.self).joined(separator: ", "))
     }
 
     /// Takes substitutes out of the lessons of days on which they were absent themselves, unless the lesson is

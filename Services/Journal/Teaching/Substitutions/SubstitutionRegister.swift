@@ -75,7 +75,7 @@ struct SubstitutionRegister {
         let state: String =
             change.held.day < visit.today ? visit.tr("not recorded in the gradebook") : visit.tr("assigned")
         return TableRow([
-            .day(change.held.day), .number(change.held.number), .text(month.names(ofGroups: lesson.groups) + together),
+            .day(change.held.day), month.hour(of: lesson, visit), .text(month.names(ofGroups: lesson.groups) + together),
             .text(subject), .text(month.names(of: lesson.absent)), .text(reason(lesson)),
             .text(month.names(of: lesson.substitutes)), .text(lesson.isHeld ? "" : state),
         ])

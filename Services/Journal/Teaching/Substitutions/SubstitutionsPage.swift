@@ -9,6 +9,8 @@ import Web
 struct SubstitutionsPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let number: Int
+        /// The lesson's number as `3.`, or the time at which a group's meeting begins.
+        let ordinal: String
         let time: String
         let who: String
         /// The subject, teachers and rooms by the timetable; empty for an additional lesson.
@@ -17,6 +19,8 @@ struct SubstitutionsPage: Page {
         let note: String
         let address: String
         let isOff: Bool
+        /// Whether it is one pupil's lesson, which stays off the printed list for the hall.
+        let isPersonal: Bool
     }
 
     /// A teacher who does not come.
@@ -57,6 +61,8 @@ struct SubstitutionsPage: Page {
     let classes: LinkRow
     let lessons: [Lesson]
     let hasLessons: Bool
+    /// The day's meetings of clubs, courses and other groups with journals of their own.
+    let meetings: [Lesson]
     /// The hours at which the class has nothing, each to add a lesson there.
     let free: LinkRow?
     let isOpen: Bool
@@ -154,6 +160,7 @@ extension SubstitutionsPage {
             })
         lessons = chosen.map { Self.changeableLessons(of: $0, read) } ?? []
         hasLessons = !lessons.isEmpty
+        meetings = Self.changeableMeetings(read)
         let filled = Set(present.meetings.filter { $0.slot.isHeld && chosen.map($0.classes.contains) ?? false }.map(\.slot.number))
         let open = chosen.map { present.hours(of: [$0]).filter { !filled.contains($0) } } ?? []
         free =
@@ -196,10 +203,12 @@ extension SubstitutionsPage {
             let away = meeting.slot.isHeld ? meeting.slot.teachers.filter(read.present.absent.contains) : []
             let words = [note.words] + away.map { visit.tr("to be decided: %@ does not come", planner.name($0)) }
             return Row(
-                number: meeting.slot.number, time: planner.time(meeting.hour, on: day), who: planner.who(meeting),
+                number: meeting.slot.number, ordinal: planner.ordinal(meeting, on: day),
+                time: planner.time(meeting.hour, on: day), who: planner.who(meeting),
                 usual: change.was.map(planner.words) ?? "", held: meeting.slot.isHeld ? planner.words(change.now) : "",
                 note: words.filter { !$0.isEmpty }.joined(separator: "; "),
-                address: read.address(of: meeting), isOff: note.isOff)
+                address: read.address(of: meeting), isOff: note.isOff,
+                isPersonal: meeting.classes.contains { planner.timetable.clubs.group($0)?.purpose == .individual })
         }
     }
 
@@ -227,8 +236,18 @@ extension SubstitutionsPage {
     private static func vacantLessons(_ read: Reading, _ visit: Visit) -> [Lesson] {
         read.present.meetings.filter { meeting in read.unstaffed.contains { $0.includes(meeting) } }.map { meeting in
             Lesson(
-                title: "\(meeting.slot.number). \(read.planner.who(meeting)) \(meeting.slot.subject)",
+                title: "\(read.planner.ordinal(meeting, on: read.day)) \(read.planner.heading(meeting))",
                 detail: visit.tr("needs a teacher"), address: read.address(of: meeting))
+        }
+    }
+
+    private static func changeableMeetings(_ read: Reading) -> [Lesson] {
+        let planner: Planner = read.planner
+        return read.present.meetings.filter(\.isOfClub).map { meeting in
+            Lesson(
+                title: "\(planner.ordinal(meeting, on: read.day)) \(planner.heading(meeting))",
+                detail: (meeting.slot.teachers.map(planner.name) + meeting.slot.rooms).joined(separator: ", "),
+                address: read.address(of: meeting))
         }
     }
 

@@ -52,8 +52,20 @@ package struct Planner: Sendable {
 
     /// Returns the classes and group of a lesson as text: `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
     func who(_ meeting: SchoolTimetable.Meeting) -> String {
+        if meeting.isOfClub { return meeting.classes.compactMap { timetable.clubs.group($0)?.title }.joined(separator: ", ") }
         let homes = classes.filter { meeting.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         return [homes, meeting.slot.part.flatMap { $0.isWhole ? nil : $0.title }].compactMap(\.self).joined(separator: ", ")
+    }
+
+    /// Returns who learns what: `7 «Б» Алгебра`; `Шахматы`.
+    func heading(_ meeting: SchoolTimetable.Meeting) -> String {
+        guard meeting.isOfClub else { return "\(who(meeting)) \(meeting.slot.subject)" }
+        return meeting.classes.compactMap { timetable.clubs.group($0)?.heading }.joined(separator: ", ")
+    }
+
+    /// Returns what stands before a lesson in a list: its number as `3.`, or the time at which a group's meeting begins.
+    func ordinal(_ meeting: SchoolTimetable.Meeting, on day: Day) -> String {
+        timetable.hours(ofMeeting: meeting.slot.number, of: meeting.classes[0], on: day)?.starts.text ?? "\(meeting.slot.number)."
     }
 
     /// Returns a lesson's group, teachers and rooms as text: `2 группа, И. П. Громова, 310`.
@@ -74,6 +86,7 @@ package struct Planner: Sendable {
     /// A clash as a sentence.
     func words(_ clash: SchoolDay.Clash, _ visit: Visit) -> String {
         switch clash {
+        case .teacher(let teacher, let other) where other.isOfClub: visit.tr("%@ is busy with a group then: %@", name(teacher), who(other))
         case .teacher(let teacher, let other): visit.tr("%@ teaches %@ then: %@", name(teacher), who(other), other.slot.subject)
         case .room(let room, let other): visit.tr("Room %@ is taken then: %@, %@", room, who(other), other.slot.subject)
         case .pupils(let other): visit.tr("The pupils have another lesson then: %@, %@", who(other), other.slot.subject)
@@ -85,5 +98,6 @@ extension SchoolTimetable {
     /// Who teaches a subject in the school year of a day, whichever class.
     func teachers(of subject: String, inYearWith day: Day) -> Set<UUID> {
         Set(lines(inYearWith: day).filter { $0.subject == subject }.flatMap(\.teachers))
+            .union(clubs.groups.filter { $0.subject == subject }.flatMap { $0.teacherIDs(on: day) })
     }
 }

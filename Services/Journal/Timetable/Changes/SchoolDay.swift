@@ -3,7 +3,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// All lessons of a school on one day, used to find free teachers and clashes (LS-12).
+/// All lessons and groups' meetings of a school on one day, used to find free teachers and clashes (LS-12).
 struct SchoolDay: Sendable {
     /// The teacher, room or pupils that a lesson would share with another at the same time.
     enum Clash: Sendable, Equatable {
@@ -45,7 +45,8 @@ struct SchoolDay: Sendable {
     static func of(
         _ timetable: SchoolTimetable, _ days: ClosedRange<Day>, order: [UUID], in transaction: borrowing Transaction
     ) throws -> [SchoolDay] {
-        let meetings = days.map { timetable.meetings(on: $0, order: order) }
+        let learning: [UUID] = order + timetable.clubs.groups.filter { !$0.isOver(on: days.lowerBound) }.map(\.id)
+        let meetings = days.map { timetable.meetings(on: $0, order: learning) }
         let absences = try AbsentTeacher.of(school: timetable.school, from: days.lowerBound, to: days.upperBound, in: transaction)
         let learners = try GroupPeople.learners(of: Set(meetings.joined().compactMap(\.slot.part?.id)).sorted(), in: transaction)
         return zip(days, meetings).map { day, meetings in
@@ -90,7 +91,7 @@ struct SchoolDay: Sendable {
     private func areCompanions(_ meeting: SchoolTimetable.Meeting, _ other: SchoolTimetable.Meeting) -> Bool {
         let usual: LessonChange.Content = meeting.slot.change?.was ?? meeting.content
         let its: LessonChange.Content = other.slot.change?.was ?? other.content
-        return its.rooms == usual.rooms && its.teachers.contains(where: usual.teachers.contains)
+        return its.rooms == usual.rooms && its.teachers.contains(where: usual.teachers.contains) && meeting.isOfClub == other.isOfClub
             && !other.classes.contains(where: meeting.classes.contains) && overlap(other.hour, meeting.hour)
     }
 
@@ -124,7 +125,8 @@ struct SchoolDay: Sendable {
         return held(at: Hour(number: proposal.number, classes: proposal.classes), except: own).flatMap { other -> [Clash] in
             let isTogether =
                 beside.contains(other.id) && other.slot.rooms == proposal.content.rooms
-                || timetable.sitTogether(proposal.content, of: proposal.classes, other.content, of: other.classes)
+                || !other.isOfClub && proposal.number < ClubLessons.number
+                    && timetable.sitTogether(proposal.content, of: proposal.classes, other.content, of: other.classes)
             let teachers = isTogether ? [] : proposal.content.teachers.filter(other.slot.teachers.contains)
             let rooms = isTogether ? [] : proposal.content.rooms.filter(other.slot.rooms.contains)
             return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (meet(proposal, other) ? [.pupils(other)] : [])
@@ -150,4 +152,6 @@ struct SchoolDay: Sendable {
 
 extension SchoolTimetable.Meeting {
     var hour: SchoolDay.Hour { .init(number: slot.number, classes: classes) }
+    /// Whether it is a meeting of a group with a journal of its own, which has clock hours and no number to show.
+    var isOfClub: Bool { lessons[0].key.isMeeting }
 }
