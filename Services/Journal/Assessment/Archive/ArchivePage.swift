@@ -50,6 +50,8 @@ struct ArchivePage: Page {
     private(set) var gaps: [Gaps] = []
     private(set) var storing: Confirmation?
     private(set) var shelves: [Shelf] = []
+    /// The journals of groups and of extracurricular subjects, which have no summaries.
+    private(set) var others: [Shelf] = []
     private(set) var zip: String?
     /// Until when the year's papers are kept, or who destroyed them.
     private(set) var keeping: [String] = []
@@ -63,6 +65,7 @@ extension ArchivePage {
     /// The shown year's classes, counts of gaps, stored volumes and records of destruction.
     private struct Details: Sendable {
         let classes: [ClassRecord]
+        let others: [SideJournal]
         let gaps: [UUID: Int]
         let volumes: [StoredVolume]
         let removals: [ArchivedYear.Removal]
@@ -72,6 +75,7 @@ extension ArchivePage {
                 "select class_id, coalesce(gaps, 0) from archive_class where school_id = \(school) and year = \(year)", as: UUID.self,
                 Int.self)
             classes = try Directory.classes(counted.map(\.0), in: tx).sorted { ($0.name, $0.id) < ($1.name, $1.id) }
+            others = counted.count == classes.count ? [] : try SideJournal.all(of: school, in: tx)
             gaps = Dictionary(counted, uniquingKeysWith: { $1 })
             volumes = try StoredVolume.all(of: school, where: "v.year = \(year)", in: tx)
             removals = try ArchivedYear.Removal.all(of: school, year: year, in: tx)
@@ -151,11 +155,17 @@ extension ArchivePage {
                 name: record.name.text, count: visit.tr("gaps: %@", count),
                 address: Routes.address("/journal/classes/{class}/papers", record.id, query: ["period": "\(year.year)"]))
         }
+        gaps += details.others.compactMap { journal in
+            guard let count = details.gaps[journal.id], count > 0 else { return nil }
+            let filter: ReportFilter = ReportFilter(list: KeepingList.Kind.topics.rawValue, group: journal.id)
+            let list: ReportAddress = ReportAddress(school: school, level: .school, year: year.year, part: .year, filter: filter)
+            return Gaps(name: journal.title(visit), count: visit.tr("gaps: %@", count), address: list.page(KeepingReport.self))
+        }
         let lacking =
             gaps.isEmpty
             ? visit.tr("The journals have no gaps.")
             : visit.tr("Gaps in the journals: %@. What is not mended first is missing from edition 1.", year.gaps)
-        state = visit.tr("The year is closed and not stored yet. Classes: %@.", year.classes) + " " + lacking
+        state = visit.tr("The year is closed and not stored yet. Journals: %@.", year.classes) + " " + lacking
         storing = Confirmation(
             id: "storing", button: visit.tr("Store the year"), heading: visit.tr("Store the journals of this year?"),
             sentence: lacking + " " + visit.tr("A stored book never changes: a later correction makes a new edition beside it."),
@@ -164,19 +174,21 @@ extension ArchivePage {
     }
 
     private mutating func showVolumes(of year: ArchivedYear, _ details: Details, school: UUID, _ visit: Visit) {
-        shelves = details.classes.compactMap { record in
-            let own = details.volumes.filter { $0.classID == record.id }.reversed()
+        func shelf(_ id: UUID, _ name: String, isOfClass: Bool) -> Shelf? {
+            let own = details.volumes.filter { $0.classID == id }.reversed()
             func editions(_ kind: StoredVolume.Kind) -> [Edition] {
                 own.filter { $0.kind == kind }.map { volume in
                     Edition(
                         title: visit.tr("edition %@", volume.edition),
-                        label: "\(kind.title(of: record.name.text, visit)), \(volume.editionWords(visit))",
+                        label: "\(isOfClass ? kind.title(of: name, visit) : name), \(volume.editionWords(visit))",
                         address: Routes.address("/journal/schools/{school}/archive/volumes/{volume}", school, volume.id))
                 }
             }
-            return own.isEmpty ? nil : Shelf(name: record.name.text, books: editions(.book), summaries: editions(.summary))
+            return own.isEmpty ? nil : Shelf(name: name, books: editions(.book), summaries: editions(.summary))
         }
-        if year.isStored, !shelves.isEmpty {
+        shelves = details.classes.compactMap { shelf($0.id, $0.name.text, isOfClass: true) }
+        others = details.others.compactMap { shelf($0.id, $0.title(visit), isOfClass: false) }
+        if year.isStored, !details.volumes.isEmpty {
             zip = Routes.address("/journal/schools/{school}/archive/year.zip", school, query: ["year": year.year])
         }
     }

@@ -18,11 +18,11 @@ struct ArchiveProgress: Encodable, Sendable, Equatable {
         if year.isStored {
             words = visit.tr("The books are being compared with the journal: those that a correction has changed get a new edition.")
         } else if year.askedAt != nil {
-            words = visit.tr("Classes stored: %@ of %@. You may close the page.", year.classes - year.unstored, year.classes)
+            words = visit.tr("Journals stored: %@ of %@. You may close the page.", year.classes - year.unstored, year.classes)
         } else {
             words = visit.tr("The gaps in the journals are being counted.")
         }
-        trouble = year.failed == 0 ? nil : visit.tr("Classes that failed, and are tried again every minute: %@.", year.failed)
+        trouble = year.failed == 0 ? nil : visit.tr("Journals that failed, and are tried again every minute: %@.", year.failed)
     }
 
     /// Streams the rendered progress whenever it changes; a last, empty event makes the page reload.

@@ -80,10 +80,12 @@ package struct ArchiveRound: ScheduledJob {
         guard isFirst > 0 else { return }
         try tx.execute("delete from archive_touch where school_id = \(school) and year = \(year)")
         try tx.execute("update archive_class set wanted = wanted + 1 where school_id = \(school) and year = \(year)")
-        let classes = try ClassOfYear.all(of: school, year: year, today: Directory.zone(of: school, in: tx).day(of: now), in: tx)
+        let today: Day = try Directory.zone(of: school, in: tx).day(of: now)
+        let classes = try ClassOfYear.all(of: school, year: year, today: today, in: tx)
+        let journals: [UUID] = try classes.map(\.record.id) + SideJournal.kept(at: school, year: year, today: today, in: tx).map(\.id)
         try tx.execute(
             """
-            insert into archive_class (school_id, year, class_id) select \(school), \(year), unnest(\(classes.map(\.record.id))::uuid[])
+            insert into archive_class (school_id, year, class_id) select \(school), \(year), unnest(\(journals)::uuid[])
             on conflict do nothing
             """)
         try noteState(of: year, school: school, in: tx)

@@ -26,7 +26,8 @@ package enum ArchiveRoutes {
             let id = try visit.uuid("volume")
             return try await database.read { tx in
                 guard let volume = try StoredVolume.all(of: home, where: "v.id = \(id)", in: tx).first else { throw Problem.notFound }
-                return try volume.answer(visit, in: tx)
+                let other: SideJournal? = try SideJournal.all(of: home, in: tx).first { $0.id == volume.classID }
+                return try volume.answer(titled: other?.title(visit), visit, in: tx)
             }
         }
         book.post("/journal/schools/{school}/archive/storing", .keepArchive, about: school, inputs: year) { try await forms.store($0) }

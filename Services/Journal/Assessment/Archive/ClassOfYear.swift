@@ -73,13 +73,19 @@ struct ClassOfYear: Sendable {
             """, in: tx)
     }
 
-    /// Returns a digest of the book's data beyond the summary: lessons, marks, absences, homework and releases.
-    func lessonSource(in tx: borrowing Transaction) throws -> String {
-        try Self.digest(
+    /// Returns a digest of the book's data beyond the summary, with the subjects that it leaves to the extracurricular journal.
+    func bookSource(_ shown: ClassPeriod, in tx: borrowing Transaction) throws -> String {
+        try ([Self.lessonSource(of: shown, pupils: pupils, in: tx)] + shown.extracurricularSubjects(in: tx)).joined(separator: " ")
+    }
+
+    /// Returns a digest of a class's or a group's lessons, marks, absences and homework, and of its pupils' releases and curricula.
+    static func lessonSource(of shown: any JournalPeriod, pupils: [UUID], in tx: borrowing Transaction) throws -> String {
+        let period: StudyPeriods.Period = shown.period
+        return try digest(
             """
             with held as (
                 select id, day, number, subject, topic, homework, work from lesson
-                where day between \(period.starts) and \(period.ends) and \(WrittenLesson.isOf(record.id))
+                where day between \(period.starts) and \(period.ends) and \(WrittenLesson.isOf(shown.journalID))
             ), ids as (select array(select id from held) as lessons)
             select held::text as line from held
             union all
@@ -96,13 +102,16 @@ struct ClassOfYear: Sendable {
             select row(person_id, subject, from_on, least(until_on, \(period.lastDay)))::text from lesson_release
             where person_id = any(\(pupils)) and from_on <= \(period.lastDay) and until_on >= \(period.firstDay)
             union all
+            select row(person_id, subject, way, from_on, least(until_on, \(period.lastDay)))::text from own_subject
+            where person_id = any(\(pupils)) and from_on <= \(period.lastDay) and until_on >= \(period.firstDay)
+            union all
             select row(person_id, subject, day, marks, shown)::text from earlier_mark
             where person_id = any(\(pupils)) and day between \(period.starts) and \(period.lastDay)
             """, in: tx)
     }
 
     /// Returns a digest of the query's column `line` that does not depend on the order of the rows.
-    private static func digest(_ lines: SQL, in tx: borrowing Transaction) throws -> String {
+    static func digest(_ lines: SQL, in tx: borrowing Transaction) throws -> String {
         try tx.first("select concat(count(*), ':', sum(hashtextextended(line, 0))) from (\(lines)) as lines", as: String.self) ?? ""
     }
 }

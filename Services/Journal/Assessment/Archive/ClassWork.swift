@@ -7,7 +7,7 @@ import Postgres
 import Service
 import Web
 
-/// The archive's pending work for one class of a closed year (AR-9).
+/// The archive's pending work for one class, or one `SideJournal`, of a closed year (AR-9).
 ///
 /// Until archiving is requested it counts the class's gaps; from then on it stores an edition of each changed paper.
 struct ClassWork: Sendable, Record {
@@ -77,11 +77,12 @@ struct ClassWork: Sendable, Record {
     }
 
     private func read(at now: Date, _ pages: Pages, in tx: borrowing Transaction) throws -> Findings {
-        guard let home = try Directory.school(school, in: tx), let record = try Directory.schoolClass(classID, in: tx) else {
-            throw Problem.notFound
-        }
+        guard let home = try Directory.school(school, in: tx) else { throw Problem.notFound }
         var found = Findings(visit: .unattended(at: home, now: now, pages: pages))
         let isAsked = try ArchivedYear.find(year, of: school, in: tx)?.askedAt != nil
+        guard let record = try Directory.schoolClass(classID, in: tx) else {
+            return try readSideJournal(at: home, isAsked: isAsked, now: now, pages, in: tx)
+        }
         let calendar = try SchoolCalendar.of(school: school, in: tx)
         guard let period = StudyPeriods(calendar, grade: record.name.grade, today: found.visit.today).period("\(year)") else {
             // Its terms were taken away: there is nothing to draw.
@@ -102,7 +103,7 @@ struct ClassWork: Sendable, Record {
         let then = ClassOfYear(record, period, among: try Directory.stays(inClasses: [classID], in: tx))
         let summary = try then.summarySource(in: tx)
         found.summarySource = summary
-        found.bookSource = removed.contains(.book) ? bookSource : try "\(summary) \(then.lessonSource(in: tx))"
+        found.bookSource = removed.contains(.book) ? bookSource : try "\(summary) \(then.bookSource(shown(), in: tx))"
         for kind in StoredVolume.Kind.allCases where !removed.contains(kind) {
             guard kind == .book ? found.bookSource != bookSource : summary != summarySource else { continue }
             let paper = try Self.paper(kind, of: shown(), visit, in: tx)
@@ -111,6 +112,30 @@ struct ClassWork: Sendable, Record {
             guard wording != last?.wording else { continue }
             found.drafts.append(Draft(kind: kind, edition: (last?.edition ?? 0) + 1, wording: wording, paper: paper))
         }
+        return found
+    }
+
+    private func readSideJournal(at home: SchoolRecord, isAsked: Bool, now: Date, _ pages: Pages, in tx: borrowing Transaction) throws -> Findings {
+        var found: Findings = Findings(visit: .unattended(at: home, now: now, pages: pages))
+        (found.gaps, found.summarySource) = isAsked ? (nil, "") : (0, nil)
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+        guard let journal = try SideJournal.all(of: school, in: tx).first(where: { $0.id == classID }),
+            let present = journal.year(year, timetable, today: found.visit.today)
+        else { return found }
+        guard isAsked else {
+            // The gaps of a class's extracurricular subjects are counted with the class.
+            if let group = present as? GroupPeriod { found.gaps = try GroupJournal.countGaps(group, in: tx) }
+            return found
+        }
+        let visit: Visit = .unattended(at: home, now: max(now, home.zone.start(of: present.period.ends + 1)), pages: pages)
+        guard let shown = journal.year(year, timetable, today: visit.today),
+            try !ArchivedYear.Removal.all(of: school, year: year, in: tx).contains(where: { $0.kind == .book })
+        else { return found }
+        found.bookSource = try SideJournal.source(of: shown, in: tx)
+        guard found.bookSource != bookSource, let paper = try SideJournal.paper(of: shown, visit, in: tx) else { return found }
+        let last: StoredVolume? = try StoredVolume.all(of: school, where: "v.year = \(year) and v.class_id = \(classID)", in: tx).last
+        let wording: String = paper.wording
+        if wording != last?.wording { found.drafts = [Draft(kind: .book, edition: (last?.edition ?? 0) + 1, wording: wording, paper: paper)] }
         return found
     }
 

@@ -27,6 +27,7 @@ struct YearZip: Sendable {
         let made: String
         let terms: [String]
         let classes: [Row]
+        let others: [Row]
         let tables: [File]
     }
 
@@ -55,19 +56,25 @@ struct YearZip: Sendable {
         let visit = Visit.unattended(at: home, now: now, pages: pages)
         let zip = try ZipWriter()
         var files = [SummedFile]()
-        var rows = [Index.Row]()
-        for record in try Directory.classes(Set(volumes.map(\.classID)).sorted(), in: tx).sorted(by: { $0.name < $1.name }) {
-            var row = Index.Row(name: record.name.text)
-            for volume in volumes where volume.classID == record.id {
+        func add(_ journal: UUID, _ title: String, as stem: String, in tx: borrowing Transaction) throws -> Index.Row {
+            var row = Index.Row(name: title)
+            for volume in volumes where volume.classID == journal {
                 let folder = volume.kind == .book ? "books/" : "summaries/"
-                let name = folder + "\(Self.latin(record.name))-edition-\(volume.edition).pdf"
+                let name = folder + "\(stem)-edition-\(volume.edition).pdf"
                 let file = try SummedFile(name, volume.content(in: tx), in: zip)
                 guard file.sha256 == volume.sha256 else { throw Damaged(volume: volume.id) }
                 files.append(file)
                 let link = Index.File(name: file.name, title: volume.editionWords(visit))
                 if volume.kind == .book { row.books.insert(link, at: 0) } else { row.summaries.insert(link, at: 0) }
             }
-            rows.append(row)
+            return row
+        }
+        let stored: Set<UUID> = Set(volumes.map(\.classID))
+        let rows: [Index.Row] = try Directory.classes(stored.sorted(), in: tx).sorted { $0.name < $1.name }.map {
+            try add($0.id, $0.name.text, as: Self.latin($0.name), in: tx)
+        }
+        let others: [Index.Row] = try SideJournal.all(of: school, in: tx).filter { stored.contains($0.id) }.enumerated().map {
+            try add($1.id, $1.title(visit), as: "journal-\($0 + 1)", in: tx)
         }
         let kinds = StoredVolume.Kind.allCases.filter { kind in volumes.contains { $0.kind == kind } }
         // What was in destroyed books does not come back as a table.
@@ -76,7 +83,7 @@ struct YearZip: Sendable {
         let terms = try KeepingTerms.of(school, in: tx)
         let index = Index(
             school: home.name, period: ArchivePage.title(of: year, visit), made: visit.format.date(visit.today, thisYear: 0),
-            terms: kinds.map { terms.words(for: $0, year: year, visit) }, classes: rows,
+            terms: kinds.map { terms.words(for: $0, year: year, visit) }, classes: rows, others: others,
             tables: tables.map { Index.File(name: $0.fileName, title: $0.about) })
         guard let html = pages.render(index, template: Index.template, language: visit.language) else { throw Problem.unavailable }
         files.append(try SummedFile("index.html", Data(html.utf8), in: zip))

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -6,6 +7,14 @@ import Web
 
 /// The page from which a class teacher prints report cards, the class list and the journal, whose gaps it lists.
 struct ClassPapersPage: Page {
+    /// A journal that is printed apart from the class journal.
+    struct OtherJournal: Encodable, Sendable, Equatable {
+        let title: String
+        let detail: String
+        let pdf: String
+        let xlsx: String
+    }
+
     static let template = "papers/class"
     let title: String
     let section = "class"
@@ -26,14 +35,16 @@ struct ClassPapersPage: Page {
     let reportCards: String
     let classList: String
     let reports: String
+    let others: [OtherJournal]
 }
 
 extension ClassPapersPage {
     init(for visit: Visit, _ database: Database) async throws {
-        let (shown, gaps, volume, goesOn) = try await database.read { tx in
+        let (shown, gaps, volume, goesOn, others) = try await database.read { tx in
             let shown = try ClassPeriod(visit, in: tx)
             let goesOn = try PaperHead.isUnfinished(shown.period, for: shown.record, today: visit.today, in: tx)
-            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn)
+            let others: [OtherJournal] = try Self.otherJournals(of: shown, visit, in: tx)
+            return (shown, try BookGaps.all(of: shown, visit, in: tx), try StoredVolume.newestBook(of: shown, in: tx), goesOn, others)
         }
         let id = shown.record.id
         let key = shown.period.key
@@ -53,11 +64,31 @@ extension ClassPapersPage {
             goesOn
             ? visit.tr("The period lasts until %@: every sheet says that it is not over.", visit.format.date(shown.period.lastDay)) : nil
         self.gaps = gaps
+        self.others = others
         gapCount = gaps.flatMap(\.gaps).reduce(0) { $0 + $1.count }
         book = Routes.address("/journal/classes/{class}/book.pdf", id, query: ["period": key])
         stored = volume.map { visit.tr("The book comes from the archive: %@. A correction makes a new edition.", $0.editionWords(visit)) }
         reportCards = Routes.address("/journal/classes/{class}/report-cards.pdf", id, query: ["period": key])
         classList = Routes.address("/identity/classes/{class}/list", id)
         reports = Routes.address("/journal/classes/{class}/reports", id, query: ["year": shown.period.year, "part": shown.period.part.key])
+    }
+
+    private static func otherJournals(of shown: ClassPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> [OtherJournal] {
+        let id: UUID = shown.record.id
+        let query: TeacherAddress.Query = ["period": shown.period.key]
+        let subjects: [String] = try shown.extracurricularSubjects(in: tx)
+        let extracurricular: OtherJournal = OtherJournal(
+            title: visit.tr("Journal of extracurricular activities"), detail: subjects.joined(separator: ", "),
+            pdf: Routes.address("/journal/classes/{class}/extracurricular.pdf", id, query: query),
+            xlsx: Routes.address("/journal/classes/{class}/extracurricular.xlsx", id, query: query))
+        let taught: [UUID] = Set(HomeJournal.subjects(in: shown).flatMap(\.pupilIDs)).sorted()
+        let pupils: [ChildRecord] = taught.isEmpty ? [] : try Directory.childrenBySurname(taught, in: tx)
+        let individual: [OtherJournal] = pupils.map { pupil in
+            OtherJournal(
+                title: visit.tr("Journal of individual tuition"), detail: pupil.listedName,
+                pdf: Routes.address("/journal/classes/{class}/pupils/{child}/journal.pdf", id, pupil.id, query: query),
+                xlsx: Routes.address("/journal/classes/{class}/pupils/{child}/journal.xlsx", id, pupil.id, query: query))
+        }
+        return (subjects.isEmpty ? [] : [extracurricular]) + individual
     }
 }

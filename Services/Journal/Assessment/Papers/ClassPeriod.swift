@@ -5,7 +5,7 @@ import Postgres
 import Web
 
 /// A class and the period or year that its printed papers cover.
-struct ClassPeriod: Sendable {
+struct ClassPeriod: JournalPeriod {
     let plan: ClassPlan
     let periods: StudyPeriods
     let period: StudyPeriods.Period
@@ -13,9 +13,8 @@ struct ClassPeriod: Sendable {
     let today: Day
 
     var record: ClassRecord { plan.record }
-
-    /// The periods covered: all periods of a whole year, or else the single period.
-    var terms: [StudyPeriods.Period] { period.isYear && !parts.periods.isEmpty ? parts.periods : [period] }
+    var journalID: UUID { record.id }
+    var timetable: SchoolTimetable { plan.timetable }
 
     /// - Parameter key: names the period; nil or an unknown key means today's.
     init(_ plan: ClassPlan, key: String?, today: Day) {
@@ -37,23 +36,23 @@ struct ClassPeriod: Sendable {
         self.init(ClassPlan(record, timetable, today: visit.today), key: visit.query(PeriodSwitch.input), today: visit.today)
     }
 
+    func kind(of subject: String, _ settings: SubjectSettings) -> SubjectKind {
+        settings.kind(of: subject, grade: record.name.grade, year: period.year)
+    }
+
+    /// Returns the extracurricular subjects in which the class has a recorded lesson in the period, in alphabetical order.
+    func extracurricularSubjects(in tx: borrowing Transaction) throws -> [String] {
+        let settings: SubjectSettings = try SubjectSettings.of(school: record.schoolID, in: tx)
+        let taught: [String] = try tx.rows(
+            "select distinct subject from lesson where day between \(period.starts) and \(period.ends) and \(WrittenLesson.isOf(record.id))",
+            as: String.self)
+        return taught.filter { kind(of: $0, settings).isExtracurricular }.sorted()
+    }
+
     /// Returns this class and period as a report's scope, which knows who of a past roll was in another grade then.
     func scope(_ visit: Visit, in tx: borrowing Transaction) throws -> ReportScope {
         try ReportScope(
             ReportAddress(school: record.schoolID, level: .schoolClass(record.id), year: period.year, part: period.part),
             isAllowed: true, visit, in: tx)
-    }
-
-    /// The results that are set when a term ends: its own, and after the last one those of the year.
-    func results(after term: StudyPeriods.Period) -> [ResultPart] {
-        term == parts.periods.last ?? term ? Array(parts.all.drop { $0 != term.part }) : [term.part]
-    }
-
-    /// Returns the range of days in which a pupil's arrival or departure is noted beside his name.
-    ///
-    /// It includes holidays within the year, but not the summer, when all go on to the next class.
-    func moves(in term: StudyPeriods.Period) -> (first: Day, last: Day) {
-        let last = term.lastDay == parts.year.lastDay ? term.lastDay : term.ends + 1
-        return (CountedDays(term, among: periods, today: today).start, min(last, today))
     }
 }

@@ -4,7 +4,7 @@ import Paper
 import Postgres
 import Web
 
-/// The routes that print the class journal and report cards.
+/// The routes that print the journals of classes and groups, and report cards.
 package enum PaperRoutes {
     package static func add(to book: inout RouteBook, _ database: Database) {
         let schoolClass = RouteSubject.schoolClass(parameter: "class")
@@ -44,6 +44,32 @@ package enum PaperRoutes {
         ) {
             visit in
             try await database.read { try ClassBook.register(visit, in: $0) }.answer(.pdf, visit)
+        }
+        for file in Paper.File.allCases { addJournals(as: file, to: &book, database) }
+    }
+
+    /// Adds the journals that are kept beside the class journal.
+    private static func addJournals(as file: Paper.File, to book: inout RouteBook, _ database: Database) {
+        func add(
+            _ path: String, _ permission: Permission, about subject: RouteSubject,
+            paper: @escaping @Sendable (Visit, borrowing Transaction) throws -> Paper
+        ) {
+            book.file("\(path).\(file.rawValue)", permission, about: subject, holding: .names(.subjectPages), inputs: PeriodSwitch.input) {
+                visit in
+                try await database.read { try paper(visit, $0) }.answer(file, visit)
+            }
+        }
+        add("/journal/groups/{group}/journal", .enterLessons, about: .group(parameter: "group")) {
+            try GroupJournal.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
+        }
+        add("/journal/schools/{school}/groups/{group}/journal", .closePeriods, about: .school(parameter: "school")) {
+            try GroupJournal.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
+        }
+        add("/journal/classes/{class}/extracurricular", .seeMarks, about: .schoolClass(parameter: "class")) {
+            try ClassBook.extracurricular(ClassPeriod($0, in: $1), $0, in: $1)
+        }
+        add("/journal/classes/{class}/pupils/{child}/journal", .seeMarks, about: .schoolClass(parameter: "class")) {
+            try HomeJournal.paper($0, in: $1)
         }
     }
 }

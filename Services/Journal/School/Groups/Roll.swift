@@ -33,6 +33,11 @@ package struct Roll: Sendable {
             members: group.kind.takesWholeClasses ? nil : try Self.memberships([group.id], today: today, in: transaction))
     }
 
+    /// The roll of a group with a journal of its own, which may be closed.
+    init(ofClub id: UUID, in transaction: borrowing Transaction) throws {
+        self.init(try GroupPeople.learners(of: [id], in: transaction), ended: [])
+    }
+
     /// The roll of a group, built from data that is already read.
     ///
     /// - Parameters:

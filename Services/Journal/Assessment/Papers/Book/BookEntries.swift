@@ -12,7 +12,7 @@ struct BookEntries: Sendable {
     let pupils: [ChildRecord]
     /// The marks and attendance, by lesson and then by pupil.
     let cells: [UUID: [UUID: LessonCells]]
-    /// The roll of the class alone, even when pupils of other classes are listed too.
+    /// The roll of the class alone, even when pupils of other classes are listed too; in a group's own journal, the group's.
     let classRoll: Roll
     let releases: Releases
     let results: [UUID: [SubjectResult]]
@@ -30,8 +30,8 @@ struct BookEntries: Sendable {
     /// Reads the entries of the gradebooks `subjects`.
     ///
     /// - Parameter own: the class's pupils, for its book; nil to include all pupils of a group of several classes.
-    init(_ subjects: [TaughtSubject], _ shown: ClassPeriod, only own: Set<UUID>?, in tx: borrowing Transaction) throws {
-        let schoolClass = shown.record.id
+    init(_ subjects: [TaughtSubject], _ shown: any JournalPeriod, only own: Set<UUID>?, in tx: borrowing Transaction) throws {
+        let schoolClass = shown.journalID
         let period = shown.period
         let withOtherClasses = own == nil
         let taught = subjects.filter { !$0.written.isEmpty }
@@ -54,7 +54,8 @@ struct BookEntries: Sendable {
                 all.filter { group.classIDs.contains($0.classID) }, members: group.isWhole ? nil : members.filter { $0.groupID == group.id }
             )
         }
-        let classRoll = Roll(all.filter { $0.classID == schoolClass }, members: nil)
+        let classRoll: Roll =
+            shown.club == nil ? Roll(all.filter { $0.classID == schoolClass }, members: nil) : try Roll(ofClub: schoolClass, in: tx)
         let last = max(period.countingDay(today: shown.today), taught.compactMap(\.written.last?.day).max() ?? period.firstDay)
         let listed = ([classRoll] + (withOtherClasses ? Array(rolls.values) : [])).flatMap { $0.pupils(from: period.firstDay, to: last) }
         let people = Set(listed.filter { own?.contains($0) ?? true }).union(cells.values.flatMap(\.keys)).sorted()
@@ -62,7 +63,7 @@ struct BookEntries: Sendable {
         (groupRolls, onlyClass) = (rolls, withOtherClasses ? nil : schoolClass)
         pupils = try Directory.childrenBySurname(people, in: tx)
         let moved = people.filter { (stays[$0] ?? []).contains { $0.from != nil || $0.until != nil } }
-        orders = try PupilOrders(of: moved, school: shown.record.schoolID, in: tx)
+        orders = try PupilOrders(of: moved, school: shown.timetable.school, in: tx)
         releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
         results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
         extraHomework = try tx.rows(
@@ -70,7 +71,7 @@ struct BookEntries: Sendable {
             String.self
         ).reduce(into: [:]) { $0[$1.0, default: []].append($1.1) }
         teachers = TeacherNames(try Directory.people(taught.flatMap(\.everybodyWhoTaught), in: tx))
-        let timetable = try SchoolTimetable.of(school: shown.record.schoolID, in: tx)
+        let timetable = try SchoolTimetable.of(school: shown.timetable.school, in: tx)
         plans = try PlanProgress.of([schoolClass], timetable, days: period.starts...period.ends, today: shown.today, in: tx)
     }
 

@@ -58,11 +58,13 @@ struct PupilSheets {
             let orders = entries.orders(of: pupil.id, from: first, to: last).map {
                 "№ " + ($0.paper?.words(visit) ?? "_____ \(visit.tr("dated")) ________")
             }
+            let end: Day = min(shown.period.lastDay, entries.classRoll.lastDay(of: pupil.id) ?? shown.period.lastDay)
+            let atHome: [String] = shown.timetable.homeTuition(of: pupil.id, from: shown.period.firstDay, to: end, visit)
             return TableRow([
                 .number(index + 1), .text(pupil.name?.full ?? pupil.pupilCode), .text(sex ?? ""),
                 birthdays[pupil.id].map(TableCell.day) ?? .empty, .text(files[pupil.id] ?? ""),
                 .text(formerNumbers[pupil.id] ?? pupil.rosterNumber ?? ""), .text(moves ?? ""),
-                .text(moves == nil ? "" : orders.joined(separator: "\n")),
+                .text(((moves == nil ? [] : orders) + atHome).joined(separator: "\n")),
             ])
         }
         let columns: [TableColumn] = [

@@ -72,8 +72,9 @@ struct StoredVolume: Sendable, Record {
         visit.tr("edition %@ of %@", edition, visit.format.date(visit.zone.day(of: madeAt), thisYear: 0))
     }
 
-    func answer(_ visit: Visit, in tx: borrowing Transaction) throws -> Answer {
-        let title = kind.title(of: try Directory.schoolClass(classID, in: tx)?.name.compact ?? "", visit)
+    /// - Parameter title: the file's title, unless it is a class's book or summary.
+    func answer(titled title: String? = nil, _ visit: Visit, in tx: borrowing Transaction) throws -> Answer {
+        let title = try title?.replacing("/", with: "-") ?? kind.title(of: Directory.schoolClass(classID, in: tx)?.name.compact ?? "", visit)
         return Paper.File.pdf.answer(try content(in: tx), name: "\(title), \(Self.span(of: year)), \(visit.tr("edition %@", edition))")
     }
 }

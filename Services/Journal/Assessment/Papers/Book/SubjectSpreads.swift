@@ -12,7 +12,7 @@ struct SubjectSpreads {
 
     let subject: TaughtSubject
     let entries: BookEntries
-    let shown: ClassPeriod
+    let shown: any JournalPeriod
     let visit: Visit
 
     /// The left and right pages; each period begins a new spread, and one without a written lesson has none.
@@ -30,7 +30,7 @@ struct SubjectSpreads {
         return stride(from: 0, to: lessons.count, by: Self.lessonsOfSpread).flatMap { first in
             let some = Array(lessons[first...].prefix(Self.lessonsOfSpread))
             let endsTerm = first + some.count == lessons.count
-            let marks = marks(pupils, some, term, results: endsTerm ? shown.results(after: term) : [])
+            let marks = marks(pupils, some, term, results: endsTerm ? results(after: term) : [])
             let topics = topics(some, firstNumber: before + first + 1)
             return [
                 Paper.Part(title, entry: isFirst && first == 0 ? entry : nil, side: .left, blocks: [.table(marks)], signatures: signatures),
@@ -39,20 +39,30 @@ struct SubjectSpreads {
         }
     }
 
+    /// Returns the columns of results. A group has them only while it is somebody's subject.
+    private func results(after term: StudyPeriods.Period) -> [ResultPart] {
+        (shown as? GroupPeriod)?.isOwnSubject == false ? [] : shown.results(after: term)
+    }
+
     private var entry: String {
         [subject.title, names(subject.teachers(in: shown.period))].filter { !$0.isEmpty }.joined(separator: " — ")
     }
 
     private var totals: [Paper.Block] {
         let plan = entries.plans.first { $0.subject == subject.subject && $0.groupID == subject.group?.id }
+        let held: Int = subject.written.count { $0.day <= shown.today }
+        guard shown.club == nil else {
+            let planned: Int = plan?.planned ?? subject.timetabled
+            return (planned == 0 ? [] : [.fact(visit.tr("Meetings planned"), .number(planned))]) + [.fact(visit.tr("Meetings held"), .number(held))]
+        }
         let planned = plan == nil ? visit.tr("Lessons that the timetable has") : visit.tr("Lessons that the plan has")
         return [
             .fact(planned, .number(plan?.planned ?? subject.timetabled)),
-            .fact(visit.tr("Lessons held"), .number(subject.written.count { $0.day <= shown.today })),
+            .fact(visit.tr("Lessons held"), .number(held)),
         ]
     }
 
-    private func names(_ teachers: [UUID]) -> String { teachers.compactMap { entries.teachers.byID[$0] }.joined(separator: ", ") }
+    func names(_ teachers: [UUID]) -> String { teachers.compactMap { entries.teachers.byID[$0] }.joined(separator: ", ") }
 
     // MARK: - The left half
 
@@ -71,7 +81,11 @@ struct SubjectSpreads {
         let spare = Self.lessonsOfSpread - lessons.count
         let titles = lessons.map(\.day.short) + Array(repeating: "", count: spare) + results.map { shown.parts.columnTitle($0, visit) }
         let rows = pupils.enumerated().map { index, pupil in
-            var cells: [TableCell] = [.number(index + 1), .text(name(of: pupil, in: term, rolls))]
+            let exemptions: [String] = shown.timetable.exemptions(
+                of: pupil.id, from: subject.subject, in: subject.group?.classIDs ?? [shown.journalID], from: term.firstDay, to: term.lastDay,
+                visit)
+            let lines: [String] = [name(of: pupil, in: term, rolls)] + exemptions
+            var cells: [TableCell] = [.number(index + 1), .text(lines.joined(separator: "\n"))]
             cells += lessons.map { TableCell.text(signs(of: pupil.id, in: $0, rolls)) }
             cells += Array(repeating: .empty, count: spare)
             cells += results.map { TableCell.mark(result(of: pupil.id, $0, rolls)) }
@@ -89,17 +103,19 @@ struct SubjectSpreads {
         }
         let orders = entries.orders(of: pupil.id, from: first, to: last)
         var words = [moves] + orders.compactMap { $0.paper?.asOrder(visit) }
-        if entries.hasLeft(pupil.id, by: last), orders.last(where: { !$0.isArrival })?.paper == nil {
+        if shown.club == nil, entries.hasLeft(pupil.id, by: last), orders.last(where: { !$0.isArrival })?.paper == nil {
             words.append("\(visit.tr("order No."))\u{A0}_____")
         }
         return "\(pupil.listedName)\n" + words.joined(separator: ", ")
     }
 
     /// Returns a pupil's cell for a lesson: the marks of all its works, in the order of the right page.
-    private func signs(of pupil: UUID, in lesson: WrittenLesson, _ rolls: [Roll]) -> String {
-        let cells = entries.cells[lesson.id]?[pupil]
+    func signs(of pupil: UUID, in lesson: WrittenLesson, _ rolls: [Roll]) -> String {
+        var cells = entries.cells[lesson.id]?[pupil]
+        let isExempt: Bool = shown.club == nil && shown.timetable.curricula.exempts(pupil, from: subject.subject, on: lesson.day)
+        if isExempt { cells?.attendance = nil }
         let isReleased =
-            entries.releases.release(of: pupil, from: subject.subject, on: lesson.day) != nil
+            !isExempt && entries.releases.release(of: pupil, from: subject.subject, on: lesson.day) != nil
             && !rolls.contains { $0.hasGone(pupil, by: lesson.day) }
         guard cells != nil || isReleased else { return "" }
         return LessonWork.places.map { RegisterPage.cell(cells, place: $0, isReleased: isReleased).shown }.filter { !$0.isEmpty }
@@ -107,31 +123,47 @@ struct SubjectSpreads {
     }
 
     /// Returns a pupil's result; nil if he left before the period's end, unless it was set before he left.
-    private func result(of pupil: UUID, _ part: ResultPart, _ rolls: [Roll]) -> String? {
+    func result(of pupil: UUID, _ part: ResultPart, _ rolls: [Roll]) -> String? {
         guard let result = entries.results[pupil]?.first(where: { $0.part == part && $0.subject == subject.subject }) else { return nil }
         let day = min(shown.parts.days(of: part).countingDay(today: shown.today), visit.zone.day(of: result.at))
+        // Other members of a course got their results in this subject with their classes.
+        if shown.club != nil, shown.timetable.curricula.own(in: shown.journalID, of: pupil, on: day) == nil { return nil }
         return rolls.contains { $0.hasGone(pupil, by: day) } ? nil : result.value
     }
 
     // MARK: - The right half
 
-    private func topics(_ lessons: [WrittenLesson], firstNumber: Int) -> DataTable {
-        var columns: [TableColumn] = [
-            .init("№", .figure), .init(visit.tr("Lesson's date"), .mark), .init(visit.tr("What was taught")), .init(visit.tr("Homework")),
-        ]
-        if lessons.contains(where: { subject.substitutes[$0.id] != nil }) { columns.append(.init(visit.tr("Substitute teacher"))) }
-        let rows = lessons.enumerated().map { index, lesson in
-            let works = lesson.works.sorted { $0.key < $1.key }.compactMap(\.value.title).filter {
-                lesson.works.count > 1 || LessonWork.isTelling($0)
-            }
-            let taught = [lesson.topic].compactMap(\.self) + works.filter { $0 != lesson.topic }
-            let homework = [lesson.homework].compactMap(\.self) + (entries.extraHomework[lesson.id] ?? [])
-            let texts = [
-                lesson.day.short, taught.joined(separator: "\n"), homework.joined(separator: "\n"),
-                names(subject.substitutes[lesson.id] ?? []),
-            ]
-            return TableRow(Array(([.number(firstNumber + index)] + texts.map(TableCell.text)).prefix(columns.count)))
+    func taught(in lesson: WrittenLesson) -> String {
+        let works = lesson.works.sorted { $0.key < $1.key }.compactMap(\.value.title).filter {
+            lesson.works.count > 1 || LessonWork.isTelling($0)
         }
-        return DataTable(columns: columns, rows: rows, repeatedColumns: 2)
+        return ([lesson.topic].compactMap(\.self) + works.filter { $0 != lesson.topic }).joined(separator: "\n")
+    }
+
+    func homework(of lesson: WrittenLesson) -> String {
+        ([lesson.homework].compactMap(\.self) + (entries.extraHomework[lesson.id] ?? [])).joined(separator: "\n")
+    }
+
+    private func topics(_ lessons: [WrittenLesson], firstNumber: Int) -> DataTable {
+        let isOfClass: Bool = shown.club == nil
+        var columns: [(head: TableColumn, cell: (WrittenLesson) -> TableCell)] = []
+        func add(_ title: String, _ kind: TableColumn.Kind = .text, cell: @escaping (WrittenLesson) -> TableCell) {
+            columns.append((TableColumn(title, kind), cell))
+        }
+        add(isOfClass ? visit.tr("Lesson's date") : visit.tr("Date"), .mark) { .text($0.day.short) }
+        add(isOfClass ? visit.tr("What was taught") : visit.tr("Content of the meeting")) { .text(taught(in: $0)) }
+        if isOfClass || lessons.contains(where: { !homework(of: $0).isEmpty }) { add(visit.tr("Homework")) { .text(homework(of: $0)) } }
+        if !isOfClass {
+            add(visit.tr("Number of hours"), .mark) {
+                .number(shown.timetable.teachingHours(at: LessonChange.Place(day: $0.day, number: $0.number), of: $0.classID))
+            }
+        }
+        if lessons.contains(where: { subject.substitutes[$0.id] != nil }) {
+            add(visit.tr("Substitute teacher")) { .text(names(subject.substitutes[$0.id] ?? [])) }
+        }
+        let rows: [TableRow] = lessons.enumerated().map { index, lesson in
+            TableRow([.number(firstNumber + index)] + columns.map { $0.cell(lesson) })
+        }
+        return DataTable(columns: [TableColumn("№", .figure)] + columns.map(\.head), rows: rows, repeatedColumns: 2)
     }
 }

@@ -60,10 +60,16 @@ extension TaughtSubject {
         let group: UUID?
     }
 
-    /// Returns the class's gradebooks of the period, sorted by subject and group.
-    static func all(of shown: ClassPeriod, in tx: borrowing Transaction) throws -> [TaughtSubject] {
-        let schoolClass = shown.record.id
-        let timetable = shown.plan.timetable
+    /// Returns the class's gradebooks that go into its extracurricular journal, or those that go into its class journal.
+    static func all(of shown: ClassPeriod, extracurricular: Bool, in tx: borrowing Transaction) throws -> [TaughtSubject] {
+        let settings: SubjectSettings = try SubjectSettings.of(school: shown.record.schoolID, in: tx)
+        return try all(of: shown, in: tx).filter { shown.kind(of: $0.subject, settings).isExtracurricular == extracurricular }
+    }
+
+    /// Returns a class's or a group's gradebooks of the period, sorted by subject and group.
+    static func all(of shown: any JournalPeriod, in tx: borrowing Transaction) throws -> [TaughtSubject] {
+        let schoolClass = shown.journalID
+        let timetable = shown.timetable
         let period = shown.period
         let begin = timetable.calendar.notBeforeHorizon(period.starts)
         let lessons = try WrittenLesson.of(schoolClass, from: begin, to: period.ends, in: tx).values
@@ -110,6 +116,10 @@ extension TaughtSubject {
         }
         let dropped = try empty(unheld.map(\.id), in: tx)
         for lesson in lessons where !dropped.contains(lesson.id) { change(lesson.subject, lesson.groupID) { $0.written.append(lesson) } }
+        if let club = shown.club {
+            // A group also meets outside its weekly hours, or has none.
+            for lesson in lessons { change(lesson.subject, nil) { $0.teachers[lesson.day, default: []] += club.teacherIDs(on: lesson.day) } }
+        }
         return found.values.sorted {
             ($0.subject, $0.group?.title ?? "", $0.group?.id.text ?? "") < ($1.subject, $1.group?.title ?? "", $1.group?.id.text ?? "")
         }

@@ -33,8 +33,9 @@ enum ClosedYears {
     static func close(through last: Int, school: UUID, change: UUID?, at now: Date, in tx: borrowing Transaction) throws -> Int {
         let calendar = try SchoolCalendar.of(school: school, in: tx)
         let today = try Directory.zone(of: school, in: tx).day(of: now)
-        let over = Dictionary(grouping: calendar.terms) { StudyPeriods.year(of: $0.starts) }
+        let withTerms = Dictionary(grouping: calendar.terms) { StudyPeriods.year(of: $0.starts) }
             .filter { $0.key <= last && $0.value.allSatisfy { $0.ends < today } }.keys
+        let over: [Int] = calendar.terms.isEmpty ? try yearsOfGroups(at: school, through: last, today: today, in: tx) : Array(withTerms)
         let open = try over.isEmpty ? [] : Set(over).subtracting(of(school, in: tx).keys).sorted()
         guard !open.isEmpty else { return 0 }
         let classes = try tx.rows("select id from study_group where school_id = \(school) and kind = 'wholeClass'", as: UUID.self)
@@ -64,6 +65,17 @@ enum ClosedYears {
         }
         try GradebookReminder.recheck(school: school, in: tx)
         return open.count
+    }
+
+    /// Returns the past years, September to August, in which an organisation without classes has recorded meetings.
+    private static func yearsOfGroups(at school: UUID, through last: Int, today: Day, in tx: borrowing Transaction) throws -> [Int] {
+        guard let end = Day(year: min(last + 1, today.month >= 9 ? today.year : today.year - 1), month: 8, day: 31),
+            try Directory.classes(ofSchool: school, in: tx).isEmpty
+        else { return [] }
+        let groups: [UUID] = try ClubTimetable.of(school: school, in: tx).groups.map(\.id)
+        return try tx.rows(
+            "select distinct extract(year from day - interval '8 months')::integer from lesson where class_id = any(\(groups)) and day <= \(end)",
+            as: Int.self)
     }
 
     /// Opens what a change of year has closed. What a head has closed stays closed.
