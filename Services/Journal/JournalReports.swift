@@ -12,5 +12,6 @@ enum JournalReports {
         AttendanceReport.self,
         KeepingReport.self,
         ControlWorkSchedule.self,
+        ExtracurricularReport.self,
     ]
 }

@@ -115,7 +115,9 @@ struct ClassWork: Sendable, Record {
         return found
     }
 
-    private func readSideJournal(at home: SchoolRecord, isAsked: Bool, now: Date, _ pages: Pages, in tx: borrowing Transaction) throws -> Findings {
+    private func readSideJournal(at home: SchoolRecord, isAsked: Bool, now: Date, _ pages: Pages, in tx: borrowing Transaction) throws
+        -> Findings
+    {
         var found: Findings = Findings(visit: .unattended(at: home, now: now, pages: pages))
         (found.gaps, found.summarySource) = isAsked ? (nil, "") : (0, nil)
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
@@ -124,7 +126,7 @@ struct ClassWork: Sendable, Record {
         else { return found }
         guard isAsked else {
             // The gaps of a class's extracurricular subjects are counted with the class.
-            if let group = present as? GroupPeriod { found.gaps = try GroupJournal.countGaps(group, in: tx) }
+            if let group = present as? GroupPeriod { found.gaps = try GroupBook.countGaps(group, in: tx) }
             return found
         }
         let visit: Visit = .unattended(at: home, now: max(now, home.zone.start(of: present.period.ends + 1)), pages: pages)
@@ -135,7 +137,9 @@ struct ClassWork: Sendable, Record {
         guard found.bookSource != bookSource, let paper = try SideJournal.paper(of: shown, visit, in: tx) else { return found }
         let last: StoredVolume? = try StoredVolume.all(of: school, where: "v.year = \(year) and v.class_id = \(classID)", in: tx).last
         let wording: String = paper.wording
-        if wording != last?.wording { found.drafts = [Draft(kind: .book, edition: (last?.edition ?? 0) + 1, wording: wording, paper: paper)] }
+        if wording != last?.wording {
+            found.drafts = [Draft(kind: .book, edition: (last?.edition ?? 0) + 1, wording: wording, paper: paper)]
+        }
         return found
     }
 

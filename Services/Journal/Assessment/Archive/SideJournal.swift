@@ -71,6 +71,8 @@ enum SideJournal: Sendable {
             select row(lesson_id, is_cancelled, cardinality(teacher_ids))::text from lesson_change
             where school_id = \(shown.timetable.school) and held_on between \(period.starts) and \(period.ends) and group_id = \(id)
             union all
+            select person_id::text from course_pass where group_id = \(id) and year = \(period.year)
+            union all
             select row(person_id, part, value)::text from result
             where person_id = any(\(pupils)) and year = \(period.year) and subject = \(shown.club?.subject) and not ended
             """, in: tx)
@@ -79,6 +81,6 @@ enum SideJournal: Sendable {
 
     static func paper(of shown: any JournalPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> Paper? {
         if let ofClass = shown as? ClassPeriod { return try ClassBook.extracurricular(ofClass, visit, in: tx) }
-        return try (shown as? GroupPeriod).map { try GroupJournal.paper($0, visit, in: tx) }
+        return try (shown as? GroupPeriod).map { try GroupBook.paper($0, visit, in: tx) }
     }
 }

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -20,6 +21,8 @@ package struct YearTables {
     private let calendar: SchoolCalendar
     /// Classes by name, then clubs and courses.
     private let journals: [(id: UUID, title: String)]
+    private let snapshot: TimetableSnapshot
+    private let grades: [UUID: Int]
     /// By pupil, the classes that he was in during the year, the latest last.
     private let classesOfPupils: [UUID: [Stay]]
 
@@ -115,7 +118,9 @@ package struct YearTables {
         self.year = year
         self.days = days
         zone = try Directory.zone(of: school, in: tx)
-        calendar = try SchoolCalendar.of(school: school, in: tx)
+        snapshot = try TimetableSnapshot.of(school: school, in: tx)
+        grades = names.mapValues(\.grade)
+        calendar = snapshot.calendar
         journals = try Self.journals(of: school, classes, in: tx)
         classesOfPupils = Dictionary(grouping: stays, by: \.personID).mapValues { (own: [ClassStay]) -> [Stay] in
             own.compactMap { (stay: ClassStay) -> Stay? in
@@ -146,7 +151,9 @@ package struct YearTables {
             let sharers = try row["sharers", as: Int.self]
             let weight: String = Language.russian.text(tenths: tenths)
             let share: String = sharers == 1 ? "да" : "1 из \(sharers)"
-            let counted: String = tenths == 0 || sharers == 0 ? "нет" : share
+            let day: Day? = Day(try row["day", as: String.self])
+            let isAveraged: Bool = try day.map { try hasAverage(row["subject"], of: row["person_id"], in: journal.id, on: $0) } ?? false
+            let counted: String = tenths == 0 || sharers == 0 || !isAveraged ? "нет" : share
             let cells: [String] = try [
                 journal.title, row["subject"], row["group_title"], row["day"], String(row["number", as: Int.self]), row["work"],
                 String(row["part", as: Int.self]), String(row["attempt", as: Int.self]), CellMarks.shown(row["value"], row["shown"]),
@@ -154,6 +161,13 @@ package struct YearTables {
             ]
             return (pupil: try row["person_id"], cells: cells)
         }
+    }
+
+    /// Whether a journal's marks make an average for a pupil. Those of a group do only while it is his subject.
+    private func hasAverage(_ subject: String, of pupil: UUID, in journal: UUID, on day: Day) -> Bool {
+        let grade: Int? =
+            grades[journal] ?? snapshot.timetable().curricula.own(in: journal, of: pupil, on: day).flatMap { grades[$0.classID] }
+        return grade != nil && snapshot.subjects.kind(of: subject, grade: grade, on: day).hasAverage
     }
 
     private func absences(of journal: (id: UUID, title: String), in tx: borrowing Transaction) throws -> [Row] {

@@ -30,7 +30,8 @@ extension Learners {
         return isSubject && subjects.kind(of: subject, grade: grade, year: period.year).hasAverage
     }
 
-    private static func wholeYear(with day: Day) -> StudyPeriods.Period? {
+    /// Returns the year from September to August in which a group meets on a day that no term covers.
+    static func wholeYear(with day: Day) -> StudyPeriods.Period? {
         let year: Int = day.month >= 9 ? day.year : day.year - 1
         guard let first = Day(year: year, month: 9, day: 1), let last = Day(year: year + 1, month: 8, day: 31) else { return nil }
         return StudyPeriods.Period(year: year, number: 0, name: "", firstDay: first, lastDay: last, starts: first, ends: last)

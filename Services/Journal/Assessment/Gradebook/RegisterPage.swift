@@ -23,7 +23,7 @@ package struct RegisterPage: Page {
         let average: String
         /// The pupil's final mark for the period; empty until it is set.
         let result: String
-        /// `прибыл 12.11, выбыл 26.12`; nil for somebody who was there throughout.
+        /// `прибыл 12.11, выбыл 26.12`, or the order of tuition at home; nil for somebody who was there throughout.
         let stay: String?
         /// The marks from other classes, groups and schools that count in his average; nil for none.
         let brought: String?
@@ -47,6 +47,8 @@ package struct RegisterPage: Page {
     let tabs: LinkRow
     /// The address of the PDF with these pages of the class's printed register.
     let pdf: String
+    /// The address of a group's journal as a spreadsheet; nil for a class and its parts.
+    let xlsx: String?
     let columns: [Column]
     let rows: [Row]
     /// The title of the column of brought marks; nil if nobody has any.
@@ -90,6 +92,7 @@ extension RegisterPage {
         }
         gradebook = TeacherAddress.gradebook(learners.classID, read.subject, nil, nil, group: learners.addressedGroup)
         tabs = GradebookTab.register.row(learners.classID, group: learners.part, purpose: learners.purpose, read.subject, visit)
+        xlsx = learners.journal.map { Routes.address("/journal/groups/{group}/journal.xlsx", $0.group.id, query: ["period": period.key]) }
         pdf = TeacherAddress.printedRegister(
             learners.classID, group: learners.addressedGroup, query: ["period": period.key, "subject": read.subject])
         columns = read.lessons.flatMap { lesson in
@@ -112,7 +115,7 @@ extension RegisterPage {
                     return Self.cell(work.cells[pupil.id], place: work.place, isReleased: isReleased)
                 }, average: read.averages.average(of: pupil.id).text(visit.language) ?? "",
                 result: read.results[pupil.id] ?? "",
-                stay: learners.roll.words(about: pupil, from: period.firstDay, to: read.lastDay, tellsMoves: true, visit),
+                stay: Self.stay(of: pupil, read, visit),
                 brought: read.averages.brought(by: pupil.id, visit.language))
         }
         broughtTitle = rows.contains { $0.brought != nil } ? visit.tr("From other gradebooks") : nil
@@ -131,6 +134,16 @@ extension RegisterPage {
                 && read.averages.average(of: pupil.id).count < read.averages.rules.fewestMarks
         }
         owing = names { read.averages.owing.contains($0.id) }
+    }
+
+    private static func stay(of pupil: ChildRecord, _ read: Reading, _ visit: Visit) -> String? {
+        let learners: Learners = read.learners
+        let first: Day = read.period.firstDay
+        let moves: String? = learners.roll.words(about: pupil, from: first, to: read.lastDay, tellsMoves: true, visit)
+        let exemptions: [String] = learners.timetable.exemptions(
+            of: pupil.id, from: read.subject, in: learners.timetable.classes(of: learners.id), from: first, to: read.period.lastDay, visit)
+        let words: [String] = [moves].compactMap(\.self) + exemptions
+        return words.isEmpty ? nil : words.joined(separator: "; ")
     }
 
     /// Returns a pupil's cell as the register shows it: «н» for any absence, and no sign for lateness (AB-5).

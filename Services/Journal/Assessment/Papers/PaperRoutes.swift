@@ -60,10 +60,10 @@ package enum PaperRoutes {
             }
         }
         add("/journal/groups/{group}/journal", .enterLessons, about: .group(parameter: "group")) {
-            try GroupJournal.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
+            try GroupBook.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
         }
         add("/journal/schools/{school}/groups/{group}/journal", .closePeriods, about: .school(parameter: "school")) {
-            try GroupJournal.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
+            try GroupBook.paper(GroupPeriod.asked($0, in: $1), $0, in: $1)
         }
         add("/journal/classes/{class}/extracurricular", .seeMarks, about: .schoolClass(parameter: "class")) {
             try ClassBook.extracurricular(ClassPeriod($0, in: $1), $0, in: $1)

@@ -33,7 +33,8 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             let text: String =
                 lesson.meeting.isOfClub
                 ? visit.tr("A meeting has no teacher: %@", who) : visit.tr("Lesson %@ in %@ has no teacher", lesson.hour.number, who)
-            return HeadDecision(text: text, detail: when ?? "", action: visit.tr("Assign"), address: today.address(of: lesson), isMain: true)
+            return HeadDecision(
+                text: text, detail: when ?? "", action: visit.tr("Assign"), address: today.address(of: lesson), isMain: true)
         }
         guard let next, let first = next.open.first else { return nil }
         return HeadDecision(

@@ -38,6 +38,9 @@ struct GroupPage: Page {
     let hasPast: Bool
     /// The address of a club's gradebook; nil for other groups, and for a user who may not write in it.
     let journal: String?
+    /// The addresses of that gradebook's year as files.
+    let pdf: String?
+    let xlsx: String?
     /// The address of the page that assigns pupils to subgroups; only for a subgroup that the user manages.
     let places: String?
     let address: String
@@ -86,6 +89,8 @@ extension GroupPage {
         past = Self.formerPupils(read, visit)
         hasPast = !past.isEmpty
         journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? Routes.address("/journal/groups/{group}/journal", group) : nil
+        pdf = journal == nil ? nil : Routes.address("/journal/groups/{group}/journal.pdf", group)
+        xlsx = journal == nil ? nil : Routes.address("/journal/groups/{group}/journal.xlsx", group)
         places =
             record.kind == .subgroup && read.mayManage
             ? record.classIDs.first.map { Routes.address("/journal/classes/{class}/groups", $0) } : nil

@@ -124,7 +124,7 @@ import Web
             try await expect(head.get(page).body.contains("Пробелов в журналах:"))
             try await expectEqual(school.reader(school.classTeacher, client).post(page + "/storing?year=2026").status, .notFound)
             for _ in 1...2 { _ = try await head.post(page + "/storing?year=2026") }
-            try await expect(head.get(page).body.contains("Сохранено классов: 0 из 1"))
+            try await expect(head.get(page).body.contains("Сохранено журналов: 0 из 1"))
             try await expectEqual(head.get(page + "/year.zip").status, .notFound)
 
             // A copy claims the class and stands still. Its claim runs out, and two others are at work when it wakes.

@@ -16,6 +16,8 @@ struct BookEntries: Sendable {
     let classRoll: Roll
     let releases: Releases
     let results: [UUID: [SubjectResult]]
+    /// The pupils who have «зачтено» for the year in a group's own journal.
+    let passed: Set<UUID>
     /// The further homework tasks set for all pupils, by lesson.
     let extraHomework: [UUID: [String]]
     let teachers: TeacherNames
@@ -66,6 +68,10 @@ struct BookEntries: Sendable {
         orders = try PupilOrders(of: moved, school: shown.timetable.school, in: tx)
         releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
         results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
+        passed =
+            shown.club == nil
+            ? []
+            : Set(try tx.rows("select person_id from course_pass where group_id = \(schoolClass) and year = \(period.year)", as: UUID.self))
         extraHomework = try tx.rows(
             "select lesson_id, body from homework_task where lesson_id = any(\(lessons)) and is_for_all order by set_at, id", as: UUID.self,
             String.self

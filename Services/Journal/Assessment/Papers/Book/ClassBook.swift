@@ -51,7 +51,7 @@ enum ClassBook {
     /// The gradebook that the register's page shows, with the pupils of all classes that learn in it.
     static func register(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         if let group = try? visit.uuid("group"), try GroupPurpose.of(group, in: tx) != nil {
-            return try GroupJournal.paper(GroupPeriod.asked(visit, in: tx), visit, in: tx)
+            return try GroupBook.paper(GroupPeriod.asked(visit, in: tx), visit, in: tx)
         }
         let chosen = try RegisterPage.Choice(visit, in: tx)
         let plan: ClassPlan = ClassPlan(try chosen.learners.schoolClass(), chosen.learners.timetable, today: visit.today)

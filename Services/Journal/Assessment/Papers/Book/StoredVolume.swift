@@ -74,7 +74,8 @@ struct StoredVolume: Sendable, Record {
 
     /// - Parameter title: the file's title, unless it is a class's book or summary.
     func answer(titled title: String? = nil, _ visit: Visit, in tx: borrowing Transaction) throws -> Answer {
-        let title = try title?.replacing("/", with: "-") ?? kind.title(of: Directory.schoolClass(classID, in: tx)?.name.compact ?? "", visit)
+        let title =
+            try title?.replacing("/", with: "-") ?? kind.title(of: Directory.schoolClass(classID, in: tx)?.name.compact ?? "", visit)
         return Paper.File.pdf.answer(try content(in: tx), name: "\(title), \(Self.span(of: year)), \(visit.tr("edition %@", edition))")
     }
 }

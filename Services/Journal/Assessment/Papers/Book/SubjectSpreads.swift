@@ -30,7 +30,7 @@ struct SubjectSpreads {
         return stride(from: 0, to: lessons.count, by: Self.lessonsOfSpread).flatMap { first in
             let some = Array(lessons[first...].prefix(Self.lessonsOfSpread))
             let endsTerm = first + some.count == lessons.count
-            let marks = marks(pupils, some, term, results: endsTerm ? results(after: term) : [])
+            let marks = marks(pupils, some, term, results: endsTerm ? results(after: term, isLast: isLast) : [])
             let topics = topics(some, firstNumber: before + first + 1)
             return [
                 Paper.Part(title, entry: isFirst && first == 0 ? entry : nil, side: .left, blocks: [.table(marks)], signatures: signatures),
@@ -39,9 +39,10 @@ struct SubjectSpreads {
         }
     }
 
-    /// Returns the columns of results. A group has them only while it is somebody's subject.
-    private func results(after term: StudyPeriods.Period) -> [ResultPart] {
-        (shown as? GroupPeriod)?.isOwnSubject == false ? [] : shown.results(after: term)
+    /// Returns the columns of results. A group that is nobody's subject has at most the year's «зачтено», after its last meeting.
+    private func results(after term: StudyPeriods.Period, isLast: Bool) -> [ResultPart] {
+        let usual: [ResultPart] = (shown as? GroupPeriod)?.isOwnSubject == false ? [] : shown.results(after: term)
+        return isLast && !entries.passed.isEmpty && !usual.contains(.year) ? usual + [.year] : usual
     }
 
     private var entry: String {
@@ -53,7 +54,9 @@ struct SubjectSpreads {
         let held: Int = subject.written.count { $0.day <= shown.today }
         guard shown.club == nil else {
             let planned: Int = plan?.planned ?? subject.timetabled
-            return (planned == 0 ? [] : [.fact(visit.tr("Meetings planned"), .number(planned))]) + [.fact(visit.tr("Meetings held"), .number(held))]
+            return (planned == 0 ? [] : [.fact(visit.tr("Meetings planned"), .number(planned))]) + [
+                .fact(visit.tr("Meetings held"), .number(held))
+            ]
         }
         let planned = plan == nil ? visit.tr("Lessons that the timetable has") : visit.tr("Lessons that the plan has")
         return [
@@ -82,7 +85,8 @@ struct SubjectSpreads {
         let titles = lessons.map(\.day.short) + Array(repeating: "", count: spare) + results.map { shown.parts.columnTitle($0, visit) }
         let rows = pupils.enumerated().map { index, pupil in
             let exemptions: [String] = shown.timetable.exemptions(
-                of: pupil.id, from: subject.subject, in: subject.group?.classIDs ?? [shown.journalID], from: term.firstDay, to: term.lastDay,
+                of: pupil.id, from: subject.subject, in: subject.group?.classIDs ?? [shown.journalID], from: term.firstDay,
+                to: term.lastDay,
                 visit)
             let lines: [String] = [name(of: pupil, in: term, rolls)] + exemptions
             var cells: [TableCell] = [.number(index + 1), .text(lines.joined(separator: "\n"))]
@@ -124,6 +128,10 @@ struct SubjectSpreads {
 
     /// Returns a pupil's result; nil if he left before the period's end, unless it was set before he left.
     func result(of pupil: UUID, _ part: ResultPart, _ rolls: [Roll]) -> String? {
+        ownResult(of: pupil, part, rolls) ?? (part == .year && entries.passed.contains(pupil) ? "зач" : nil)
+    }
+
+    private func ownResult(of pupil: UUID, _ part: ResultPart, _ rolls: [Roll]) -> String? {
         guard let result = entries.results[pupil]?.first(where: { $0.part == part && $0.subject == subject.subject }) else { return nil }
         let day = min(shown.parts.days(of: part).countingDay(today: shown.today), visit.zone.day(of: result.at))
         // Other members of a course got their results in this subject with their classes.

@@ -118,7 +118,9 @@ extension TaughtSubject {
         for lesson in lessons where !dropped.contains(lesson.id) { change(lesson.subject, lesson.groupID) { $0.written.append(lesson) } }
         if let club = shown.club {
             // A group also meets outside its weekly hours, or has none.
-            for lesson in lessons { change(lesson.subject, nil) { $0.teachers[lesson.day, default: []] += club.teacherIDs(on: lesson.day) } }
+            for lesson in lessons {
+                change(lesson.subject, nil) { $0.teachers[lesson.day, default: []] += club.teacherIDs(on: lesson.day) }
+            }
         }
         return found.values.sorted {
             ($0.subject, $0.group?.title ?? "", $0.group?.id.text ?? "") < ($1.subject, $1.group?.title ?? "", $1.group?.id.text ?? "")

@@ -16,22 +16,22 @@ struct GroupPeriod: JournalPeriod {
 
     var journalID: UUID { group.id }
 
-    /// Creates the whole year of a group; nil if the school has terms, but none in that year.
+    /// Creates the whole year of a group; nil for a year outside the calendar.
     ///
     /// A course that is somebody's subject has the periods of his grade.
     ///
-    /// - Parameter day: narrows the year to the period of this day.
-    init?(_ group: ClubTimetable.Group, _ timetable: SchoolTimetable, year: Int, on day: Day? = nil, today: Day) {
-        guard let september = Day(year: year, month: 9, day: 1) else { return nil }
+    /// - Parameter key: narrows the year to one of its periods.
+    init?(_ group: ClubTimetable.Group, _ timetable: SchoolTimetable, year: Int, key: String? = nil, today: Day) {
+        guard let bare = Day(year: year, month: 9, day: 1).flatMap(Learners.wholeYear(with:)) else { return nil }
         let own: OwnSubject? = timetable.curricula.all.first { $0.groupID == group.id && StudyPeriods.year(of: $0.first) == year }
         let grade: Int? = own.flatMap { timetable.grades[$0.classID] }
-        // Without terms, the only period is the year of the day that is given.
-        periods = StudyPeriods(timetable.calendar, grade: grade, today: september)
-        guard let whole = periods.period("\(year)") else { return nil }
+        let terms: [StudyPeriods.Period] = StudyPeriods(timetable.calendar, grade: grade, today: today).all.filter { $0.year == year }
+        let known: StudyPeriods = StudyPeriods(joining: terms.isEmpty ? [bare] : terms)
+        periods = known
         self.group = group
         self.timetable = timetable
         self.today = today
-        period = day.map(periods.period(on:)) ?? whole
+        period = known.period(key) ?? known.year(of: bare)
         parts = ResultParts(periods, year: year, grade: grade ?? 0)
     }
 
@@ -42,20 +42,16 @@ struct GroupPeriod: JournalPeriod {
         let id: UUID = try visit.uuid("group")
         let named: UUID? = try? visit.uuid("school")
         let school: UUID = try named ?? ClubLessons.group(id, in: tx).schoolID
-        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx).seen {
-            try Directory.schools(of: visit.viewer, .closePeriods, in: tx).contains { $0.id == school }
-        }
-        guard let group = timetable.clubs.group(id) else { throw Problem.notFound }
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
         let today: Day = visit.today
         let key: String = visit.query(PeriodSwitch.input) ?? ""
-        let own: OwnSubject? = group.purpose == .individual ? timetable.curricula.all.first { $0.groupID == id } : nil
-        let periods: StudyPeriods = StudyPeriods(timetable.calendar, grade: own.flatMap { timetable.grades[$0.classID] }, today: today)
-        let now: StudyPeriods.Period = periods.period(on: today)
-        let present: Int = timetable.calendar.terms.isEmpty && today < now.starts ? now.year - 1 : now.year
+        let present: Int =
+            StudyPeriods(timetable.calendar, grade: nil, today: today).all.last { $0.starts <= today && today <= $0.ends }?.year
+            ?? Learners.wholeYear(with: today)?.year ?? today.year
         let year: Int = Int(key.prefix(4)).flatMap { (2_000...2_100).contains($0) ? $0 : nil } ?? present
-        if timetable.calendar.hides(year: year) { throw Learners.ofEarlierYear }
-        let day: Day? = periods.period(key).flatMap { $0.isYear ? nil : $0.lastDay }
-        guard let found = GroupPeriod(group, timetable, year: year, on: day, today: today) else { throw Problem.notFound }
+        guard let group = timetable.clubs.group(id), let found = GroupPeriod(group, timetable, year: year, key: key, today: today) else {
+            throw Problem.notFound
+        }
         return found
     }
 

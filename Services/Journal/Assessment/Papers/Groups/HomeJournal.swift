@@ -84,7 +84,8 @@ struct HomeJournal {
             let orders: [String] = shown.timetable.homeTuition(of: pupil, from: month, to: Self.month(of: month + 31) - 1, visit)
             var blocks: [Paper.Block] = orders.map { .fact(visit.tr("Form of study"), .text($0)) }
             blocks += [.table(table(of: lessons)), .heading(visit.tr("Hours of the month")), .table(hours(of: lessons, in: title))]
-            return Paper.Part(title, orientation: .landscape, blocks: blocks + (month == printed.last ? results : []), signatures: signatures)
+            return Paper.Part(
+                title, orientation: .landscape, blocks: blocks + (month == printed.last ? results : []), signatures: signatures)
         }
     }
 
@@ -121,7 +122,8 @@ struct HomeJournal {
                 written.day.short, written.subject, lesson.book.taught(in: written), lesson.book.homework(of: written),
                 lesson.book.signs(of: pupil, in: written, []),
             ]
-            return TableRow(texts.map(TableCell.text) + [.number(lesson.hours), .text(lesson.teachers.map(\.name).joined(separator: ", "))])
+            return TableRow(
+                texts.map(TableCell.text) + [.number(lesson.hours), .text(lesson.teachers.map(\.name).joined(separator: ", "))])
         }
         return DataTable(columns: columns, rows: rows)
     }
@@ -129,7 +131,9 @@ struct HomeJournal {
     private func hours(of lessons: [Lesson], in month: String) -> DataTable {
         var loads: [Load: Int] = [:]
         for lesson in lessons {
-            for (id, name) in lesson.teachers { loads[Load(teacher: id, name: name, subject: lesson.written.subject), default: 0] += lesson.hours }
+            for (id, name) in lesson.teachers {
+                loads[Load(teacher: id, name: name, subject: lesson.written.subject), default: 0] += lesson.hours
+            }
         }
         let rows: [TableRow] = loads.sorted { ($0.key.name, $0.key.subject, $0.value) < ($1.key.name, $1.key.subject, $1.value) }.map {
             TableRow([.text($0.teacher == nil ? visit.tr("Without a teacher") : $0.name), .text($0.subject), .number($1)])
@@ -151,7 +155,8 @@ struct HomeJournal {
             }
             return values.allSatisfy { $0 == nil } ? nil : TableRow([.text(book.subject.subject)] + values.map(TableCell.mark))
         }
-        let columns: [TableColumn] = [TableColumn(visit.tr("Subject"))] + parts.map { TableColumn(shown.parts.columnTitle($0, visit), .mark) }
+        let columns: [TableColumn] =
+            [TableColumn(visit.tr("Subject"))] + parts.map { TableColumn(shown.parts.columnTitle($0, visit), .mark) }
         let title: String = visit.tr("Results")
         return rows.isEmpty ? [] : [.heading(title), .table(DataTable(name: title, columns: columns, rows: rows))]
     }

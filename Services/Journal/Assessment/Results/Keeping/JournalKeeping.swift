@@ -5,7 +5,7 @@ import Kernel
 import Postgres
 import Web
 
-/// How complete the gradebooks of some classes are in a period, for each teacher.
+/// How complete the gradebooks of some classes and groups are in a period, for each teacher.
 struct JournalKeeping: Sendable {
     /// Pupils with few marks are counted from so many days before a period ends.
     static let daysForFewMarks = 14
@@ -81,6 +81,8 @@ struct JournalKeeping: Sendable {
 
     let gradebooks: SchoolGradebooks
     let rules: AssessmentRules
+    private let school: UUID
+    private let today: Day
     private(set) var teachers: [UUID: Account] = [:]
     /// Each teacher's account reduced to the entries that his ``Due`` counts.
     private(set) var undone: [UUID: Account] = [:]
@@ -94,25 +96,43 @@ struct JournalKeeping: Sendable {
 
     /// Counts the lessons, marks and gaps of the gradebooks.
     ///
-    /// - Parameter only: the teachers of interest, nil for all; the accounts of others are then incomplete.
+    /// - Parameters:
+    ///   - clubs: the groups with journals of their own whose meetings count too.
+    ///   - only: the teachers of interest, nil for all; the accounts of others are then incomplete.
     init(
-        _ gradebooks: SchoolGradebooks, only: Set<UUID>? = nil, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
+        _ gradebooks: SchoolGradebooks, clubs: [ClubTimetable.Group] = [], only: Set<UUID>? = nil, _ timetable: SchoolTimetable, today: Day,
+        in tx: borrowing Transaction
     ) throws {
         let school = timetable.school
         let spans = gradebooks.classes.compactMap { gradebooks.spans[$0.id] }
         self.gradebooks = gradebooks
+        self.school = school
+        self.today = today
         rules = try AssessmentRules.of(school: school, in: tx)
-        guard let from = spans.map(\.days.starts).min(), let to = spans.map(\.days.ends).max() else { return }
+        let periods: [StudyPeriods.Period] = spans.map(\.days) + (clubs.isEmpty ? [] : [gradebooks.period])
+        guard let from = periods.map(\.starts).min(), let to = periods.map(\.ends).max() else { return }
         let subjects = only.map { asked in
             let own = gradebooks.all.filter { !$0.teachers.isDisjoint(with: asked) }.map(\.subject)
-            return Set(own + asked.flatMap { timetable.lessons(of: $0, from: from, to: to).map(\.subject) }).sorted()
+            return Set(own + clubs.map(\.subject) + asked.flatMap { timetable.lessons(of: $0, from: from, to: to).map(\.subject) }).sorted()
         }
-        let writings = try LessonWritings(spans, subjects: subjects, timetable, in: tx)
+        let writings = try LessonWritings(spans, clubs: clubs.map(\.id), from: from, to: to, subjects: subjects, timetable, in: tx)
         let locks = try OpenParts(
             SchoolLocks(of: school, years: [gradebooks.period.year], today: today, in: tx), spans, rules, timetable.calendar, today: today)
-        let lessons = try writings.lessons(
-            of: gradebooks, subjects: subjects, timetable, AbsentTeacher.of(school: school, from: from, to: to, in: tx),
-            Directory.zone(of: school, in: tx), today: today, isOpen: locks.isOpen(_:on:))
+        let absences: [AbsentTeacher] = try AbsentTeacher.of(school: school, from: from, to: to, in: tx)
+        let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+        var lessons = writings.lessons(
+            of: gradebooks, subjects: subjects, timetable, absences, zone, today: today, isOpen: locks.isOpen(_:on:))
+        let members: [UUID: [GroupPeople.Learner]] = Dictionary(
+            grouping: try GroupPeople.learners(of: clubs.map(\.id), in: tx), by: \.groupID)
+        for club in clubs {
+            // A course has the periods and the closings of the class whose subject it is.
+            let own: [OwnSubject] = timetable.curricula.all.filter { $0.groupID == club.id && $0.first <= to && from <= $0.last }
+            let period: StudyPeriods.Period = own.compactMap { gradebooks.spans[$0.classID] }.first?.days ?? gradebooks.period
+            lessons += writings.meetings(of: club, members: members[club.id] ?? [], in: period, timetable, absences, zone, today: today) {
+                day in
+                own.first { $0.holds(on: day) }.flatMap { gradebooks.spans[$0.classID] }.map { locks.isOpen($0.record, on: day) } ?? true
+            }
+        }
         closedAt = locks.closedAt
         whole.lessons = lessons
         for lesson in lessons { add(lesson) }
@@ -141,22 +161,35 @@ struct JournalKeeping: Sendable {
             let own: [UUID] = slot.change?.was?.teachers ?? slot.teachers
             guard !own.isEmpty, book.teachers.isDisjoint(with: own) else { continue }
             for lesson in alike where book.teachers.isDisjoint(with: lesson.teachers) {
-                found[slot.key(in: lesson.record.id, on: lesson.day).lessonID] = Set(own)
+                found[lesson.key.lessonID] = Set(own)
             }
         }
         return found
     }
 
-    /// Returns the counts for the teachers `asked`, over all their classes in a period; nil if they have no class.
+    /// Returns the counts for the teachers `asked`, over all their classes and groups in a period; nil if they have none.
     static func of(
         _ asked: Set<UUID>, in period: StudyPeriods.Period, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction
     ) throws -> JournalKeeping? {
         let own = try classes(of: asked, in: period, timetable, today: today, in: tx)
         let classes = try Directory.classes(ofSchool: timetable.school, in: tx).filter { own.contains($0.id) }
-        guard !classes.isEmpty else { return nil }
+        let clubs: [ClubTimetable.Group] = clubs(of: asked, in: period, timetable)
+        guard !classes.isEmpty || !clubs.isEmpty else { return nil }
         let spans = try SchoolGradebooks.Span.all(classes, in: period, timetable.calendar, today: today, in: tx)
         return try JournalKeeping(
-            SchoolGradebooks(timetable, spans, in: period, today: today, in: tx), only: asked, timetable, today: today, in: tx)
+            SchoolGradebooks(timetable, spans, in: period, today: today, in: tx), clubs: clubs, only: asked, timetable, today: today, in: tx
+        )
+    }
+
+    /// Returns the groups with own journals in which the teachers `asked` teach or substitute in a period; for nil, all that go on then.
+    static func clubs(of asked: Set<UUID>?, in period: StudyPeriods.Period, _ timetable: SchoolTimetable) -> [ClubTimetable.Group] {
+        let running: [ClubTimetable.Group] = timetable.clubs.groups.filter { !$0.isOver(on: period.starts) }
+        guard let asked, !running.isEmpty else { return running }
+        let taken: Set<UUID> = Set(asked.flatMap { timetable.lessons(of: $0, from: period.starts, to: period.ends).map(\.group) })
+        return running.filter { club in
+            taken.contains(club.id)
+                || club.teachers.contains { asked.contains($0.personID) && period.starts <= ($0.until ?? period.starts) }
+        }
     }
 
     /// Returns the classes in which the teachers `asked` have lessons in the year so far, or an appointment.
@@ -169,13 +202,15 @@ struct JournalKeeping: Sendable {
         // A half-year begins before the quarter beside which it ends.
         let from = timetable.calendar.firstDay(ofYearWith: period.firstDay)
         let groups = asked.flatMap { timetable.lessons(of: $0, from: from, to: period.ends).map(\.group) } + appointed
-        return Set(groups.flatMap(timetable.classes(of:)))
+        let courses: Set<UUID> = Set(clubs(of: asked, in: period, timetable).map(\.id))
+        let own: [OwnSubject] = timetable.curricula.all.filter { from <= $0.last && $0.groupID.map(courses.contains) == true }
+        return Set(groups.flatMap(timetable.classes(of:)) + own.map(\.classID))
     }
 
     /// Returns what is due, by teacher, for the school's current staff who are behind.
     func late(in tx: borrowing Transaction) throws -> [UUID: Due] {
         let behind = teachers.mapValues(\.due).filter { !$0.value.isEmpty }
-        guard !behind.isEmpty, let school = gradebooks.classes.first?.schoolID else { return [:] }
+        guard !behind.isEmpty else { return [:] }
         let staff = Set(try Self.staff(of: school, in: tx).map(\.id))
         return behind.filter { staff.contains($0.key) }
     }
@@ -187,7 +222,8 @@ struct JournalKeeping: Sendable {
 
     /// Whether a teacher writes a lesson in a gradebook of his own, and not as a substitute.
     func isOwn(_ lesson: KeptLesson, of teacher: UUID) -> Bool {
-        gradebooks.teachers(of: lesson.slot.subject, to: lesson.groupID).contains(teacher)
+        lesson.planned.club?.teacherIDs(on: today).contains(teacher)
+            ?? gradebooks.teachers(of: lesson.slot.subject, to: lesson.groupID).contains(teacher)
     }
 
     private mutating func add(_ lesson: KeptLesson) {

@@ -106,15 +106,20 @@ struct KeepingList: Sendable, Equatable {
             [TableColumn(visit.tr("Gradebook")), TableColumn(visit.tr("Date"), .figure), TableColumn(visit.tr("Lesson"), .figure)] + late
             + [TableColumn(visit.tr("Note"))]
         let begin: Day = scope.timetable.calendar.firstDay(ofYearBegunBy: scope.today)
-        let rows = lessons.map { lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
+        let rows = lessons.filter { $0.groupID == scope.filter.group ?? $0.groupID }.map {
+            lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let isOwn = scope.level != .own || scope.isHead || keeping.isOwn(lesson, of: visit.viewer.personID)
             let isTakenOver = lesson.slot.change.map { Set($0.was?.teachers ?? $0.now.teachers) != Set($0.now.teachers) } ?? false
             let notes = [isTakenOver ? visit.tr("taken over") : nil, lesson.isOpen ? nil : visit.tr("closed to teachers")]
             // A former teacher opens only this year's lessons.
             let single: String? = !isOwn && (lesson.slot.change != nil || begin <= lesson.day) ? lesson.substituteAddress : nil
+            // A closed group has no pages, and a class teacher opens only the groups of his class.
+            let isShut: Bool =
+                lesson.planned.club.map { $0.isClosed || !scope.isHead && scope.level != .own && $0.classIDs.count != 1 } ?? false
+            let hours: String? = scope.timetable.clockHours(at: lesson.key.dayAndNumber, of: lesson.groupID)
             let place: [ReportCell] = [
-                .text(lesson.title).opening(isOwn ? lesson.address : single), .day(lesson.day),
-                .number(lesson.slot.number),
+                .text(lesson.title).opening(isShut ? nil : isOwn ? lesson.address : single), .day(lesson.day),
+                lesson.planned.club == nil ? .number(lesson.slot.number) : .text(hours),
             ]
             let days: [ReportCell] = kind == .late ? [.day(lesson.lateTopic), .day(lesson.lateMarks)] : []
             return (lesson.teachers, place + days + [.text(notes.compactMap(\.self).joined(separator: ", "))])

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -42,7 +43,19 @@ package enum KeepingReport: SchoolReport {
             SchoolGradebooks.Span(record: $0.record, part: $0.part, days: $0.days, pupils: $0.pupils)
         }
         let gradebooks = try SchoolGradebooks(scope.timetable, spans, in: scope.days, today: scope.today, in: tx)
-        return try JournalKeeping(gradebooks, only: only, scope.timetable, today: scope.today, in: tx)
+        let clubs: [ClubTimetable.Group] = JournalKeeping.clubs(of: only, in: scope.days, scope.timetable).filter { concerns($0, scope) }
+        return try JournalKeeping(gradebooks, clubs: clubs, only: only, scope.timetable, today: scope.today, in: tx)
+    }
+
+    /// Whether a group belongs into a report. That of some classes has the groups that are only theirs, and their pupils' own subjects.
+    private static func concerns(_ club: ClubTimetable.Group, _ scope: ReportScope) -> Bool {
+        let isNarrowed: Bool = scope.filter.schoolClass != nil || scope.filter.grade != nil || scope.filter.stage != nil
+        if !isNarrowed, scope.level == .school || scope.level == .own { return true }
+        let classes: Set<UUID> = Set(scope.classes.map(\.id))
+        return !club.classIDs.isEmpty && classes.isSuperset(of: club.classIDs)
+            || scope.timetable.curricula.all.contains {
+                $0.groupID == club.id && classes.contains($0.classID) && $0.first <= scope.days.ends && scope.days.starts <= $0.last
+            }
     }
 
     /// Returns the school-wide period under which a scope's reminders are stored.

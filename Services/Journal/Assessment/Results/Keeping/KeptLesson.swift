@@ -14,11 +14,24 @@ struct KeptLesson: Sendable {
 
     /// A lesson of the timetable. It is a class because all days on which it is held share it, and copies are slow.
     final class Planned: Sendable {
-        let record: ClassRecord
+        /// The class or the group in whose journal it stands.
+        let journalID: UUID
+        let className: ClassName?
+        /// The group whose meeting it is; nil for a class's lesson.
+        let club: ClubTimetable.Group?
         let slot: SchoolTimetable.Slot
 
         init(_ record: ClassRecord, _ slot: SchoolTimetable.Slot) {
-            self.record = record
+            journalID = record.id
+            className = record.name
+            club = nil
+            self.slot = slot
+        }
+
+        init(_ club: ClubTimetable.Group, _ slot: SchoolTimetable.Slot) {
+            journalID = club.id
+            className = nil
+            self.club = club
             self.slot = slot
         }
     }
@@ -35,14 +48,20 @@ struct KeptLesson: Sendable {
     /// Whether teachers may still edit the lesson; false once its period or its age has closed it.
     let isOpen: Bool
 
-    var record: ClassRecord { planned.record }
+    var key: LessonKey { slot.key(in: planned.journalID, on: day) }
     var slot: SchoolTimetable.Slot { planned.slot }
-    var groupID: UUID { slot.part?.id ?? record.id }
+    var groupID: UUID { slot.part?.id ?? planned.journalID }
     var isLate: Bool { lateTopic != nil || lateMarks != nil }
     var title: String {
-        "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? record.name : nil, part: slot.part?.title)) \(slot.subject)"
+        planned.club?.heading
+            ?? "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? planned.className : nil, part: slot.part?.title)) \(slot.subject)"
     }
-    var address: String { TeacherAddress.gradebook(record.id, slot.subject, day, slot.number, group: slot.part?.id) }
+    var address: String { TeacherAddress.gradebook(planned.journalID, slot.subject, day, slot.number, group: key.addressedGroup) }
     /// The address at which a substitute, or a teacher whose gradebook is another's now, records the lesson.
-    var substituteAddress: String { Routes.address("/journal/lessons/{lesson}", slot.key(in: record.id, on: day).lessonID) }
+    var substituteAddress: String { Routes.address("/journal/lessons/{lesson}", key.lessonID) }
+}
+
+extension GroupPurpose {
+    /// Whether a meeting needs a topic. An extended day is care, and only has to be recorded.
+    var needsTopics: Bool { self != .extendedDay }
 }

@@ -34,12 +34,13 @@ struct LessonWritings: Sendable {
     /// By the group, or the class as a whole, and then by subject.
     private var written: [UUID: [String: [Hour: Writing]]] = [:]
 
-    /// - Parameter subjects: nil for all.
+    /// - Parameters:
+    ///   - clubs: the groups whose own journals are read too.
+    ///   - subjects: nil for all.
     init(
-        _ spans: [SchoolGradebooks.Span], subjects: [String]?, _ timetable: SchoolTimetable,
+        _ spans: [SchoolGradebooks.Span], clubs: [UUID], from: Day, to: Day, subjects: [String]?, _ timetable: SchoolTimetable,
         in tx: borrowing Transaction
     ) throws {
-        guard let from = spans.map(\.days.starts).min(), let to = spans.map(\.days.ends).max() else { return }
         // What several classes have together stands at the first of them.
         let homes: Set<UUID> = Set(
             spans.flatMap { span in
@@ -48,7 +49,7 @@ struct LessonWritings: Sendable {
         let isAsked: SQL = subjects.map { "and subject = any(\($0))" } ?? ""
         _ = try tx.records(
             """
-            select gradebook.* from unnest(\(homes.sorted())) as home (id) cross join lateral (
+            select gradebook.* from unnest(\(homes.sorted() + clubs)) as home (id) cross join lateral (
                 select coalesce(group_id, class_id) as learners, subject collate "C" as subject,
                     array_agg(day) as days, array_agg(number) as numbers, array_agg(topic is not null) as topics,
                     array_agg(
@@ -103,7 +104,7 @@ struct LessonWritings: Sendable {
                 let absent: [UUID] = absences.filter { $0.from <= day && day <= $0.until }.map(\.person)
                 let isOpen: Bool = isOpen(record, day)
                 func late(_ moment: Date?, after days: Int) -> Day? {
-                    moment.map(zone.day(of:)).flatMap { $0 > day + days ? $0 : nil }
+                    moment == nil ? nil : Self.day(of: moment, ifAfter: day + days, zone)
                 }
                 for (line, writing) in lessons {
                     found.append(
@@ -118,6 +119,37 @@ struct LessonWritings: Sendable {
             }
         }
         return found
+    }
+
+    /// Returns a group's meetings of a period before today: those of its hours while it had pupils, and all recorded ones.
+    ///
+    /// No homework is expected of a meeting.
+    func meetings(
+        of club: ClubTimetable.Group, members: [GroupPeople.Learner], in period: StudyPeriods.Period, _ timetable: SchoolTimetable,
+        _ absences: [AbsentTeacher], _ zone: SchoolZone, today: Day, isOpen: (Day) -> Bool
+    ) -> [KeptLesson] {
+        let last: Day = min(period.ends, today - 1)
+        guard period.starts <= last else { return [] }
+        let writings: [Hour: Writing] = written[club.id]?[club.subject] ?? [:]
+        let recorded: [LessonChange.Place] = writings.keys.map { LessonChange.Place(day: Day(daysSince1970: $0.day), number: $0.number) }
+        let wider: SchoolTimetable = timetable.adding(meetings: recorded, of: club.id)
+        return (period.starts...last).flatMap { day in
+            wider.slots(of: club.id, on: day).compactMap { slot -> KeptLesson? in
+                let writing: Writing? = writings[Hour(day, slot.number)]
+                guard writing != nil || members.contains(where: { $0.isThere(on: day) }) else { return nil }
+                let absent: [UUID] = absences.filter { $0.from <= day && day <= $0.until }.map(\.person)
+                return KeptLesson(
+                    planned: KeptLesson.Planned(club, slot), day: day, teachers: Set(slot.teachers).subtracting(absent),
+                    lacksTopic: writing.map { club.purpose.needsTopics && !$0.hasTopic } ?? true, lacksHomework: false,
+                    lateTopic: Self.day(of: writing?.topicAt, ifAfter: day + KeptLesson.daysForTopic, zone),
+                    lateMarks: Self.day(of: writing?.marksAt, ifAfter: day + KeptLesson.daysForMarks, zone),
+                    isOpen: !club.isClosed && isOpen(day))
+            }
+        }
+    }
+
+    private static func day(of moment: Date?, ifAfter limit: Day, _ zone: SchoolZone) -> Day? {
+        moment.map(zone.day(of:)).flatMap { $0 > limit ? $0 : nil }
     }
 
     /// A lesson of the timetable with what is the same on all its days.

@@ -6,18 +6,21 @@ import Postgres
 import Web
 
 /// The printed journal of a club, a course or another group with a journal of its own (AF-2).
-enum GroupJournal {
+enum GroupBook {
     /// Returns the journal: a year as a book, a period as loose sheets, and one pupil's lessons by month.
     static func paper(_ shown: GroupPeriod, _ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let head: PaperHead = try PaperHead(school: shown.timetable.school, schoolClass: nil, shown.period, of: shown.parts, visit, in: tx)
-        let title: String = "\(title(of: shown, visit)): \(shown.group.title)"
+        let title: String = Self.title(of: shown, visit)
         if shown.group.purpose == .individual, let pupil = try GroupPeople.learners(of: [shown.group.id], in: tx).first?.personID {
             let journal: HomeJournal = try HomeJournal(of: pupil, in: [shown.wholeYear], shown, visit, in: tx)
-            return head.paper(title, journal.parts(), visit)
+            let name: String = try Directory.child(pupil, in: tx)?.listedName ?? ""
+            return head.paper("\(title): \(name), \(shown.group.subject)", journal.parts(), visit)
         }
         let subjects: [TaughtSubject] = try TaughtSubject.all(of: shown, in: tx)
         let entries: BookEntries = try BookEntries(subjects, shown, only: nil, in: tx)
-        return ClassBook.spreads(subjects.map { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit) }, title, head, visit)
+        return ClassBook.spreads(
+            subjects.map { SubjectSpreads(subject: $0, entries: entries, shown: shown, visit: visit) }, "\(title): \(shown.group.title)",
+            head, visit)
     }
 
     /// Counts the past meetings that have no entry or no topic. A group without pupils does not meet.
