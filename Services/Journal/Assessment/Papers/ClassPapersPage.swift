@@ -86,8 +86,8 @@ extension ClassPapersPage {
         let individual: [OtherJournal] = pupils.map { pupil in
             OtherJournal(
                 title: visit.tr("Journal of individual tuition"), detail: pupil.listedName,
-                pdf: Routes.address("/journal/classes/{class}/pupils/{child}/journal.pdf", id, pupil.id, query: query),
-                xlsx: Routes.address("/journal/classes/{class}/pupils/{child}/journal.xlsx", id, pupil.id, query: query))
+                pdf: Routes.address("/journal/classes/{class}/pupils/{pupil}/journal.pdf", id, pupil.id, query: query),
+                xlsx: Routes.address("/journal/classes/{class}/pupils/{pupil}/journal.xlsx", id, pupil.id, query: query))
         }
         return (subjects.isEmpty ? [] : [extracurricular]) + individual
     }

@@ -68,7 +68,7 @@ package enum PaperRoutes {
         add("/journal/classes/{class}/extracurricular", .seeMarks, about: .schoolClass(parameter: "class")) {
             try ClassBook.extracurricular(ClassPeriod($0, in: $1), $0, in: $1)
         }
-        add("/journal/classes/{class}/pupils/{child}/journal", .seeMarks, about: .schoolClass(parameter: "class")) {
+        add("/journal/classes/{class}/pupils/{pupil}/journal", .seeMarks, about: .schoolClass(parameter: "class")) {
             try HomeJournal.paper($0, in: $1)
         }
     }

@@ -36,6 +36,8 @@ struct GroupsPage: Page {
         let programmes: String
         /// The address of the page that imports groups from a file.
         let lists: String
+        /// The address of the day's substitutions, which the menu lacks in an organisation without classes.
+        let substitutions: String
         /// The form's token: sending the form twice creates one group.
         let formID: String
         /// The school's name, where the reader has several.
@@ -106,6 +108,7 @@ extension GroupsPage {
                 address: Routes.address("/journal/schools/{school}/groups", school.id),
                 programmes: Routes.address("/journal/schools/{school}/programmes", school.id),
                 lists: Routes.address("/journal/schools/{school}/group-lists", school.id),
+                substitutions: Routes.address("/journal/schools/{school}/substitutions", school.id),
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
                 kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),

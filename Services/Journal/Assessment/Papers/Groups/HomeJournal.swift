@@ -58,7 +58,7 @@ struct HomeJournal {
     /// Returns the journal of the pupil and the class that the request's path names.
     static func paper(_ visit: Visit, in tx: borrowing Transaction) throws -> Paper {
         let shown: ClassPeriod = try ClassPeriod(visit, in: tx)
-        let id: UUID = try visit.uuid("child")
+        let id: UUID = try visit.uuid("pupil")
         let year: ClassPeriod = ClassPeriod(shown.plan, key: shown.parts.year.key, today: shown.today)
         let own: Set<UUID> = Set(subjects(in: year).filter { $0.pupilIDs.contains(id) }.compactMap(\.groupID))
         guard !own.isEmpty, let pupil = try Directory.child(id, in: tx) else { throw Problem.notFound }

@@ -94,6 +94,8 @@ extension ReportHubPage {
 
     private static func papers(_ scope: ReportScope, _ visit: Visit) -> [ReportLink] {
         switch scope.level {
+        case .school where scope.schoolClasses.isEmpty:
+            return [ReportLink(visit.tr("Archive of journals"), Routes.address("/journal/schools/{school}/archive", scope.school.id))]
         case .school, .parallel:
             let query: TeacherAddress.Query = ["school": scope.school.id, "year": scope.year, "part": scope.address(at: .school).part?.key]
             return [ReportLink(visit.tr("Closing of the period"), Routes.address("/journal/periods", query: query))]
