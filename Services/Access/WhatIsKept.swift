@@ -54,6 +54,8 @@ enum WhatIsKept {
         KeptTable("trip_place", about: ["person_id"], .deleted),
         KeptTable("noted_absence", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("noted_attendance", about: ["person_id"], .deleted),
+        KeptTable("noted_pickup", about: ["person_id"], .deleted),
+        KeptTable("alone_permission", about: ["person_id", "given_by"], owner: "given_by", .deleted),
         KeptTable("fire_mode", about: [], merely: ["started_by", "ended_by"], .kept("It is the school's record of its alarms.")),
         KeptTable("wardrobe_coat", about: ["person_id"], .deleted),
         KeptTable(

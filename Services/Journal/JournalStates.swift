@@ -20,7 +20,7 @@ enum JournalStates {
         .of(CertificateTyped.self, TypedCertificates.page),
         .of(AveragesChanged.self, PublishAverages.page),
         .of(TermRiskChanged.self, WarnOfTermRisks.page),
-        .of(ClassDayChanged.self, revision: 2) { page, tx in
+        .of(ClassDayChanged.self, revision: 3) { page, tx in
             try tx.records(
                 """
                 select id, class_id, school_id, day, version, lessons, term_name, moves from class_day

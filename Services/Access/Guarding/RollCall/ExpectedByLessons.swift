@@ -33,9 +33,12 @@ struct ExpectedByLessons: Sendable {
     /// Reads a school's day as it is known at a moment.
     init(at school: SchoolRecord, _ moment: Date, in tx: borrowing Transaction) throws {
         let day: Day = school.zone.day(of: moment)
-        let hours: [(UUID, JSON<[PupilsDay.Lesson]>)] = try tx.rows(
-            "select class_id, lessons from class_hours where school_id = \(school.id) and day = \(day) and lessons <> '[]'",
-            as: UUID.self, JSON<[PupilsDay.Lesson]>.self)
+        let hours: [(UUID, JSON<[PupilsDay.Lesson]>, Bool)] = try tx.rows(
+            """
+            select class_id, lessons, meetings <> '[]' from class_hours
+            where school_id = \(school.id) and day = \(day) and (lessons <> '[]' or meetings <> '[]')
+            """, as: UUID.self, JSON<[PupilsDay.Lesson]>.self, Bool.self)
+        let hasMeetings: Bool = hours.contains(where: \.2)
         guard !hours.isEmpty else { return }
         let calendar: SchoolDays = try Directory.schoolDays(of: school.id, in: tx)
         let lessons: [UUID: [PupilsDay.Lesson]] = hours.reduce(into: [:]) { found, row in
@@ -43,7 +46,7 @@ struct ExpectedByLessons: Sendable {
         }
         let gone: Set<UUID> = try Attending.leftEarlier(school.id, than: day, in: tx)
         let pupils: [ChildRecord] = try Attending.pupils(at: school.id, on: day, in: tx).filter { pupil in
-            guard let home = pupil.classID, lessons[home] != nil, !gone.contains(pupil.id) else { return false }
+            guard let home = pupil.classID, hasMeetings || lessons[home] != nil, !gone.contains(pupil.id) else { return false }
             return !calendar.learningDay(day, of: home, pupil: pupil.id).isAtHome
         }
         let staff: [PersonRecord] = try Directory.staff(ofSchool: school.id, roles: Set(Role.ofSchools), in: tx)
@@ -55,14 +58,22 @@ struct ExpectedByLessons: Sendable {
 
         var minutes: [UUID: [UUID: [Range<Int>]]] = [:]
         let unseen: [ChildRecord] = pupils.filter { reason(for: $0.id, in: school.buildingID(of: $0)) != nil }
-        let own: [UUID: [Range<Int>]] = try Self.minutes(of: unseen, lessons, at: school.id, on: day, in: tx)
+        let afternoons: [UUID: Afternoon] = try Afternoon.of(hasMeetings ? pupils.map(\.id) : [], at: school.id, on: day, in: tx)
+        let own: [UUID: [Range<Int>]] = try Self.minutes(of: unseen, lessons, afternoons, calendar.curricula, at: school.id, on: day, in: tx)
         for pupil in unseen { minutes[school.buildingID(of: pupil), default: [:]][pupil.id] = own[pupil.id] }
-        for (building, classes) in Dictionary(grouping: lessons, by: { school.buildingID(ofClass: $0.key) }) {
-            let held: [PupilsDay.Lesson] = classes.flatMap(\.value)
+        var days: [UUID: PupilsDay] = Dictionary(grouping: lessons) { school.buildingID(ofClass: $0.key) }
+            .mapValues { PupilsDay(lessons: $0.flatMap(\.value)) }
+        // A group meets where its pupils are, so a lesson at a pupil's home places its teacher in no building.
+        for pupil in pupils {
+            days[school.buildingID(of: pupil), default: PupilsDay(lessons: [])].afternoon.meetings += afternoons[pupil.id]?.meetings ?? []
+        }
+        for (building, held) in days {
             for teacher in staff where reason(for: teacher.id, in: building) != nil {
                 let key: UUID = PupilsDay.Lesson.key(ofTeacher: teacher.name.initials, at: school.id)
-                let taught: [PupilsDay.Lesson] = held.filter { $0.teachers?.contains(key) == true }
-                if !taught.isEmpty { minutes[building, default: [:]][teacher.id] = PupilsDay(lessons: taught).minutesAtSchool() }
+                var taught: PupilsDay = PupilsDay(lessons: held.lessons.filter { $0.teachers?.contains(key) == true })
+                taught.afternoon.meetings = held.afternoon.meetings.filter { $0.teachers?.contains(key) == true }
+                let spans: [Range<Int>] = taught.minutesAtSchool()
+                if !spans.isEmpty { minutes[building, default: [:]][teacher.id] = spans }
             }
         }
         guard !minutes.isEmpty else { return }
@@ -105,9 +116,10 @@ struct ExpectedByLessons: Sendable {
         }
     }
 
-    /// Returns each pupil's minutes at school by his own lessons, his parents' notes, his trips and his teachers' marks.
+    /// Returns each pupil's minutes at school by his own lessons and groups, his parents' notes, his trips and his teachers' marks.
     private static func minutes(
-        of pupils: [ChildRecord], _ lessons: [UUID: [PupilsDay.Lesson]], at school: UUID, on day: Day, in tx: borrowing Transaction
+        of pupils: [ChildRecord], _ lessons: [UUID: [PupilsDay.Lesson]], _ afternoons: [UUID: Afternoon], _ curricula: Curricula,
+        at school: UUID, on day: Day, in tx: borrowing Transaction
     ) throws -> [UUID: [Range<Int>]] {
         guard !pupils.isEmpty else { return [:] }
         let ids: [UUID] = pupils.map(\.id)
@@ -117,6 +129,8 @@ struct ExpectedByLessons: Sendable {
         for pupil in pupils {
             let all: [PupilsDay.Lesson] = pupil.classID.flatMap { lessons[$0] } ?? []
             days[pupil.id] = PupilsDay(lessons: all.filter { lesson in lesson.groupID.map { groups[pupil.id]?[$0] != nil } ?? true })
+            days[pupil.id]?.follow(curricula, of: pupil.id, on: day)
+            days[pupil.id]?.afternoon = afternoons[pupil.id] ?? Afternoon()
         }
         let notes: [(UUID, Int?, Int?)] = try tx.rows(
             """

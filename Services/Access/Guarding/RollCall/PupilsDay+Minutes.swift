@@ -24,8 +24,29 @@ extension PupilsDay {
                 spans.append(from..<until)
             }
         }
+        spans = Self.joined(spans + minutesInGroups(after: spans))
         for trip in trips { spans = Self.without(trip.leaves?.minutes ?? .min, trip.returns?.minutes ?? .max, in: spans) }
         return spans
+    }
+
+    /// Returns the minutes of his groups until he is released. A short wait after his lessons goes with the group.
+    private func minutesInGroups(after lessons: [Range<Int>]) -> [Range<Int>] {
+        meetings.compactMap { meeting in
+            guard !absences.contains(where: { $0.covers(meeting) }) else { return nil }
+            let begins: Int = meeting.starts.minutes - Self.minutesAroundLessons
+            let waits: Int? = lessons.map(\.upperBound).last { $0 <= begins && begins - $0 <= Self.minutesBeforeLessons }
+            let from: Int = waits ?? begins
+            let until: Int = min(meeting.ends.minutes + Self.minutesAroundLessons, afternoon.release(from: meeting)?.minutes ?? .max)
+            return from < until ? from..<until : nil
+        }
+    }
+
+    /// Returns the spans in order, with those that touch made one.
+    private static func joined(_ spans: [Range<Int>]) -> [Range<Int>] {
+        spans.sorted { $0.lowerBound < $1.lowerBound }.reduce(into: []) { all, span in
+            guard let last = all.last, span.lowerBound <= last.upperBound else { return all.append(span) }
+            all[all.count - 1] = last.lowerBound..<max(last.upperBound, span.upperBound)
+        }
     }
 
     /// Returns the spans without the minutes from `first` up to `end`.

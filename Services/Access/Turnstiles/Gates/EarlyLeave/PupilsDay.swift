@@ -13,6 +13,9 @@ struct PupilsDay: Sendable, Equatable {
         var groupID: UUID?
         /// The keys of its teachers, substitutes included.
         var teachers: [UUID]?
+        /// Nil in a copy that an older version has stored, as is ``subject``.
+        var id: UUID?
+        var subject: String?
 
         /// Returns the key of a teacher, whom Journal names only by initials and surname. No name is stored here.
         static func key(ofTeacher initials: String, at school: UUID) -> UUID { .derived(from: school, initials.filter(\.isLetter)) }
@@ -37,9 +40,9 @@ struct PupilsDay: Sendable, Equatable {
     }
 
     enum Exit: Sendable, Equatable {
-        /// The pupil's lessons are over, or begin much later.
+        /// The pupil's lessons and groups are over, or begin much later.
         case free
-        /// The pupil may leave by a permission, by a parent's note, or with a trip.
+        /// The pupil may leave by a permission, by a parent's note, with a trip, or because his group has released him.
         case permitted
         case held
     }
@@ -53,8 +56,34 @@ struct PupilsDay: Sendable, Equatable {
     /// The earliest time from which a permission lets the pupil leave.
     var permittedFrom: TimeOfDay?
     var trips: [Trip] = []
+    var afternoon: Afternoon = Afternoon()
 
+    /// A meeting of a group holds a pupil as a day's lessons do, but by itself: he may go home in a long gap before it.
     func exit(at time: TimeOfDay) -> Exit {
+        let byLessons: Exit = exit(from: lessons, at: time)
+        guard byLessons == .free else { return byLessons }
+        let isAlone: Bool = afternoon.aloneFrom.map { $0 <= time } ?? false
+        let exits: [Exit] = meetings.map { meeting in
+            let usual: Exit = exit(from: [meeting], at: time)
+            return usual == .held && (isAlone || afternoon.release(from: meeting) != nil) ? .permitted : usual
+        }
+        return [Exit.held, .permitted].first(where: exits.contains) ?? .free
+    }
+
+    /// The meetings of his groups. One before his lessons is numbered before them, so a note about the last lessons does not cover it.
+    var meetings: [Lesson] {
+        afternoon.meetings.map { meeting in
+            guard let first = lessons.map(\.starts).min(), meeting.starts < first else { return meeting }
+            return Lesson(number: -1, starts: meeting.starts, ends: meeting.ends, id: meeting.id)
+        }
+    }
+
+    /// Drops the lessons of his class that his own curriculum takes him out of (HM-8).
+    mutating func follow(_ curricula: Curricula, of pupil: UUID, on day: Day) {
+        lessons.removeAll { lesson in lesson.subject.map { curricula.exempts(pupil, from: $0, in: lesson.groupID, on: day) } ?? false }
+    }
+
+    private func exit(from lessons: [Lesson], at time: TimeOfDay) -> Exit {
         guard let first = lessons.map(\.starts).min(), time >= first.adding(minutes: -Self.minutesBeforeLessons),
             let next = lessons.filter({ time < $0.ends }).min(by: { $0.starts < $1.starts })
         else { return .free }
@@ -63,16 +92,16 @@ struct PupilsDay: Sendable, Equatable {
         return absences.contains { $0.covers(next) } ? .permitted : .held
     }
 
-    /// Reads a pupil's day with one statement, one for the calendar, and a third where the class is divided for a lesson.
+    /// Reads a pupil's day with one statement, one for the calendar, and more where the class is divided or groups meet.
     /// The day is that of the class in which he began it.
     ///
-    /// - Returns: nil when the rule does not apply to this person, he has no lessons at school that day,
-    ///   or the class's lesson times are not known.
+    /// - Returns: nil when the rule does not apply to this person, or he is kept at home that day.
     static func of(_ person: UUID, at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> PupilsDay? {
         let classID = Attending.classID(of: "\(person)", at: "\(school)", on: "\(day)::date")
         let found = try tx.records(
             """
             select h.lessons, h.class_id, r.last_grade,
+                exists (select from class_hours g where g.school_id = h.school_id and g.day = h.day and g.meetings <> '[]') as has_meetings,
                 (select c.grade from \(Directory.pupilsInClasses) c where c.person_id = p.person_id and c.class_id = h.class_id) as grade,
                 (select min(l.from_time) from leave_permission l
                 where l.person_id = p.person_id and l.day = h.day and l.school_id = h.school_id and l.withdrawn_at is null
@@ -86,21 +115,26 @@ struct PupilsDay: Sendable, Equatable {
                 from trip_place t
                 where t.person_id = p.person_id and t.school_id = h.school_id and h.day between t.from_on and t.until_on
                     and not t.ended) as trips
-            from (select \(person)::uuid as person_id, \(classID) as class_id) p
+            from (select \(person)::uuid as person_id, \(classID) as class_id offset 0) p
             join early_leave_rule r on r.school_id = \(school)
-            join class_hours h on h.class_id = p.class_id and h.day = \(day) and h.school_id = r.school_id
+            left join class_hours known on known.class_id = p.class_id and known.day = \(day) and known.school_id = r.school_id
+            cross join lateral (select p.class_id, r.school_id, \(day)::date as day, coalesce(known.lessons, '[]') as lessons) h
+            where p.class_id is not null
             """
-        ) { row -> (own: PupilsDay, classID: UUID, grade: Int?, lastGrade: Int) in
+        ) { row -> (own: PupilsDay, classID: UUID, grade: Int?, lastGrade: Int, hasMeetings: Bool) in
             let own = try PupilsDay(
                 lessons: row["lessons", as: JSON<[Lesson]>.self].value, absences: row["absences", as: JSON<[Absence]>?.self]?.value ?? [],
                 permittedFrom: row["permitted_from"], trips: row["trips", as: JSON<[Trip]>?.self]?.value ?? [])
-            return try (own, row["class_id"], row["grade"], row["last_grade"])
+            return try (own, row["class_id"], row["grade"], row["last_grade"], row["has_meetings"])
         }
         guard let read = found.first else { return nil }
         let grade = try read.grade ?? Directory.schoolClass(read.classID, in: tx)?.name.grade
         guard EarlyLeaveRule.covers(grade: grade, lastGrade: read.lastGrade) else { return nil }
-        guard try !Directory.schoolDays(of: school, in: tx).learningDay(day, of: read.classID, pupil: person).isAtHome else { return nil }
+        let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
+        guard !calendar.learningDay(day, of: read.classID, pupil: person).isAtHome else { return nil }
         var own = read.own
+        own.follow(calendar.curricula, of: person, on: day)
+        if read.hasMeetings { own.afternoon = try Afternoon.of([person], at: school, on: day, in: tx)[person] ?? Afternoon() }
         if own.lessons.contains(where: { $0.groupID != nil }) {
             let groups = try Directory.groups(beside: [person], on: day, in: tx)[person] ?? [:]
             own.lessons.removeAll { lesson in lesson.groupID.map { groups[$0] == nil } ?? false }

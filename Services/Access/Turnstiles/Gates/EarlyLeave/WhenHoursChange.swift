@@ -4,35 +4,40 @@ import Kernel
 import Messaging
 import Postgres
 
-/// Keeps Access's copy of when a pupil is due at school: his class's lessons, his parents' notes, his trips and his absences.
+/// Keeps Access's copy of when a pupil is due at school: his lessons and groups, his parents' notes, his trips and his absences.
 enum WhenHoursChange {
     static let hearing = Hearing(
         queue: "access.hours",
         [
-            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 2),
+            .batch(ClassDayChanged.self) { days, tx, _ in try store(days, in: tx) }.kept(in: "class_hours").needing(revision: 3),
             .batch(AbsenceNoteChanged.self) { notes, tx, _ in try store(notes, in: tx) }.kept(in: "noted_absence"),
             .each(TripPlaceChanged.self) { place, tx, _ in try TripPlace.store(place, in: tx) }.kept(in: "trip_place"),
-            // Only today's roll call reads these, so their history is never fetched.
+            // Only today's gates and roll call read these, so their history is never fetched.
             .batch(AttendanceChanged.self) { marks, tx, _ in try store(marks, now: Date(), in: tx) }.withoutCatchingUp(),
         ])
 
     static func store(_ received: [Received<ClassDayChanged>], in tx: borrowing Transaction) throws {
         let days = received.map(\.event)
-        let lessons = days.map { day in
-            (day.ended ? [] : day.lessons).filter { !$0.isCancelled && !$0.isClub }.map { slot in
+        func held(on day: ClassDayChanged, byGroups: Bool) -> [PupilsDay.Lesson] {
+            (day.ended ? [] : day.lessons).filter { !$0.isCancelled && $0.isClub == byGroups }.map { slot in
                 PupilsDay.Lesson(
                     number: slot.number, starts: slot.startsAt, ends: slot.endsAt, groupID: slot.groupID,
-                    teachers: slot.teacher?.split(separator: ",").map { PupilsDay.Lesson.key(ofTeacher: String($0), at: day.schoolID) })
+                    teachers: slot.teacher?.split(separator: ",").map { PupilsDay.Lesson.key(ofTeacher: String($0), at: day.schoolID) },
+                    id: slot.lessonID, subject: byGroups ? nil : slot.subject)
             }
         }
+        let lessons: [[PupilsDay.Lesson]] = days.map { held(on: $0, byGroups: false) }
+        let meetings: [[PupilsDay.Lesson]] = days.map { day in held(on: day, byGroups: true).filter { $0.groupID == day.classID } }
         try tx.execute(
             """
-            insert into class_hours as known (class_id, day, school_id, version, lessons)
-            select distinct on (class_id, day) class_id, day, school_id, version, \(JSON(lessons))::jsonb -> (place::integer - 1)
+            insert into class_hours as known (class_id, day, school_id, version, lessons, meetings)
+            select distinct on (class_id, day) class_id, day, school_id, version, \(JSON(lessons))::jsonb -> (place::integer - 1),
+                \(JSON(meetings))::jsonb -> (place::integer - 1)
             from unnest(\(days.map(\.classID)), \(days.map(\.day)), \(days.map(\.schoolID)), \(received.map(\.version)))
                 with ordinality as told (class_id, day, school_id, version, place)
             order by class_id, day, version desc
-            on conflict (class_id, day) do update set school_id = excluded.school_id, version = excluded.version, lessons = excluded.lessons
+            on conflict (class_id, day) do update set school_id = excluded.school_id, version = excluded.version,
+                lessons = excluded.lessons, meetings = excluded.meetings
             where excluded.version \(VersionRule(for: received).comparison) known.version
             """)
     }
@@ -66,14 +71,14 @@ enum WhenHoursChange {
         let absences: [Bool?] = marks.map { $0.ended ? nil : $0.state == .absent || $0.state == .excused }
         try tx.execute(
             """
-            insert into noted_attendance as known (id, person_id, day, lesson_number, is_absent, version)
+            insert into noted_attendance as known (id, person_id, day, lesson_number, is_absent, version, lesson_id)
             select distinct on (id) * from unnest(
                 \(marks.map(\.attendanceID)), \(marks.map(\.personID)), \(marks.map(\.day)), \(marks.map(\.lessonNumber)),
-                \(absences)::boolean[], \(recent.map(\.version))
-            ) as told (id, person_id, day, lesson_number, is_absent, version)
+                \(absences)::boolean[], \(recent.map(\.version)), \(marks.map(\.lessonID))
+            ) as told (id, person_id, day, lesson_number, is_absent, version, lesson_id)
             order by id, version desc
             on conflict (id) do update set day = excluded.day, lesson_number = excluded.lesson_number, is_absent = excluded.is_absent,
-                version = excluded.version
+                version = excluded.version, lesson_id = excluded.lesson_id
             where excluded.version > known.version
             """)
     }
