@@ -26,6 +26,7 @@ import Web
         let homeDays: TellOfHomeDays = TellOfHomeDays(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
+            + [NewsOfPickups(copies: homeDays.copies).hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }
 

@@ -81,6 +81,7 @@ enum WhatIsKept {
     /// What letters to others have told of him, and the copies of his messages that are still on their way.
     private static func forgetTraces(of person: UUID, in tx: borrowing Transaction) throws {
         try LetterContent.forget(person, in: tx)
+        try NewsOfPickups.forget(person, in: tx)
         try WhenYearChanges.forget(person, in: tx)
         try forgetTeachersNames(in: tx)
         try UnclearReturn.forgetUntied(in: tx)

@@ -18,7 +18,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// Creates the alert kind for a kind of notice; nil for one that appears only in the digest.
     init?(_ notice: Notice.Kind) {
         switch notice {
-        case .entered, .left: self = .passages
+        case .entered, .left, .pickup: self = .passages
         case .absence, .late: self = .absences
         case .lesson, .unusualDay, .termRisk: self = .lessons
         case .mark: self = .marks
@@ -36,6 +36,8 @@ enum AlertKind: String, Sendable, CaseIterable {
     init?(_ notice: Notice) {
         if case .mealChangedByPupil(_, _, let isStanding, _) = notice.facts {
             self = isStanding ? .money : .meals
+        } else if notice.pickup?.goesWithAbsences == true {
+            self = .absences
         } else if notice.isUnpaidMeal {
             self = .money
         } else {

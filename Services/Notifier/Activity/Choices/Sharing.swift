@@ -29,6 +29,7 @@ struct Sharing: Sendable, Equatable, Codable {
 
     func shows(_ notice: Notice) -> Bool {
         if case .parentRights(let news) = notice.facts { return !isPupil && parentID.map(news.readers.contains) == true }
+        if case .pickupList(let news) = notice.facts { return !isPupil && parentID.map(news.readers.contains) == true }
         return shows(notice.kind, audience: notice.audience, topic: notice.topic)
     }
 

@@ -7,6 +7,8 @@ extension Notice {
     enum Facts: Sendable, Equatable {
         case entered(place: String)
         case left(place: String)
+        case pickup(PickupNews)
+        case pickupList(PickupListNews)
 
         case mark(Mark)
         case attendance(Attendance)
@@ -70,6 +72,7 @@ extension Notice {
             switch self {
             case .entered: .entered
             case .left: .left
+            case .pickup: .pickup
             case .mark: .mark
             case .attendance(let attendance): attendance.state == .late ? .late : .absence
             case .discrepancy, .mealsCancelled: .absence
@@ -86,7 +89,7 @@ extension Notice {
             case .lowBalance: .lowBalance
             case .service, .documentEnds, .mealChangedByPupil: .service
             case .transfer, .studyCertificateReady, .newYear: .transfer
-            case .parentRights: .transfer
+            case .parentRights, .pickupList: .transfer
             case .seatsLost: .transfer
             case .loanReminder: .loan
             case .course: .course

@@ -23,6 +23,8 @@ struct Notice: Sendable, Equatable {
         case termRisk
         /// Changed bells, holidays or the first day back, told on their eve; days at home, told at once.
         case unusualDay
+        /// A child has left his extended-day group.
+        case pickup
     }
 
     /// Who may read it.
@@ -187,6 +189,7 @@ struct Notice: Sendable, Equatable {
             case .documentEnds(_, let lastDay): lastDay >= day
             case .termRisk(let risk): risk.lastDay >= day
             case .parentRights: true
+            case .pickupList: notice.day >= day - 2
             case .mark: notice.failedPeriod != nil
             default: false
             }

@@ -64,6 +64,8 @@ struct StoredFacts: Codable, Sendable {
     private var isWanted: Bool?
     private var newYear: NewYearNews?
     private var parentRights: ParentRightsNews?
+    private var pickup: PickupNews?
+    private var pickupList: PickupListNews?
     private var homeDays: HomeDaysNews?
 
     // MARK: - Writing
@@ -71,6 +73,8 @@ struct StoredFacts: Codable, Sendable {
     init(_ facts: Notice.Facts) {
         switch facts {
         case .entered(let gate), .left(let gate): place = gate
+        case .pickup(let news): pickup = news
+        case .pickupList(let news): pickupList = news
         case .mark(let mark):
             (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, MarkValue.plain(mark.value))
             (previous, work, text) = (mark.previousValue.map(MarkValue.plain), mark.work, mark.comment)
@@ -176,6 +180,7 @@ struct StoredFacts: Codable, Sendable {
         switch kind {
         case .entered: try .entered(place: required(place))
         case .left: try .left(place: required(place))
+        case .pickup: try .pickup(required(pickup))
         case .mark:
             try .mark(
                 Notice.Mark(
@@ -215,6 +220,7 @@ struct StoredFacts: Codable, Sendable {
                 isWanted: required(isWanted))
         case .service: try .service(serviceNews(), title: required(text))
         case .transfer where parentRights != nil: try .parentRights(required(parentRights))
+        case .transfer where pickupList != nil: try .pickupList(required(pickupList))
         case .transfer where lostSeats != nil: try .seatsLost(titles: required(lostSeats))
         case .transfer where newYear != nil: try .newYear(required(newYear))
         case .transfer where value == "studyCertificate": .studyCertificateReady
@@ -334,6 +340,22 @@ extension StoredFacts {
         update notice set facts = facts #- array['newYear', 'teachers', \(person.text)::text]
         where kind = 'transfer' and facts #> array['newYear', 'teachers', \(person.text)::text] is not null
         """
+    }
+
+    /// Selects each child whom a guardian has collected, and the name by which the notices call the guardian.
+    static func collected(by guardian: UUID) -> SQL {
+        "select distinct child_id, facts #>> '{pickup,collector}' from notice where \(isCollected(by: guardian))"
+    }
+
+    static func erase(collector guardian: UUID, leaving name: String) -> SQL {
+        """
+        update notice set facts = jsonb_set(facts #- '{pickup,guardianID}', '{pickup,collector}', to_jsonb(\(name)::text))
+        where \(isCollected(by: guardian))
+        """
+    }
+
+    private static func isCollected(by guardian: UUID) -> SQL {
+        "kind = 'pickup' and facts -> 'pickup' ? 'collector' and lower(facts #>> '{pickup,guardianID}') = \(guardian.text)"
     }
 
     /// Removes the teachers' initials that earlier versions stored in `by`. In a discrepancy that key is a time, and stays.

@@ -33,6 +33,8 @@ struct Words: Sendable {
         switch notice.facts {
         case .entered(let place): return (isWoman ? tr("She came in") : tr("He came in")) + inBrackets(place)
         case .left(let place): return (isWoman ? tr("She went out") : tr("He went out")) + inBrackets(place)
+        case .pickup(let news): return line(news, isWoman: isWoman)
+        case .pickupList(let news): return line(news)
         case .mark(let mark):
             return joined(mark.subject, mark.lessonNumber == nil ? mark.work.map(format.term) : mark.work)
                 + (mark.previousValue.map { "; " + tr("corrected from %@ to %@", $0, mark.value) } ?? "")

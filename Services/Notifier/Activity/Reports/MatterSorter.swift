@@ -88,7 +88,8 @@ struct MatterSorter {
         case .comment: return .praise
         case .lesson: return .changedLesson
         case .termRisk: return .failingTerm
-        case .parentRights: return .place
+        case .pickup(let news): return news.reason == nil ? .other : .mismatch
+        case .parentRights, .pickupList: return .place
         case .unusualDay, .homeDays: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
@@ -106,6 +107,7 @@ struct MatterSorter {
     private func headline(of notice: Notice) -> String {
         switch notice.facts {
         case .entered, .left: return words.subjectInSentence(words.passage(notice, isWoman: background.isWoman))
+        case .pickup(let news): return words.subjectInSentence(words.headline(news, isWoman: background.isWoman))
         case .mark(let mark):
             let value: String =
                 mark.previousValue.map { words.tr("corrected from %@ to %@", $0, mark.value) } ?? mark.value

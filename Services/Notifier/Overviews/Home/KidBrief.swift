@@ -101,7 +101,8 @@ extension KidBrief {
         }
         showsGlance = !marks.isEmpty || purse != nil
         flags =
-            [Self.homeDays(day, words), Self.remark(day, words), Self.change(day, words)].compactMap(\.self) + Self.changedMeals(day, words)
+            [Self.pickup(day, words), Self.homeDays(day, words), Self.remark(day, words), Self.change(day, words)].compactMap(\.self)
+            + Self.changedMeals(day, words)
         comingNote = (day.isToday ? day.comingAbsence : nil).map { first in
             KidView.Note(
                 path: Routes.address("/journal/children/{child}/absence", id, fragment: "notes"),
@@ -129,6 +130,12 @@ extension KidBrief {
     /// Returns the flag for days at home that were taken back on the day; those that hold stand in `AheadView`.
     private static func homeDays(_ day: ChildDay, _ words: Words) -> Flag? {
         day.notices.compactMap(\.homeDaysNews).first.flatMap { $0.isCorrection ? Flag(title: nil, text: words.line($0), more: nil) : nil }
+    }
+
+    /// Returns the flag that says who took the child from his extended-day group, or else that such a record was a mistake.
+    private static func pickup(_ day: ChildDay, _ words: Words) -> Flag? {
+        let all: [PickupNews] = day.notices.compactMap(\.pickup)
+        return (all.first { !$0.isCorrection } ?? all.first).map { Flag(title: nil, text: words.line($0, isWoman: day.isWoman), more: nil) }
     }
 
     /// The newest remark of the last days.

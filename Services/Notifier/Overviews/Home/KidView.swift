@@ -283,6 +283,7 @@ extension HomePage {
             WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
             + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.parentRights(read.waiting, of: zip(days, kids), words)
+            + WaitsForReader.pickupLists(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.lostSeats(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
             + WaitsForReader.studyCertificates(read.waiting, of: zip(days, kids), words)

@@ -130,6 +130,25 @@ extension WaitsForReader {
         }
     }
 
+    /// Returns a line for each child whose other parent has changed who may collect him within the last three days.
+    static func pickupLists(
+        _ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words
+    ) -> [WaitsForReader] {
+        children.compactMap { day, kid in
+            let changes: [String] = waiting.compactMap { notice in
+                guard case .pickupList(let news) = notice.facts, notice.childID == day.child.id else { return nil }
+                return day.sharing.shows(notice) ? words.line(news) : nil
+            }
+            guard day.isToday, !changes.isEmpty else { return nil }
+            let headline: String = words.subjectInSentence(words.tr("The list of who collects your child has changed"))
+            let detail: String = changes.suffix(2).joined(separator: ". ")
+            return WaitsForReader(
+                text: "\(kid.childName): \(headline). \(detail)", action: words.tr("Who collects the child"),
+                address: Routes.address("/journal/children/{child}/pickup", day.child.id), child: kid.named, headline: headline,
+                detail: detail)
+        }
+    }
+
     /// Returns a line for each child whose certificate of study became ready within the last week.
     static func studyCertificates(
         _ waiting: [Notice], of children: some Sequence<(ChildDay, KidView)>, _ words: Words

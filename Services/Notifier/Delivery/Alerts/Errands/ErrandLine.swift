@@ -46,6 +46,14 @@ struct ErrandLine: Sendable, Equatable {
             text = errands.compactMap(\.about).joined(separator: "; ")
             action = words.tr("My visitors")
             address = "/access/visitors"
+        case .exitAlarm:
+            title = words.tr("A child has left the school during the extended-day group")
+            text = errands.map { errand in
+                let name: String = errand.childID.flatMap { names.people[$0]?.listedName } ?? words.tr("A child of your group")
+                return words.tr("%@: passed the gate at %@.", name, errand.until.map(words.format.time) ?? "")
+            }.sortedByName().joined(separator: " ")
+            action = words.tr("Open the group's list")
+            address = Routes.address("/journal/groups/{group}/extended-day", first.groupID?.text ?? "", query: ["day": first.day])
         case .gradebookReminder:
             let gaps = zip(
                 [

@@ -32,10 +32,10 @@ struct SendErrands: ScheduledJob {
         let copies = copies
         return try await database.transaction { tx in
             let errands = try StaffErrand.takeUntold(of: schools, heardBefore: now.addingTimeInterval(-Self.gathering), at: now, in: tx)
-            // ID-38: of such a child the staff read in the cabinet alone.
+            // ID-38: of such a child the staff read in the cabinet alone. An alarm about him is sent without his name.
             let unnamed = try LetterConsents.takenBack(among: errands.compactMap(\.childID), in: tx)
-            let told = errands.filter { errand in !unnamed.contains { $0 == errand.childID } }
-            let names = try ErrandLine.Names(for: told, in: tx)
+            let told = errands.filter { errand in errand.kind == .exitAlarm || !unnamed.contains { $0 == errand.childID } }
+            let names = try ErrandLine.Names(for: told.filter { errand in !unnamed.contains { $0 == errand.childID } }, in: tx)
             for together in Dictionary(grouping: told, by: \.place).values {
                 guard let first = together.first else { continue }
                 let readers = try Self.readers(of: first, in: tx)
@@ -64,12 +64,13 @@ struct SendErrands: ScheduledJob {
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")
         let sender =
             switch errands[0].kind {
-            case .visitor, .silentDevice: words.tr("The entrance")
+            case .visitor, .silentDevice, .exitAlarm: words.tr("The entrance")
             case .gradebookReminder: words.tr("The class journal")
             case .unpaidMeal, .missingMenu: words.tr("The canteen")
             case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined: words.tr("Tests and exams")
             }
         return SendCopies.Said(
-            id: id, kind: .announcement, title: line.title, text: line.text, from: sender, school: errands[0].schoolID, place: line.address)
+            id: id, kind: .announcement, title: line.title, text: line.text, from: sender, school: errands[0].schoolID, place: line.address,
+            isPressing: errands[0].kind == .exitAlarm)
     }
 }

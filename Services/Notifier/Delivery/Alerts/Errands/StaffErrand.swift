@@ -22,6 +22,8 @@ struct StaffErrand: Sendable, Equatable {
         case silentDevice
         /// A reminder that a teacher's gradebooks are incomplete: for that teacher.
         case gradebookReminder
+        /// A child has passed the gate during his extended-day group (AF-8): for that day's teacher of the group.
+        case exitAlarm
     }
 
     let id: UUID
@@ -31,13 +33,13 @@ struct StaffErrand: Sendable, Equatable {
     let classID: UUID?
     let childID: UUID?
     let day: Day
-    /// When a menu is due, or when a device was last heard.
+    /// When a menu is due, when a device was last heard, or when a child passed the gate.
     let until: Date?
     /// The addressee, if the task is for one person rather than a role.
     let personID: UUID?
     /// The visitor's name, the silent device, or the subject and day of a major test.
     let about: String?
-    /// The group that is to write a control work; nil for a whole class.
+    /// The group that is to write a control work, or that a child has left; nil for a whole class.
     var groupID: UUID?
     /// For a gradebook reminder, the counts of missing period marks, pupils short of marks, topics and homework.
     var counts: [Int] = []
@@ -50,7 +52,7 @@ struct StaffErrand: Sendable, Equatable {
         case .missingMenu: return held.role == .kitchen && held.classID == nil
         case .controlWorkAsked: return held.role == .deputyHead || held.role == .director
         case .silentDevice: return held.role == .operatorOfSystem || held.role == .curator
-        case .visitor, .controlWorkAllowed, .controlWorkDeclined, .gradebookReminder: return false
+        case .visitor, .controlWorkAllowed, .controlWorkDeclined, .gradebookReminder, .exitAlarm: return false
         }
     }
 
@@ -75,12 +77,13 @@ struct StaffErrand: Sendable, Equatable {
         let schoolClass: UUID?
         let person: UUID?
         let day: Day
-        /// The task's own ID, for a kind that is never grouped.
+        /// The task's own ID, for a kind that is never grouped; the group's ID for children who have passed the gate.
         let own: UUID?
     }
 
     var place: Place {
-        Place(kind: kind, school: schoolID, schoolClass: classID, person: personID, day: day, own: kind == .gradebookReminder ? id : nil)
+        let own: UUID? = kind == .gradebookReminder ? id : kind == .exitAlarm ? groupID : nil
+        return Place(kind: kind, school: schoolID, schoolClass: classID, person: personID, day: day, own: own)
     }
 
     /// Returns a staff member's open tasks, grouped by ``Place``; a task whose day has passed is omitted.
@@ -95,15 +98,15 @@ struct StaffErrand: Sendable, Equatable {
     }
 
     /// Claims the errands that arrived before a moment and are not yet sent; other instances skip them. A visitor is claimed at once,
-    /// because he waits at the door.
+    /// because he waits at the door, and so is a child who has walked out.
     static func takeUntold(
         of schools: ItemFilter = .all, heardBefore moment: Date, at now: Date, in transaction: borrowing Transaction
     ) throws -> [StaffErrand] {
         try found(
             """
             with taken as (
-                select id from staff_errand where told_at is null and not ended and (heard_at <= \(moment) or kind = 'visitor')
-                    and \(schools.allows("school_id"))
+                select id from staff_errand where told_at is null and not ended
+                    and (heard_at <= \(moment) or kind in ('visitor', 'exitAlarm')) and \(schools.allows("school_id"))
                 order by heard_at limit 500 for update skip locked
             )
             update staff_errand set told_at = \(now) where id in (select id from taken)

@@ -39,15 +39,20 @@ struct TellOtherParents: Sendable {
             ])
     }
 
-    func tell(_ ended: ParentRightsEnded, at now: Date, in tx: borrowing Transaction) throws {
-        let zone: SchoolZone = try Directory.zone(of: ended.schoolID, in: tx)
-        let adults: [UUID] = try Directory.guardians(of: ended.childID, on: zone.day(of: now), in: tx)
-        let readers: [UUID] = try tx.rows(
+    /// Returns a child's other legal guardians, whether they have registered or not.
+    static func parents(of child: UUID, but parent: UUID, on day: Day, in tx: borrowing Transaction) throws -> [UUID] {
+        let adults: [UUID] = try Directory.guardians(of: child, on: day, in: tx)
+        return try tx.rows(
             """
             select guardian_id from \(Directory.representatives) r
-            where guardian_id = any(\(adults)) and child_id = \(ended.childID) and guardian_id <> \(ended.guardianID)
+            where guardian_id = any(\(adults)) and child_id = \(child) and guardian_id <> \(parent)
             order by guardian_id
             """, as: UUID.self)
+    }
+
+    func tell(_ ended: ParentRightsEnded, at now: Date, in tx: borrowing Transaction) throws {
+        let zone: SchoolZone = try Directory.zone(of: ended.schoolID, in: tx)
+        let readers: [UUID] = try Self.parents(of: ended.childID, but: ended.guardianID, on: zone.day(of: now), in: tx)
         let news: ParentRightsNews = ParentRightsNews(from: ended.from, isCancelled: ended.isCancelled, readers: readers)
         // One notice stands for each parent and child, so a cancellation replaces what it cancels.
         let notice: Notice = Notice(
