@@ -182,7 +182,7 @@ let sharedModules: [Target] = [
 /// The folders of Journal that need neither its portfolio, tests and courses nor supplementary education.
 let journalCoreFolders = [
     "School", "Timetable", "Teaching", "Assessment", "Family", "Extracurricular/Clubs", "Overviews/SchoolToday", "Placement/NewYear",
-    "ImportExport/Lists",
+    "Extracurricular/ExtendedDay", "ImportExport/Lists",
 ]
 let foldersOverJournalCore = ["Quizzes", "Extracurricular/Portfolio", "Extracurricular/Courses", "Extracurricular/Supplementary"]
 

@@ -24,6 +24,7 @@ struct HourlyRound: ScheduledJob {
                 try await round.step("school \(school.text)") { _ = try GroupStates.tell(of: school, in: $0, outbox: outbox) }
             }
             try await round.step("old presses") { try LessonPress.sweep(at: now, in: $0) }
+            try await round.step("old exit alarms") { try ExitAlarms.sweep(at: now, in: $0) }
         }
     }
 

@@ -115,6 +115,7 @@ struct JournalRoutes {
         RemindTeachers.add(to: &book, database, outbox)
         StatisticsRoutes.add(to: &book, database, pages)
         ClubRoutes.add(to: &book, database, outbox)
+        ExtendedDayRoutes.add(to: &book, database, outbox)
         PortfolioRoutes.add(to: &book, database)
         PeopleRoutes.add(to: &book, database)
         ContractRoutes.add(to: &book, database, outbox)

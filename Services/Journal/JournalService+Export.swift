@@ -25,6 +25,7 @@ extension JournalService {
             "course-passes.csv": "course_pass",
             "releases.csv": "lesson_release",
             "substitutions.csv": "lesson_change",
+            "extended-day.csv": "door_press",
             "class-tests.csv": "control_work",
             "lesson-plans.csv": "lesson_plan plan_line",
             "achievements.csv": "achievement achievement_result achievement_section",
@@ -33,7 +34,7 @@ extension JournalService {
         ],
         omitted: [
             .secrets: "calendar_link lesson_link application_data child_certificate typed_certificate presence_try",
-            .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating",
+            .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating pickup_permission",
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
             waiting_line timetable_file control_work_request study_application course_sign_up
@@ -55,7 +56,7 @@ extension JournalService {
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
             mark_sum stale_mark_sum school_letterhead
-            gate_card gate_silence home_reason
+            gate_card gate_silence exit_alarm home_reason
             """,
         ])
 }

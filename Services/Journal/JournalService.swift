@@ -30,7 +30,8 @@ import Web
             daysChanged: { try WhenSchoolDaysChange.react(at: $0, Date(), in: $1, $2) },
             rightsChanged: { [outbox = parts.outbox] people, tx in try WhenWritersRightsChange.react(to: people, in: tx, outbox) }),
         arrivals, WhenPupilIsTransferred.hearing, WhatIsKept.hearing,
-        WhenSomebodyPasses.hearing, MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
+        WhenSomebodyPasses.hearing { try ExitAlarms.react(toPassagesOf: $0, at: Date(), in: $1, $2) },
+        MealCutOff.hearing, NoteMeals.hearing, CalendarLink.hearing,
         WhenCertificateChanges.hearing, WhenLedgerAnswers.hearing, WhenOrderChanges.hearing, WhenYearChanges.hearing,
         WhenTripPlaceChanges.hearing, WhenGatesChange.hearing,
     ] }

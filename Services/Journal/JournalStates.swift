@@ -20,6 +20,9 @@ enum JournalStates {
         .of(CertificateTyped.self, TypedCertificates.page),
         .of(AveragesChanged.self, PublishAverages.page),
         .of(TermRiskChanged.self, WarnOfTermRisks.page),
+        .of(PickupChanged.self, DoorPress.page),
+        .of(PickupPermissionChanged.self, PickupPermission.page),
+        .of(ExitAlarmChanged.self, ExitAlarms.page),
         .of(ClassDayChanged.self, revision: 3) { page, tx in
             try tx.records(
                 """

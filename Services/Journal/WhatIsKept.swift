@@ -67,6 +67,12 @@ enum WhatIsKept {
         KeptTable("homework_done", about: ["person_id"], .deleted),
         KeptTable("gate_passage", about: ["person_id"], .deleted),
         KeptTable("gate_card", about: ["person_id"], .deleted),
+        // Each guardian finds what he gave himself, for a row may hold the other's telephone.
+        KeptTable("pickup_permission", about: ["person_id", "given_by"], merely: ["withdrawn_by"], owner: "given_by", .deleted),
+        KeptTable(
+            "door_press", about: ["person_id"], merely: ["pressed_by"], signed: ["collected_by"], hides: ["id", "token", "step", "was"],
+            isForGuardians: true, .deleted),
+        KeptTable("exit_alarm", about: ["person_id"], hides: ["teacher_ids"], isForGuardians: true, .deleted),
         KeptTable("discrepancy", about: ["person_id"], .deleted),
         KeptTable("calendar_link", about: ["person_id", "child_id"], hides: ["secret_hash", "session_id"], owner: "person_id", .deleted),
         KeptTable("pupil_birthday", about: ["person_id"], .blanked("born_on = null")),

@@ -46,7 +46,7 @@ import Testing
             "Assessment": ["Results", "Gradebook", "Papers", "Archive"],
             "Family": [],
             "Quizzes": [],
-            "Extracurricular": ["Clubs", "Portfolio", "Courses", "Supplementary"],
+            "Extracurricular": ["Clubs", "ExtendedDay", "Portfolio", "Courses", "Supplementary"],
             "Overviews": ["MyClass", "SchoolToday"],
             "Placement": ["GroupPages", "NewYear", "Moves"],
             "ImportExport": ["Lists", "Exchange"],

@@ -24,14 +24,22 @@ struct OwnLessons: Sendable {
 
         var title: String { club?.heading ?? "\(name) \(slot.subject)" }
 
+        /// The list at the door, which is the main page of an extended-day group's meeting.
+        var door: String? {
+            guard club?.purpose == .extendedDay else { return nil }
+            return Routes.address("/journal/groups/{group}/extended-day/{day}/{number}", key.classID, key.day, key.number)
+        }
+
         var keypad: String {
-            isOwn
+            if let door { return door }
+            return isOwn
                 ? TeacherAddress.keypad(key.classID, key.day, slot.number, group: key.addressedGroup)
                 : Routes.address("/journal/lessons/{lesson}/keypad", key.lessonID)
         }
 
         var address: String {
-            isOwn
+            if let door { return door }
+            return isOwn
                 ? TeacherAddress.gradebook(key.classID, slot.subject, key.day, slot.number, group: key.addressedGroup)
                 : Routes.address("/journal/lessons/{lesson}", key.lessonID)
         }

@@ -114,6 +114,8 @@ package struct DiaryPage: Page {
     let statisticsTitle: String
     /// What he does after lessons, if anything.
     let clubs: String?
+    /// The page of who may collect the child, for a legal guardian of a child in an extended-day group.
+    let pickup: String?
     /// Where the lessons are taken into one's own calendar.
     let calendar: String?
 }
@@ -205,6 +207,7 @@ extension DiaryPage {
         let ownCalendar: SchoolCalendar? = (read.child.classID.flatMap { read.timetables[$0] } ?? read.timetables.values.first)?.calendar
         statisticsTitle = (ownCalendar?.periodWord(on: today, grade: read.child.className?.grade) ?? .period).progressTitle(visit)
         self.clubs = read.hasClubs ? Routes.address("/journal/children/{child}/clubs", child) : nil
+        pickup = read.offersPickup ? Routes.address("/journal/children/{child}/pickup", child) : nil
         calendar = isParent || viewer.personID == child ? Routes.address("/journal/children/{child}/calendar", child) : nil
         next = read.next.map { day, tasks in
             Next(

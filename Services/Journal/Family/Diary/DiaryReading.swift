@@ -26,6 +26,7 @@ struct DiaryReading: Sendable {
     /// What is due on the next school day, in the present week alone.
     private(set) var next: (day: Day, tasks: [DueHomework.Task])?
     private(set) var hasClubs = false
+    private(set) var offersPickup: Bool = false
     private(set) var notes = NotesInShort()
     private(set) var trips: [TripPlace] = []
     /// The recorded lessons, by class or club ID and then by lesson ID.
@@ -69,6 +70,7 @@ struct DiaryReading: Sendable {
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
         hasClubs = !child.hasLeft && stays.hasClubs(on: today)
+        offersPickup = powers.may(.representChild, id) && ownClubs.groups.contains { $0.purpose == .extendedDay }
         let away = try ReleasesAndTrips(of: [id], from: monday, to: sunday, in: tx)
         trips = away.trips
         if seesAbsence { releases = away.releases }

@@ -17,7 +17,7 @@ struct YearRecords {
     func tables(withMarks: Bool, in tx: borrowing Transaction) throws -> [ExportTable] {
         let ofMarks: [ExportTable] = try withMarks ? [owedMarks(in: tx), debts(in: tx), earlierMarks(in: tx), coursePasses(in: tx)] : []
         let ofLessons: [ExportTable] = try [releases(in: tx), substitutions(in: tx), classTests(in: tx), plans(in: tx)]
-        return try ofMarks + ofLessons + [achievements(in: tx), programmes(in: tx), contracts(in: tx)]
+        return try ofMarks + ofLessons + [extendedDay(in: tx), achievements(in: tx), programmes(in: tx), contracts(in: tx)]
     }
 
     private func isInYear(_ day: SQL) -> SQL { "\(day) between \(year.days.lowerBound) and \(year.days.upperBound)" }
@@ -99,6 +99,21 @@ struct YearRecords {
             """
         return try ExportTable(
             "releases", about: "освобождения от уроков.", of: "r.person_id", columns, from: source, in: tx)
+    }
+
+    private func extendedDay(in tx: borrowing Transaction) throws -> ExportTable {
+        let kinds: [String: String] = ["here": "в группе", "collected": "забрали", "alone": "самостоятельно", "lessons": "на уроки"]
+        let columns: [Column] = [
+            .text("Группа", "g.title"), .moment("Когда", "d.happened_at", in: year.school.zone), .text("Запись", "d.kind", words: kinds),
+            .text("Кто забрал", "d.collected_by_name"), .text("Причина", "d.reason"),
+        ]
+        let source: SQL = """
+            door_press d join lesson l on l.id = d.lesson_id join study_group g on g.id = l.class_id
+            where d.person_id = any(\(pupils)) and d.school_id = \(school) and \(isInYear("d.day")) and not d.undone and d.kind <> 'absent'
+            order by d.happened_at, d.id
+            """
+        let about: String = "группы продлённого дня: когда ребёнок пришёл и кто его забрал."
+        return try ExportTable("extended-day", about: about, of: "d.person_id", columns, from: source, in: tx)
     }
 
     private func substitutions(in tx: borrowing Transaction) throws -> ExportTable {

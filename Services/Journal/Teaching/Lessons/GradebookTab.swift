@@ -3,7 +3,7 @@ import Web
 
 /// The pages of one gradebook, which stand side by side as tabs.
 enum GradebookTab: CaseIterable, Sendable {
-    case lessons, register, plan, controlWorks, results, releases
+    case door, lessons, register, plan, controlWorks, results, releases
 
     /// Returns the row of tabs with this one open.
     ///
@@ -16,6 +16,7 @@ enum GradebookTab: CaseIterable, Sendable {
         let links: [LinkRow.Link] = Self.allCases.filter { $0 == self || $0.isOffered(for: purpose, subject) }.map { tab in
             let address: String =
                 switch tab {
+                case .door: Routes.address("/journal/groups/{group}/extended-day", schoolClass)
                 case .lessons: TeacherAddress.gradebook(schoolClass, subject, nil, nil, group: group)
                 case .register: TeacherAddress.register(schoolClass, group: group, query: query)
                 case .plan: Routes.address("/journal/groups/{group}/plan", group ?? schoolClass, query: query)
@@ -30,6 +31,7 @@ enum GradebookTab: CaseIterable, Sendable {
 
     private func isOffered(for purpose: GroupPurpose?, _ subject: String) -> Bool {
         switch self {
+        case .door: purpose == .extendedDay
         case .lessons, .register, .plan: true
         case .controlWorks: purpose == nil
         case .releases: (purpose == nil || purpose == .individual) && SubjectHabits.isSport(subject)
@@ -39,6 +41,7 @@ enum GradebookTab: CaseIterable, Sendable {
 
     private func title(_ visit: Visit) -> String {
         switch self {
+        case .door: visit.tr("Today's list")
         case .lessons: visit.tr("Lessons")
         case .register: visit.tr("The whole period")
         case .plan: visit.tr("Lesson plan")

@@ -10,19 +10,26 @@ package enum WhenSomebodyPasses {
     /// How long passages are kept, in days.
     static let kept = 14
 
-    package static let hearing = Hearing(
-        queue: "journal.passages", prefetch: 400, batch: 100,
-        [
-            .batch(PassageRecorded.self) { received, tx, _ in
-                // The log of a past year is nobody's business here.
-                let first = SchoolZone.moscow.day(of: Date()) - kept
-                try remember(received.map(\.event).filter { $0.day >= first }, in: tx)
-            },
-            .batch(PassageChanged.self) { received, tx, _ in
-                let first = SchoolZone.moscow.day(of: Date()) - kept
-                try follow(received.filter { $0.event.day >= first }, in: tx)
-            },
-        ])
+    /// - Parameter then: what else is done about the people who have passed, in the same transaction.
+    package static func hearing(then: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void) -> Hearing {
+        Hearing(
+            queue: "journal.passages", prefetch: 400, batch: 100,
+            [
+                .batch(PassageRecorded.self) { received, tx, outbox in
+                    // The log of a past year is nobody's business here.
+                    let first = SchoolZone.moscow.day(of: Date()) - kept
+                    let recent: [PassageRecorded] = received.map(\.event).filter { $0.day >= first }
+                    try remember(recent, in: tx)
+                    try then(recent.compactMap(\.personID), tx, outbox)
+                },
+                .batch(PassageChanged.self) { received, tx, outbox in
+                    let first = SchoolZone.moscow.day(of: Date()) - kept
+                    let recent: [Received<PassageChanged>] = received.filter { $0.event.day >= first }
+                    try follow(recent, in: tx)
+                    try then(recent.map(\.event.personID), tx, outbox)
+                },
+            ])
+    }
 
     /// Applies corrections, also to a passage that has not arrived yet.
     static func follow(_ changes: [Received<PassageChanged>], in transaction: borrowing Transaction) throws {

@@ -70,7 +70,7 @@ export class PressQueue {
   /**
    * @param {{ teacher: string, address: string, title: string }} lesson
    * @param {() => void} onChange
-   * @param {(lesson: Lesson) => void} [onAnswer]
+   * @param {(lesson: Lesson, press: Press) => void} [onAnswer]
    */
   constructor({ teacher, address, title }, onChange, onAnswer) {
     this.key = storagePrefix(teacher) + address;
@@ -142,7 +142,7 @@ export class PressQueue {
       this.stopped = stopFor(press, answer);
       if (!this.stopped) this.drop(press);
       else if (!this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
-      if (answer.page?.pupils) this.onAnswer?.(answer.page);
+      if (answer.page?.pupils) this.onAnswer?.(answer.page, press);
       if (this.stopped) break;
       this.onChange();
     }

@@ -1,0 +1,86 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// The children of one meeting of an extended-day group, read from the journal, the notes, the gates and the guardians' lists.
+struct DoorList: Sendable {
+    let meeting: DoorMeeting
+    /// By surname.
+    private(set) var children: [DoorChild] = []
+    /// Every press, undone ones too, the oldest first.
+    let presses: [DoorPress]
+    /// Whether the meeting has a lesson in the journal.
+    let isWritten: Bool
+
+    func child(_ id: UUID?) -> DoorChild? { children.first { $0.record.id == id } }
+
+    init(_ meeting: DoorMeeting, in tx: borrowing Transaction) throws {
+        self.meeting = meeting
+        let lesson: UUID = meeting.key.lessonID
+        let day: Day = meeting.key.day
+        let school: UUID = meeting.group.schoolID
+        let presses: [DoorPress] = try DoorPress.rows("lesson_id = \(lesson) order by step, person_id", in: tx)
+        let isCalled: Bool? = try tx.first("select called_at is not null from lesson where id = \(lesson)", as: Bool.self)
+        self.presses = presses
+        isWritten = isCalled != nil
+        let members: [UUID] = try tx.rows(
+            "select person_id from study_group_member m where group_id = \(meeting.group.id) and \(Self.attends(on: day))", as: UUID.self)
+        let ids: [UUID] = Set(members + presses.filter { !$0.isUndone }.map(\.child)).sorted()
+        let cells: [UUID: LessonCells] = try LessonCells.of(lesson, in: tx)
+        let lists: [UUID: PickupList] = try PickupList.of(ids, at: school, on: day, in: tx)
+        children = try Directory.childrenBySurname(ids, in: tx).map { record in
+            DoorChild(
+                record: record, hours: meeting.planned?.time, cell: cells[record.id]?.entry(of: LessonWork.first) ?? .empty,
+                isCalled: isCalled == true && !presses.contains(where: \.completedRoll),
+                presses: presses.filter { $0.child == record.id && !$0.isUndone }, list: lists[record.id] ?? PickupList())
+        }
+        if !children.isEmpty { try addHints(about: ids, in: tx) }
+    }
+
+    /// The condition that membership `m` holds on a day. An order of that very day ends it a day earlier, but the child is still here.
+    static func attends(on day: Day) -> SQL {
+        """
+        (m.from_on is null or m.from_on <= \(day)) and (m.until_on is null or m.until_on >= \(day) or m.until_on = \(day - 1)
+            and exists (select from \(Directory.begunDays) b where b.person_id = m.person_id and b.day = \(day) offset 0))
+        """
+    }
+
+    private mutating func addHints(about ids: [UUID], in tx: borrowing Transaction) throws {
+        let day: Day = meeting.key.day
+        let school: UUID = meeting.group.schoolID
+        let starts: TimeOfDay = meeting.planned?.time.starts ?? .midnight
+        let zone: SchoolZone = try Directory.zone(of: school, in: tx)
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
+        let attending: [ChildRecord] = try Directory.attending(school, among: ids, on: day, in: tx)
+        let notes: [AbsenceNote] = try AbsenceNote.standing(of: ids, from: day, to: day, in: tx)
+        let trips: [TripPlace] = try TripPlace.of(ids, from: day, to: day, in: tx)
+        let gates: WatchingGates = try WatchingGates(of: [school], over: ids, on: day, in: tx)
+        let passages: [(UUID, UUID, Date, Bool)] = try tx.rows(
+            """
+            select distinct on (person_id) person_id, id, passed_at, is_entering from gate_passage
+            where person_id = any(\(ids)) and day = \(day) and school_id = \(school) and not ended order by person_id, passed_at desc, id
+            """, as: UUID.self, UUID.self, Date.self, Bool.self)
+        children = children.map { known in
+            var child: DoorChild = known
+            let id: UUID = child.record.id
+            guard let home = attending.first(where: { $0.id == id })?.classID else { return child }
+            let bells: [SchoolTimetable.Bell] = timetable.slots(of: home, on: day)
+                .compactMap { timetable.bell($0.number, of: home, on: day) }
+            child.lessonsBegin = bells.map(\.starts).min()
+            // A note about the last lessons does not cover a group that meets before the first.
+            let isBefore: Bool = child.hours != nil && child.lessonsBegin.map { starts < $0 } == true
+            child.note = notes.first { $0.personID == id && $0.term.takesIn(isBefore ? -1 : ClubLessons.number, on: day) }
+            child.trip = trips.filter { $0.personID == id }.compactMap { $0.hours(on: day) }.first { starts <= $0.returns ?? starts }
+            child.isAtHome = calendar.learningDay(day, of: home, pupil: id).areMealsOff
+            child.lessonsEnd = bells.map(\.ends).filter { starts < $0 }.max()
+            child.isWatched = gates.watch(id, of: home, at: school)
+            child.lastPassage = passages.first { $0.0 == id }.map { _, passage, moment, isEntering in
+                DoorChild.Passage(id: passage, at: moment, time: zone.timeOfDay(of: moment), isEntering: isEntering)
+            }
+            return child
+        }
+    }
+}
