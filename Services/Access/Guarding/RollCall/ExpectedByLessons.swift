@@ -59,7 +59,8 @@ struct ExpectedByLessons: Sendable {
         var minutes: [UUID: [UUID: [Range<Int>]]] = [:]
         let unseen: [ChildRecord] = pupils.filter { reason(for: $0.id, in: school.buildingID(of: $0)) != nil }
         let afternoons: [UUID: Afternoon] = try Afternoon.of(hasMeetings ? pupils.map(\.id) : [], at: school.id, on: day, in: tx)
-        let own: [UUID: [Range<Int>]] = try Self.minutes(of: unseen, lessons, afternoons, calendar.curricula, at: school.id, on: day, in: tx)
+        let own: [UUID: [Range<Int>]] = try Self.minutes(
+            of: unseen, lessons, afternoons, calendar.curricula, at: school.id, on: day, in: tx)
         for pupil in unseen { minutes[school.buildingID(of: pupil), default: [:]][pupil.id] = own[pupil.id] }
         var days: [UUID: PupilsDay] = Dictionary(grouping: lessons) { school.buildingID(ofClass: $0.key) }
             .mapValues { PupilsDay(lessons: $0.flatMap(\.value)) }
