@@ -71,6 +71,53 @@ import Testing
         try await expect(!isHeld(at: "10:00"), "the day has become a holiday")
     }
 
+    @Test("AF-7: afternoon groups hold their members until a pickup, an absence or the hour from which a parent lets them go alone")
+    func afternoon() async throws {
+        try await school.open()
+        try await useRule()
+        let group: UUID = .v7()
+        let meeting: LessonSlot = Site.lesson(8, group: group, isClub: true)
+        try await site.publish([1: [meeting]], of: group)
+        try await expect(!isHeld(at: "16:10"), "she is no member")
+        let joined: GroupChanged = GroupChanged(
+            groupID: group, schoolID: school.school, version: 1, kind: .club, title: "ГПД", subject: "ГПД", classIDs: [],
+            members: [GroupMember(personID: school.masha)])
+        try await site.database.transaction { try Directory.apply([Told(joined)], in: $0) }
+        try await expectEqual(
+            [isHeld(at: "14:59"), isHeld(at: "15:00"), isHeld(at: "16:44"), isHeld(at: "16:45")], [false, true, true, false])
+
+        let id: UUID = .v7()
+        for (version, isOut, lastMinute) in [(Int64(1), true, "16:10"), (2, false, "17:00"), (1, false, "17:00")] {
+            let pickup: PickupChanged = PickupChanged(
+                pickupID: id, version: version, personID: school.masha, schoolID: school.school, lessonID: meeting.lessonID,
+                day: school.today, leftAt: site.at("16:10"), changedAt: school.now, ended: version == 2)
+            let expected: Range<Date>? = try await site.database.transaction { tx in
+                try WhenPickupsChange.store(Received(pickup), in: tx)
+                return try Directory.school(school.school, in: tx).flatMap {
+                    try ExpectedByLessons(at: $0, site.at("16:00"), in: tx).people[school.school]?[school.masha]?.hours.last
+                }
+            }
+            try await expectEqual(isHeld(at: "16:12"), !isOut)
+            #expect(expected == site.at("15:45")..<site.at(lastMinute), "the roll call looks for her")
+        }
+
+        let alone: PickupPermissionChanged = PickupPermissionChanged(
+            permissionID: id, version: 1, personID: school.masha, schoolID: school.school, givenBy: school.mother,
+            aloneFrom: Site.time("10:00"), changedAt: school.now)
+        try await site.database.transaction { try WhenPickupsChange.store(Received(alone), in: $0) }
+        try await expectEqual([isHeld(at: "10:30"), isHeld(at: "16:30")], [true, false], "it does not let her out of lessons")
+        let ended: RightsChanged = RightsChanged(
+            personID: school.mother, version: 9, roles: [], children: [],
+            formerChildren: [FormerGuardianship(childID: school.masha, until: school.today - 1)])
+        try await site.database.transaction { try Directory.apply([Told(ended)], in: $0) }
+        try await expect(isHeld(at: "16:30"))
+        let absence: AttendanceChanged = AttendanceChanged(
+            attendanceID: id, version: 1, personID: school.masha, classID: group, lessonID: meeting.lessonID, day: school.today,
+            lessonNumber: 15, subject: "ГПД", state: .absent, at: school.now)
+        try await site.database.transaction { try WhenHoursChange.store([Received(absence)], now: school.now, in: $0) }
+        try await expect(!isHeld(at: "16:30"))
+    }
+
     @Test("JR-17: a parent's note lets the child out for its lessons, until it is withdrawn") func notes() async throws {
         try await school.story { [self] client in
             try await useRule()

@@ -64,6 +64,9 @@ struct StoredNoticeSample: Sendable {
         Self(
             "absence", #"{"by": "12:30", "text": "6", "value": "leftEarly"}"#,
             .discrepancy(.leftEarly, lessonNumbers: [6], passedGateAt: TimeOfDay(hour: 12, minute: 30))),
+        Self(
+            "pickup", #"{"pickup": {"time": "00:00", "hasReturned": false, "isCorrection": false, "goesWithAbsences": false}}"#,
+            .pickup(PickupNews(time: .midnight))),
         Self("absence", #"{"value": "absentWithoutReason"}"#, .discrepancy(.absentWithoutReason, lessonNumbers: [], passedGateAt: nil)),
         Self("remark", #"{"text": "Забыл форму.", "subject": "Физкультура"}"#, .remark(subject: "Физкультура", text: "Забыл форму.")),
         Self("comment", #"{"text": "Хороший доклад.", "subject": "Музыка"}"#, .comment(subject: "Музыка", text: "Хороший доклад.")),

@@ -75,7 +75,7 @@ import Web
             Happening(
                 tier: 3, lead: "книгу «Муму»", topic: .diary, token: "Муму",
                 facts: .loanReminder(.overdue, title: "Муму", dueOn: school.day - 9)),
-            Happening(tier: 4, lead: "пока выходит «2» (химия)", topic: .diary, token: "2,33", facts: .termRisk(risk)),
+            Happening(tier: 4, lead: "пока выходит «2» (химия)", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
             Happening(
                 tier: 5, lead: "«4» за год", topic: .diary, token: "Музыка",
                 facts: .mark(.init(subject: "Музыка", value: "4", work: "год"))),
@@ -101,6 +101,8 @@ import Web
             Happening(
                 tier: 14, lead: "опоздание", topic: .attendance, token: "на 7 мин",
                 facts: .attendance(.init(subject: "Русский язык", lessonNumber: 5, state: .late, minutesLate: 7))),
+            Happening(
+                tier: nil, topic: .attendance, token: "бабушка", facts: .pickup(PickupNews(time: .midnight, collector: "Нина (бабушка)"))),
             Happening(
                 tier: nil, topic: .money, token: "пополнения на 70", facts: .topUp(amount: sum, method: .bankCard)),
             Happening(tier: nil, topic: .money, token: "Фехтование", facts: .service(.subscribed, title: "Фехтование")),

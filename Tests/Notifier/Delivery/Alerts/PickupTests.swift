@@ -1,0 +1,94 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("News of the extended-day group", .database(NotifierService.migrations)) struct PickupTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private let adult: UUID = .v7()
+
+    private func letters() async throws -> [String] {
+        try await school.database.rows(
+            "select body_text from letter where person_id = \(school.mother) order by queued_at", as: String.self)
+    }
+
+    private func page(_ path: String = "/notifier/home", for reader: UUID) async throws -> String {
+        try await school.withClient { [school] in try await school.get($0, path, reader).1 }
+    }
+
+    /// Hears a version of a pickup at an hour; the second version is the undo.
+    private func hear(_ id: UUID, _ version: Int64, at hour: Int, reason: String? = "Мама позвонила") async throws {
+        let pickup: PickupChanged = PickupChanged(
+            pickupID: id, version: version, personID: school.masha, schoolID: school.school, lessonID: id, day: school.day,
+            leftAt: school.at(9), collector: "Ким Олег", guardianID: adult, reason: reason, changedAt: school.at(hour), ended: version == 2)
+        try await school.database.transaction { try NewsOfPickups.tell(Received(pickup), at: pickup.changedAt, in: $0) }
+    }
+
+    @Test("AF-7: parents read who took the child, and an undo is corrected only for those who were alerted") func pickups() async throws {
+        try await school.open()
+        let sender: SendAlerts = SendAlerts(
+            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages,
+            publicAddress: "https://school.test")
+        let quick: UUID = .v7()
+        let slow: UUID = .v7()
+        for (id, version) in [(quick, Int64(1)), (quick, 2), (quick, 1), (slow, 1), (slow, 1)] { try await hear(id, version, at: 9) }
+        _ = try await sender.send(at: school.at(9) + 120)
+        try await expectEqual(letters().map { $0.ranges(of: "Мама позвонила").count + $0.ranges(of: "по ошибке").count }, [1])
+        for _ in 1...2 { try await hear(slow, 2, at: 10) }
+        _ = try await sender.send(at: school.at(10) + 120)
+        try await expectEqual(letters().map { $0.contains("в 9:00 сделана по ошибке") }, [false, true])
+        try await expect(!page(for: school.mother).contains("Ким Олег"))
+
+        try await hear(.v7(), 1, at: 11, reason: nil)
+        try await expect(page(for: school.mother).contains("Забрали с продлёнки в 9:00: Ким Олег"))
+        try await school.database.transaction { try WhatIsKept.book.forget(adult, in: $0) }
+        try await expect(page(for: school.mother).contains("Забрали с продлёнки в 9:00: —"))
+    }
+
+    @Test("AF-6: only the other legal guardian is told of a change to the list, once") func list() async throws {
+        try await school.open()
+        let news: NewsOfPickups = NewsOfPickups(
+            copies: SendCopies(pages: try await school.parts.pages, publicAddress: "https://school.test"))
+        let change: PickupPermissionChanged = PickupPermissionChanged(
+            permissionID: .v7(), version: 1, personID: school.masha, schoolID: school.school, givenBy: adult, collector: "Нина (няня)",
+            changedBy: adult, changedAt: school.at(9))
+        try await school.database.transaction { tx in
+            for (person, isLegal) in [(adult, true), (school.aunt, false)] {
+                let grant: Guardianship = Guardianship(
+                    childID: school.masha, topics: Topic.allCases, isPrimary: false, until: nil, isLegal: isLegal)
+                try Directory.apply([Told(RightsChanged(personID: person, version: 2, roles: [], children: [grant]))], in: tx)
+            }
+            for _ in 1...2 { try news.tell(Received(change), at: change.changedAt, in: tx) }
+        }
+        try await expectEqual(letters().map { $0.contains("/pickup") }, [true])
+        for reader in [school.mother, adult, school.aunt, school.masha] {
+            try await expectEqual(page(for: reader).contains("Нина (няня)"), reader == school.mother)
+        }
+    }
+
+    @Test("AF-8: the teacher is alerted at once of a child who has walked out, also in her quiet hours") func alarm() async throws {
+        try await school.open()
+        let id: UUID = .v7()
+        let role: RoleHeld = RoleHeld(schoolID: school.school, role: .subjectTeacher)
+        for version: Int64 in [1, 1, 2, 1] {
+            let alarm: ExitAlarmChanged = ExitAlarmChanged(
+                alarmID: id, version: version, personID: school.masha, schoolID: school.school, groupID: id, day: school.day,
+                passedAt: school.at(15), teacherIDs: [school.mother], ended: version == 2)
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(RightsChanged(personID: school.mother, version: 2, roles: [role], children: []))], in: tx)
+                try WhenChildWalksOut.remember(Received(alarm), in: tx)
+            }
+            _ = try await SendErrands(school.parts).round(at: school.at(23))
+            try await expectEqual(letters().map { $0.contains("Ким Маша: выход через турникет в 15:00") }, [true])
+        }
+        try await expectEqual(school.database.rows("select try_after from letter", as: Date.self), [school.at(23)])
+        try await expectEqual(school.database.rows("select ended from staff_errand", as: Bool.self), [true])
+    }
+}
