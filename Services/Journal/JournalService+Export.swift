@@ -19,6 +19,7 @@ extension JournalService {
             "bells.csv": "bell special_bell",
             "calendar.csv": "term unusual_day",
             "home-periods.csv": "home_period",
+            "curricula.csv": "own_subject curriculum_entry study_form",
             "owed-marks.csv": "owed_mark",
             "debts.csv": "debt_attempt debt_term",
             "earlier-marks.csv": "earlier_mark",

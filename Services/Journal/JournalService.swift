@@ -37,6 +37,7 @@ import Web
     ] }
 
     static func placed(_ placed: DirectoryParts.Placed, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
+        try FollowCurricula.react(to: placed.pupils, at: now, in: tx, outbox)
         try WhenPlacesChange.react(to: placed, at: now, in: tx, outbox)
         try RepublishHomePeriods.react(toClasses: placed.classes, at: now, in: tx, outbox)
         try SuspendSignUps.react(to: placed.pupils, at: now, in: tx)

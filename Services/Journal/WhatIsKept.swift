@@ -82,7 +82,7 @@ enum WhatIsKept {
         KeptTable("study_certificate", about: ["person_id"], .kept("Its number is never given twice.")),
         KeptTable("past_place", about: ["person_id"], .kept(classJournal)),
         KeptTable(
-            "study_group_member", about: ["person_id"], hides: ["taken_with_change", "dropped_by_change"],
+            "study_group_member", about: ["person_id"], hides: ["taken_with_change", "dropped_by_change", "by_curriculum"],
             .kept(classJournal)),
         KeptTable("interrupted_member", about: ["person_id"], hides: ["taken_with_change"], .deleted),
         KeptTable("suspended_seat", about: ["person_id"], .deleted),
@@ -119,6 +119,9 @@ enum WhatIsKept {
         KeptTable(
             "home_period", about: ["pupil_id"], merely: ["made_by", "changed_by"],
             hides: ["class_ids", "grades", "held_lesson_ids", "dropped_lesson_ids"], .deleted),
+        KeptTable("curriculum_entry", about: ["person_id"], merely: ["teacher_id", "changed_by"], hides: ["position", "times"], .deleted),
+        KeptTable("own_subject", about: ["person_id"], .deleted),
+        KeptTable("study_form", about: ["person_id"], .deleted),
         KeptTable("timetable_file", about: [], merely: ["brought_by"], .deleted),
         KeptTable("quiz", about: [], merely: ["made_by"], .kept(ofTests)),
         KeptTable("assigned_quiz", about: [], merely: ["assigned_by"], .kept(ofTests)),

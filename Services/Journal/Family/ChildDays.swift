@@ -23,7 +23,28 @@ struct ChildDays: Sendable {
 
     /// Whether the child is kept at home from a meeting at his own school, which may go on for others.
     func isKept(from meeting: ClubTimetable.Meeting) -> Bool {
-        places?.place(on: meeting.day).schoolID == meeting.group.schoolID && learningDay(meeting.day)?.keepsFromClubs == true
+        guard let place = places?.place(on: meeting.day), place.schoolID == meeting.group.schoolID, place.classID != child else {
+            return false
+        }
+        return calendars[place.schoolID]?.keeps(child, of: place.classID, from: meeting) == true
+    }
+
+    /// Whether the child's curriculum makes a course one of his subjects on a day.
+    func isSubject(_ group: ClubTimetable.Group, on day: Day) -> Bool {
+        calendars[group.schoolID]?.curricula.own(in: group.id, of: child, on: day) != nil
+    }
+
+    /// Returns what his family calls a group on a day: by its subject only if it is one of his.
+    func title(of group: ClubTimetable.Group, on day: Day) -> String { isSubject(group, on: day) ? group.subject : group.title }
+
+    /// Returns the child's next day with lessons, in his class or in subjects of his own.
+    func schoolDay(after today: Day, in schoolClass: UUID, _ timetable: SchoolTimetable, _ groups: OwnGroups) -> Day? {
+        let own: [OwnSubject] = timetable.curricula.subjects(of: child).filter { today < $0.last }
+        guard !own.isEmpty else { return timetable.schoolDay(of: schoolClass, after: today) }
+        return ((today + 1)...(today + SchoolTimetable.farthest)).first { day in
+            !groups.own(timetable.slots(of: schoolClass, on: day), of: child, in: schoolClass, on: day, by: timetable).isEmpty
+                || timetable.clubs.meetings(on: day) { isSubject($0, on: day) }.contains { !isKept(from: $0) }
+        }
     }
 
     /// Whether the child's class learns in the first shift on a day, as it does where nothing else is known.
@@ -51,6 +72,12 @@ struct ChildDays: Sendable {
             pupilID: period.pupilID, reason: period.reason, order: period.order, changedAt: period.changedAt)
     }
 
+    /// Whether the lessons that the child has with his class are remote on a day.
+    func isRemote(on day: Day) -> Bool {
+        guard let learning = learningDay(day), let place = places?.place(on: day) else { return false }
+        return (learning.hasOwnLessons ? calendars[place.schoolID]?.learningDay(day, of: place.classID) : learning)?.lessons == .remote
+    }
+
     /// Returns the links of the child's remote lessons, by lesson.
     ///
     /// A pupil who is in no subgroup yet sees the lessons of all of them, but gets none of their links. Neither does he get those of a
@@ -60,12 +87,17 @@ struct ChildDays: Sendable {
     ) throws -> [UUID: String] {
         guard let places else { return [:] }
         var slots: [UUID: SchoolTimetable.Slot] = [:]
-        for day in days where learningDay(day)?.lessons == .remote {
+        for day in days where isRemote(on: day) {
             let schoolClass: UUID = places.place(on: day).classID
             guard places.sight(of: schoolClass, from: day, to: day) == .everything else { continue }
             for slot in timetables[schoolClass]?.slots(of: schoolClass, on: day) ?? [] {
                 let isMember: Bool = groups.stays(of: child).contains { $0.groupID == slot.part?.id && $0.isThere(on: day) }
                 if isMember || slot.part?.isWhole != false { slots[slot.key(in: schoolClass, on: day).lessonID] = slot }
+            }
+            for group in timetables[schoolClass]?.clubs.groups ?? [] where isSubject(group, on: day) {
+                for slot in timetables[schoolClass]?.slots(of: group.id, on: day) ?? [] {
+                    slots[slot.key(in: group.id, on: day).lessonID] = slot
+                }
             }
         }
         return try LessonLink.of(slots.keys.sorted(), in: tx).reduce(into: [:]) { found, link in

@@ -9,7 +9,7 @@ create table curriculum_entry (
     way text constraint curriculum_entry_way check (way in ('inGroup', 'individually', 'notStudied')),
     group_id uuid,
     from_on date not null,
-    -- Null lasts to the end of the school year, or of the period at home.
+    -- Null lasts to the end of the school year, or while the pupil is taught at home.
     until_on date,
     -- Whether it holds only on the days on which the pupil is taught at home.
     is_for_home boolean not null default false,
@@ -40,6 +40,7 @@ create table own_subject (
     constraint own_subject_ends_after_it_began check (until_on >= from_on)
 );
 create index own_subject_of_school on own_subject (school_id);
+create index own_subject_of_class on own_subject (class_id);
 create index own_subject_of_group on own_subject (group_id) where group_id is not null;
 
 -- A pupil's form of study at a school, from a day until his next row. Being taught at home is a row of home_period.
@@ -51,3 +52,6 @@ create table study_form (
     primary key (person_id, school_id, from_on)
 );
 create index study_form_of_school on study_form (school_id);
+
+-- Marks the days on which a pupil is in a course only because his curriculum says so.
+alter table study_group_member add column by_curriculum boolean;

@@ -10,6 +10,7 @@ struct OwnStays: Sendable {
         let schoolID: UUID
         let isClub: Bool
         let isClosed: Bool
+        let isIndividual: Bool
     }
 
     /// The pupil's memberships, sorted by the groups' titles.
@@ -18,20 +19,21 @@ struct OwnStays: Sendable {
     init(of pupil: UUID, in transaction: borrowing Transaction) throws {
         stays = try transaction.records(
             """
-            select m.group_id, m.person_id, m.from_on, m.until_on, g.school_id, g.kind, g.ended
+            select m.group_id, m.person_id, m.from_on, m.until_on, g.school_id, g.kind, g.ended, g.purpose
             from study_group_member m join study_group g on g.id = m.group_id where m.person_id = \(pupil) order by g.title, g.id
             """
         ) { row in
             try Stay(
                 days: GroupPeople.Learner(row: row), schoolID: row["school_id"],
-                isClub: GroupKind(rawValue: row["kind"]).map(ClubLessons.kinds.contains) ?? false, isClosed: row["ended"])
+                isClub: GroupKind(rawValue: row["kind"]).map(ClubLessons.kinds.contains) ?? false, isClosed: row["ended"],
+                isIndividual: row["purpose", as: String?.self] == GroupPurpose.individual.rawValue)
         }
     }
 
     var groups: OwnGroups { OwnGroups(stays.map(\.days)) }
 
     /// Whether he is in an open club, course or programme on a day.
-    func hasClubs(on day: Day) -> Bool { stays.contains { $0.isClub && !$0.isClosed && $0.days.isThere(on: day) } }
+    func hasClubs(on day: Day) -> Bool { stays.contains { $0.isClub && !$0.isClosed && !$0.isIndividual && $0.days.isThere(on: day) } }
 
     /// The schools and organisations that his clubs of some days belong to.
     func schoolsOfClubs(from: Day, to: Day) -> Set<UUID> { Set(inClubs(from: from, to: to).map(\.schoolID)) }

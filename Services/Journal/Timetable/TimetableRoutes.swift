@@ -16,6 +16,7 @@ package enum TimetableRoutes {
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
         addHandovers(to: &book, database, outbox)
+        CurriculumForms(database: database, outbox: outbox).addRoutes(to: &book)
         HomePeriodForms(database: database, outbox: outbox).addRoutes(to: &book)
     }
 

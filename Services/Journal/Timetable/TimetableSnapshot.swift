@@ -65,7 +65,8 @@ final class TimetableSnapshot: Sendable {
         self.lines = lines
         self.days = days
         storedLines = stored
-        let clubs: ClubTimetable = try ClubTimetable.read(school: school, calendar, whole.closedDays, changes: changes, in: transaction)
+        let clubs: ClubTimetable = try ClubTimetable.read(
+            school: school, calendar, whole.closedDays, whole.schoolDays, changes: changes, in: transaction)
         let empty: SchoolTimetable = timetable([], []).including(clubs, naming: [])
         var narrowed: [UUID: SchoolTimetable] = own.mapValues { timetable($0.lines, $0.changes).including(clubs, naming: []) }
         for club in clubs.groups { narrowed[club.id] = (narrowed[club.id] ?? empty).including(clubs, naming: [club]) }

@@ -62,7 +62,9 @@ package struct UnplacedPupils: Sendable {
             let dividing: [GroupRecord] = groups.filter { $0.classIDs.contains(home) }
             for (subject, groups) in Dictionary(grouping: dividing, by: { $0.subject ?? "" }) {
                 let ids: [UUID] = groups.map(\.id)
-                let outside: [ChildRecord] = classmates.filter { own[$0.id]?.isDisjoint(with: ids) ?? true }
+                let outside: [ChildRecord] = classmates.filter {
+                    (own[$0.id]?.isDisjoint(with: ids) ?? true) && !timetable.curricula.exempts($0.id, from: subject, on: day)
+                }
                 let free: [ChildRecord] = outside.filter { pupil in
                     (only ?? pupil.id) == pupil.id
                         && ids.contains { hours.isFree(for: $0, beside: own[pupil.id] ?? []) }

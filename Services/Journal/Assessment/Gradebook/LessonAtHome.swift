@@ -56,6 +56,7 @@ struct LessonAtHome: Sendable {
     /// Returns why a pupil is at home, unless that holds for the whole lesson.
     func words(about pupil: UUID, _ visit: Visit) -> String? {
         guard let period = days[pupil]?.namedPeriod, period != commonPeriod else { return nil }
+        guard days[pupil]?.hasOwnLessons != true else { return nil }
         let last: String = visit.format.date(period.last, thisYear: visit.today.year)
         return period.kind == .remote ? visit.tr("learns remotely through %@", last) : visit.tr("at home by order through %@", last)
     }

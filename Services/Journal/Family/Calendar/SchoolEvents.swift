@@ -43,12 +43,16 @@ enum SchoolEvents {
                 childDays, remote: remote, in: transaction)
         }
         let own = try OwnClubs.of(child.id, from: from, to: to, in: transaction)
+        let homework: GroupHomework = try GroupHomework(own, childDays, from: from, to: to, in: transaction)
         let clubs = (from...to).flatMap(own.plan(on:)).map { meeting -> ICalendar.Event in
             let isOff: Bool = meeting.isCancelled || childDays.isKept(from: meeting)
+            let title: String = childDays.title(of: meeting.group, on: meeting.day)
+            let tasks: [String] = homework.tasks(for: meeting.id).map(\.text)
             return ICalendar.Event(
                 id: meeting.id.text,
                 time: .from(zone.date(meeting.day, meeting.time.starts), to: zone.date(meeting.day, meeting.time.ends)),
-                title: isOff ? cancelled(meeting.group.title) : meeting.group.title, place: meeting.room, isCancelled: isOff)
+                title: isOff ? cancelled(title) : title, place: meeting.room, words: tasks.isEmpty ? nil : tasks.joined(separator: "\n"),
+                isCancelled: isOff)
         }
         let trips: [ICalendar.Event] = try TripPlace.of([child.id], from: from, to: today + 366, in: transaction).map {
             ICalendar.Event(
@@ -77,9 +81,9 @@ enum SchoolEvents {
             .filter { !$0.isOfLessonPlan || $0.day >= today }
         let links: [UUID: String] = try childDays.links(on: from...to, [schoolClass: timetable], groups, in: transaction)
         return days.flatMap { day -> [ICalendar.Event] in
-            // A pupil who is taught at home does not keep his class's hours.
-            guard childDays.learningDay(day)?.lessons != .atHome else { return [] }
-            let isRemote: Bool = childDays.learningDay(day)?.lessons == .remote
+            // A pupil at home without lessons of his own does not keep his class's hours.
+            guard childDays.learningDay(day)?.followsClassFromHome != true else { return [] }
+            let isRemote: Bool = childDays.isRemote(on: day)
             let own = groups.own(timetable.plan(of: schoolClass, on: day), of: child.id, in: schoolClass, on: day, by: timetable)
             return own.compactMap { slot -> ICalendar.Event? in
                 guard let lesson = timetable.announced(slot, of: schoolClass, on: day, names) else { return nil }

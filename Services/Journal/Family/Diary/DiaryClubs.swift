@@ -23,11 +23,11 @@ struct DiaryClubs: Sendable {
     let cells: [UUID: LessonCells]
     let seesAbsence: Bool
 
-    /// The day's meetings, then the lessons that were recorded outside their group's hours.
+    /// The day's meetings, then the lessons that were recorded outside their group's hours. His own subjects are not among them.
     ///
     /// - Parameter time: the time of day now.
     func rows(on day: Day, at time: TimeOfDay, _ days: ChildDays, _ visit: Visit) -> [Row] {
-        let meetings = own.plan(on: day)
+        let meetings = own.plan(on: day).filter { !days.isSubject($0.group, on: day) }
         let planned = meetings.map { meeting -> Row in
             // A mark shows that he was there before the period was entered.
             if meeting.isCancelled || days.isKept(from: meeting), cells[meeting.id]?.mark == nil {
@@ -36,7 +36,8 @@ struct DiaryClubs: Sendable {
             let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }, meeting.change?.remark]
             return row(meeting.group, lesson: meeting.id, words, isNow: meeting.isRunning(at: time, on: visit.today))
         }
-        let unplanned: [Row] = own.groups.filter { own.belongs(to: $0.id, on: day) }.flatMap { group -> [Row] in
+        let groups: [ClubTimetable.Group] = own.groups.filter { own.belongs(to: $0.id, on: day) && !days.isSubject($0, on: day) }
+        let unplanned: [Row] = groups.flatMap { group -> [Row] in
             let lessons: [WrittenLesson] = (written[group.id] ?? [:]).values.filter { lesson in
                 lesson.day == day && !meetings.contains { $0.id == lesson.id }
             }

@@ -44,6 +44,8 @@ package struct DiaryPage: Page {
         var change: ChangeNote?
         /// Where the pupil joins a remote lesson.
         var link: String?
+        /// When and where a lesson of his own subject is held. The page shows it in place of ``number``.
+        var hours: String?
         /// Whether a telephone folds it away: it is not today's, and has no mark, absence or change, nor homework that is still to do.
         var isQuiet = false
     }
@@ -135,15 +137,16 @@ extension DiaryPage {
             child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
         let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
         let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
+        func hasOwnLessons(on day: Day) -> Bool { !read.addingOwnLessons(to: [], on: day, homework, visit).isEmpty }
         let last =
-            [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty }
+            [7, 6].first { !clubs[$0 - 1].isEmpty || !trips[$0 - 1].isEmpty || hasOwnLessons(on: monday + ($0 - 1)) }
             ?? (read.slots(on: monday + 5).isEmpty && read.rowsOfFormerClasses(on: monday + 5, visit).isEmpty ? 5 : 6)
         var days = (0..<max(last, today.monday == monday && today.weekday > last ? today.weekday : last)).map { offset -> DayPart in
             let day = monday + offset
             let classID = read.places?.place(on: day).classID ?? child
             let learning: LearningDay? = read.childDays.learningDay(day)
-            // A pupil who is taught at home has his class's topics and homework, but neither its hours nor their changes.
-            let attends: Bool = learning?.lessons != .atHome
+            // A pupil at home without lessons of his own has his class's topics and homework, but neither its hours nor their changes.
+            let attends: Bool = learning?.followsClassFromHome != true
             var rows = read.slots(on: day).filter { attends || $0.isHeld }.map { slot -> Row in
                 let bell = attends && slot.isHeld && day == today ? read.timetables[classID]?.bell(slot.number, of: classID, on: day) : nil
                 let isNow = bell.map { $0.starts <= time && time < $0.ends } ?? false
@@ -153,18 +156,18 @@ extension DiaryPage {
                 if row.link != nil, day >= today { row.isQuiet = false }
                 return row
             }
-            rows += read.rowsOfFormerClasses(on: day, visit)
+            rows = read.addingOwnLessons(to: rows, on: day, homework, visit) + read.rowsOfFormerClasses(on: day, visit)
             func said(_ isForParentsOnly: Bool) -> [Said] {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }
             // The caption of a free day names holidays itself.
-            let kind: HomePeriodKind? = learning?.namedPeriod?.kind
+            let kind: HomePeriodKind? = learning?.hasOwnLessons == true ? nil : learning?.namedPeriod?.kind
             let label: String? = kind.flatMap { $0 == .holidays && rows.isEmpty ? nil : HomePeriodNames.title(of: $0, visit) }
             let atHome: String? = attends || rows.isEmpty ? label : visit.tr("Taught at home. Below is what the class learns")
             return DayPart(
                 title: visit.format.weekdayTitle(day), date: visit.format.date(day), isToday: day == today, lessons: rows,
                 hasLessons: !rows.isEmpty, short: attends ? read.short(on: day, in: classID, visit) : nil, remarks: said(true),
-                comments: said(false), due: homework.shown(read.due[classID]?.loose(on: day) ?? [], for: day),
+                comments: said(false), due: homework.shown(read.looseTasks(on: day, in: classID), for: day),
                 absenceNotes: rows.isEmpty ? [] : read.notes.lines(day...day, visit), trips: trips[offset],
                 afterLessons: clubs[offset], free: rows.isEmpty && atHome == nil ? read.whyFree(day, in: classID, visit) : nil,
                 fold: rows.contains(where: \.isQuiet) ? visit.trn(rows.count, "%d lesson", "%d lessons") : nil, atHome: atHome)

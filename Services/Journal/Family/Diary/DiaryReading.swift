@@ -18,11 +18,12 @@ struct DiaryReading: Sendable {
     let timetables: [UUID: SchoolTimetable]
     let childDays: ChildDays
     /// The links of the pupil's remote lessons, by lesson; only he and his family get them.
-    private var links: [UUID: String] = [:]
+    private(set) var links: [UUID: String] = [:]
     private(set) var remarks: [Remark] = []
     private(set) var siblings: [ChildRecord] = []
     /// The homework due in the week, by class ID.
     private(set) var due: [UUID: DueHomework] = [:]
+    private(set) var groupHomework: GroupHomework = GroupHomework()
     /// What is due on the next school day, in the present week alone.
     private(set) var next: (day: Day, tasks: [DueHomework.Task])?
     private(set) var hasClubs = false
@@ -65,6 +66,9 @@ struct DiaryReading: Sendable {
         written = try WrittenLesson.of(open, and: ownClubs.groups.map(\.id) + former, from: monday, to: sunday, in: tx)
         cells = try LessonCells.of(written.values.flatMap(\.keys), only: id, in: tx).compactMapValues { $0[id] }
         clubs = DiaryClubs(own: ownClubs, written: written, cells: cells, seesAbsence: seesAbsence)
+        // The next school day may lie beyond holidays.
+        let ahead: Day = today.monday == monday ? sunday + 21 : sunday
+        groupHomework = try GroupHomework(ownClubs, childDays, from: monday, to: ahead, linkingFor: visit, in: tx)
         guard places != nil else { return }
         try readHomework(of: monday...sunday, visit, in: tx)
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
@@ -87,7 +91,7 @@ struct DiaryReading: Sendable {
         for (schoolClass, timetable) in timetables {
             let sight: PupilPlaces.Sight? = places?.sight(of: schoolClass, from: week.lowerBound, to: week.upperBound + 1)
             guard sight != .timetable else { continue }
-            let following = week.contains(visit.today) ? timetable.schoolDay(of: schoolClass, after: visit.today) : nil
+            let following = week.contains(visit.today) ? childDays.schoolDay(after: visit.today, in: schoolClass, timetable, groups) : nil
             // Beyond a change of year that lies after this week, the class has other pupils.
             let turn = timetable.calendar.scheduledTurn.flatMap { $0.day > week.upperBound ? $0.day : nil }
             let day = following.flatMap { day in
@@ -97,7 +101,7 @@ struct DiaryReading: Sendable {
             let found = try DueHomework.of(
                 pupil, in: schoolClass, during: spans, timetable, groups, isAwaited: sight == .texts, in: tx, link: link)
             due[schoolClass] = found[0]
-            if let day, day < (next?.day ?? day + 1) { next = (day, found[1].tasks(on: day)) }
+            if let day, day < (next?.day ?? day + 1) { next = (day, found[1].tasks(on: day) + groupHomework.tasks(on: day)) }
         }
     }
 
@@ -106,7 +110,12 @@ struct DiaryReading: Sendable {
     func slots(on day: Day) -> [SchoolTimetable.Slot] {
         guard let classID = places?.place(on: day).classID, let timetable = timetables[classID] else { return [] }
         let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
-        return groups.own(all, of: child.id, in: classID, on: day, by: timetable)
+        return all.filter { slot in
+            // A mark that he got with the class still counts after his curriculum was dated back over it.
+            timetable.curricula.exempts(child.id, from: slot.subject, on: day)
+                ? cells[slot.key(in: classID, on: day).lessonID]?.marks.isEmpty == false
+                : groups.learns(child.id, in: slot.part, slot.subject, of: classID, on: day, by: timetable)
+        }
     }
 
     /// Returns the rows of a day's lessons that gave him a mark or an absence in a class which he has left.
@@ -134,7 +143,7 @@ struct DiaryReading: Sendable {
     }
 
     /// Returns the words and the sign of an absence or lateness; nil if there is none, or the reader may not know.
-    private func absence(in cell: LessonCells?, _ visit: Visit) -> (words: String, sign: String?)? {
+    func absence(in cell: LessonCells?, _ visit: Visit) -> (words: String, sign: String?)? {
         guard seesAbsence, let attendance = cell?.attendance else { return nil }
         let words: String? =
             switch attendance.state {

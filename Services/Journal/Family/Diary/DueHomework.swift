@@ -1,3 +1,4 @@
+import Directory
 import Files
 import Foundation
 import Kernel
@@ -119,7 +120,11 @@ struct DueHomework: Sendable {
                     return (place, Task(subject: task.subject, text: task.text, given: task.given))
                 }
             }
-            return DueHomework(tasks: brought.merging(tasks, uniquingKeysWith: +))
+            tasks.merge(brought) { $1 + $0 }
+            for (day, due) in tasks {
+                tasks[day] = due.filter { $0.task.isOwn || !timetable.curricula.exempts(pupil, from: $0.task.subject, on: day) }
+            }
+            return DueHomework(tasks: tasks)
         }
     }
 

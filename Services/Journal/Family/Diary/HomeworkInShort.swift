@@ -24,18 +24,19 @@ package struct HomeworkInShort: Encodable, Sendable {
     private init(for visit: Visit, in tx: borrowing Transaction) throws {
         guard let child = try Directory.child(try visit.uuid("child"), in: tx) else { throw Problem.notFound }
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: child.schoolID, in: tx)
-        let next: Day? = child.classID.flatMap { snapshot.timetable(only: $0).schoolDay(of: $0, after: visit.today) }
+        let days: ChildDays = try ChildDays(of: child, snapshot.timetable(), in: tx)
+        let stays: OwnStays = try OwnStays(of: child.id, in: tx)
+        let next: Day? = child.classID.flatMap { days.schoolDay(after: visit.today, in: $0, snapshot.timetable(only: $0), stays.groups) }
         guard let day = visit.query(Self.day) ?? next, day >= visit.today, !child.hasLeft,
-            let places = try PupilPlaces(of: child, in: tx), places.school(on: day) == child.schoolID
+            let places = days.places, places.school(on: day) == child.schoolID
         else {
             // Earlier days are the diary's, and another school's homework is not his before he is there.
             tasks = []
             return
         }
-        let groups = try OwnStays(of: child.id, in: tx).groups
         let schoolClass: UUID = places.place(on: day).classID
         let due = try DueHomework.of(
-            child.id, in: schoolClass, from: day, to: day, snapshot.timetable(only: schoolClass), groups,
+            child.id, in: schoolClass, from: day, to: day, snapshot.timetable(only: schoolClass), stays.groups,
             isAwaited: places.sight(of: schoolClass, from: day, to: day) != .everything, in: tx
         ) { task, file in
             file.link(
@@ -43,6 +44,8 @@ package struct HomeworkInShort: Encodable, Sendable {
         }
         let isOwn: Bool = visit.viewer.isPupil && visit.viewer.personID == child.id
         let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: isOwn, word: visit.tr("done"))
-        tasks = shown.shown(due.tasks(on: day), for: day, at: "home")
+        let clubs: OwnClubs = stays.clubs(from: day, to: day, [child.schoolID: snapshot])
+        let ofGroups: GroupHomework = try GroupHomework(clubs, days, from: day, to: day, linkingFor: visit, in: tx)
+        tasks = shown.shown(due.tasks(on: day) + ofGroups.tasks(on: day), for: day, at: "home")
     }
 }

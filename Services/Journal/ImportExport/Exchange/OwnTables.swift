@@ -23,7 +23,7 @@ struct OwnTables {
     /// Writes the tables and a README into the ZIP, calling `progress` with the completed fraction, up to 1.
     func write(to zip: ZipWriter, withMarks: Bool, in tx: borrowing Transaction, progress: (Double) -> Void) throws {
         let archived = withMarks ? YearTable.allCases : [.absences]
-        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar, homePeriods]
+        let own = [lessons, homework, timetable, clubHours, bells, classHours, calendar, homePeriods, curricula]
         for (done, table) in archived.enumerated() {
             try YearTables.write(year: year.year, of: year.school.id, to: zip, tables: [table], only: year.ownPupils, in: tx)
             progress(Double(done + 1) / Double(archived.count + 1))
@@ -190,6 +190,25 @@ struct OwnTables {
                     \(Self.classes), array_to_string(grades, ', '), coalesce(shift::text, ''), \(Self.names("array[g.pupil_id]")),
                     coalesce(reason, ''), coalesce(order_text, ''), case when is_withdrawn then 'да' else '' end]
                 from home_period g where school_id = \(school) and (\(isInYear("first_on")) or \(isInYear("last_on"))) order by 1
+                """)
+    }
+
+    private var curricula: OwnTable {
+        OwnTable(
+            name: "curricula.csv", about: "предметы, которые ученики изучают не с классом, и формы обучения (строки без предмета).",
+            columns: ["Ученик", "Код человека", "Предмет", "Начало", "Конец", "Как учится", "Группа"],
+            rows: """
+                select array[
+                    \(Self.names("array[o.person_id]")), o.person_id::text, o.subject, \(Self.text("from_on")), \(Self.text("until_on")),
+                    case way when 'inGroup' then 'в другой группе' when 'individually' then 'индивидуально' else 'не изучает' end,
+                    coalesce((select title from study_group where id = o.group_id), '')]
+                from own_subject o where school_id = \(school) and \(isInYear("until_on"))
+                union all
+                select array[
+                    \(Self.names("array[f.person_id]")), f.person_id::text, '', \(Self.text("from_on")), '',
+                    case form when 'fullTime' then 'очно' when 'partTime' then 'очно-заочно' when 'extramural' then 'заочно'
+                        else 'семейное образование' end, '']
+                from study_form f where school_id = \(school) and from_on < make_date(\(year.year + 1)::integer, 7, 1) order by 1
                 """)
     }
 

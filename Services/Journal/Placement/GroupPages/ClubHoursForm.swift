@@ -37,6 +37,8 @@ struct ClubHoursForm {
             let (times, room, from) = try reader.read(inputs.times, inputs.room, inputs.from)
             try StudyGroups.lock(group.schoolID, in: tx)
             try ClubTimetable.set(times, room: room, of: id, from: from, in: tx)
+            let clashes: [String] = try GroupHour.clashes(of: group, from: from, visit, in: tx)
+            guard clashes.isEmpty else { throw FieldErrors(inputs.times, clashes.joined(separator: " ")) }
             try AnnounceClubDays(school: group.schoolID).run(at: visit.now, in: tx, outbox: outbox)
         }
         return .seeOther(Routes.address("/journal/groups/{group}", id, query: ["saved": 1]))

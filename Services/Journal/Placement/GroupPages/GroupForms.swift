@@ -131,6 +131,7 @@ struct GroupForms {
         try await change(group.schoolID) { tx in
             let taught = try ProgrammeGroup.one(group.id, on: visit.today, in: tx)
             if let taught, taught.ends >= visit.today { throw Self.isOfProgramme }
+            try FollowCurricula.leave(group, pupil: nil, on: visit.today, at: visit.now, in: tx, outbox)
             try StudyGroups.close(group.id, on: visit.today, in: tx)
         }
         return .seeOther("/journal/groups")
@@ -198,6 +199,7 @@ struct GroupForms {
         try await change(group.schoolID) { tx in
             let contracted = try StudyContract.learners(of: group.id, on: visit.today, in: tx)
             guard !contracted.contains(person) else { throw Self.learnsByContract }
+            try FollowCurricula.leave(group, pupil: person, on: visit.today, at: visit.now, in: tx, outbox)
             if try GroupPeople.leave(person, group.id, from: visit.today, in: tx) { try GroupStates.changed([group.id], in: tx) }
         }
         return .seeOther(Routes.address("/journal/groups/{group}", group.id, query: ["saved": 1]))

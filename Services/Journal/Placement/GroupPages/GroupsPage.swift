@@ -38,6 +38,8 @@ struct GroupsPage: Page {
         let lists: String
         /// The address of the day's substitutions, which the menu lacks in an organisation without classes.
         let substitutions: String
+        /// The address of its pupils' own curricula.
+        let curricula: String
         /// The form's token: sending the form twice creates one group.
         let formID: String
         /// The school's name, where the reader has several.
@@ -109,6 +111,7 @@ extension GroupsPage {
                 programmes: Routes.address("/journal/schools/{school}/programmes", school.id),
                 lists: Routes.address("/journal/schools/{school}/group-lists", school.id),
                 substitutions: Routes.address("/journal/schools/{school}/substitutions", school.id),
+                curricula: Routes.address("/journal/schools/{school}/curricula", school.id),
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
                 kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),

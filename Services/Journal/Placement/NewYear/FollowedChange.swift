@@ -71,6 +71,7 @@ struct FollowedChange: Sendable {
         try StudyGroups.lock(school, in: tx)
         try TimetableLine.lock(school: school, in: tx)
         try GroupStates.changed(try body(), in: tx)
+        try FollowCurricula.run(for: nil, at: school, in: tx)
         try FollowTimetable(school: school).run(at: now, in: tx)
         try GroupStates.tell(in: tx, outbox: outbox)
         try AnnounceClassDays(school: school).run(at: now, in: tx, outbox: outbox)

@@ -130,6 +130,11 @@ package struct ExtraHomework: Sendable, Equatable {
 
     private func isFor(_ child: UUID, in transaction: borrowing Transaction) throws -> Bool {
         guard isForAll else { return try Self.pupils(of: [id], in: transaction)[id]?.contains(child) == true }
+        // A course or club is its own journal, and its tasks are for those who are in it then or later.
+        if try OwnGroups.of([child], in: transaction).stays(of: child).contains(where: { $0.groupID == classID && day <= $0.until ?? day })
+        {
+            return true
+        }
         guard let record = try Directory.child(child, in: transaction), let present = record.classID,
             let places = try PupilPlaces(of: record, in: transaction)
         else { return false }

@@ -33,6 +33,8 @@ package struct ClubTimetable: Sendable, Equatable {
         package let purpose: GroupPurpose
         /// All its appointments, ended and coming ones included.
         var teachers: [GroupPeople.Teacher] = []
+        /// For a group of one, the days on which a period at home takes its lessons away.
+        var closedDays: Set<Day>?
 
         /// The title with the subject, unless the title names it already.
         package var heading: String { title.folded.contains(subject.folded) ? title : "\(title) · \(subject)" }
@@ -89,7 +91,8 @@ package struct ClubTimetable: Sendable, Equatable {
 
     /// Reads the tables, for `TimetableSnapshot` alone.
     static func read(
-        school: UUID, _ calendar: SchoolCalendar, _ closedDays: ClosedDays, changes: [LessonChange], in transaction: borrowing Transaction
+        school: UUID, _ calendar: SchoolCalendar, _ closedDays: ClosedDays, _ schoolDays: SchoolDays, changes: [LessonChange],
+        in transaction: borrowing Transaction
     ) throws -> ClubTimetable {
         var groups: [Group] = try transaction.records(
             """
@@ -105,6 +108,9 @@ package struct ClubTimetable: Sendable, Equatable {
         let teachers: [UUID: [GroupPeople.Teacher]] = Dictionary(
             grouping: try GroupPeople.teachers(of: groups.map(\.id), in: transaction), by: \.groupID)
         for place in groups.indices { groups[place].teachers = teachers[groups[place].id] ?? [] }
+        for place in groups.indices where groups[place].purpose == .individual {
+            groups[place].closedDays = schoolDays.closedDays(ofIndividual: groups[place].id, closedDays)
+        }
         let hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
         return ClubTimetable(
             groups: groups, hours: hours, calendars: [school: calendar], closedDays: [school: closedDays],
@@ -218,7 +224,7 @@ package struct ClubTimetable: Sendable, Equatable {
     private func weekday(followedOn day: Day, by group: Group, _ source: Source) -> Int? {
         guard let calendar = calendars[group.schoolID] else { return day.weekday }
         let closure: ClosedDays.Closure? = closedDays[group.schoolID]?.closure(ofAll: group.classIDs, on: day)
-        if closure == .suspended || closure == .holidays && source != .programme { return nil }
+        if group.closedDays?.contains(day) ?? (closure == .suspended || closure == .holidays && source != .programme) { return nil }
         if source != .programme, !calendar.terms.isEmpty { return calendar.weekday(followedOn: day) }
         return calendar.unusual[day].map { $0.worksAs == nil } == true ? nil : day.weekday
     }

@@ -26,5 +26,8 @@ package struct OwnClubs: Sendable {
     /// The day's meetings with those that are cancelled.
     func plan(on day: Day) -> [ClubTimetable.Meeting] { timetable.plan(on: day) { belongs(to: $0.id, on: day) } }
 
+    /// The meetings that one of his groups holds on a day, whether he belongs to it then or not.
+    func meetings(of group: UUID, on day: Day) -> [ClubTimetable.Meeting] { timetable.meetings(on: day) { $0.id == group } }
+
     package func meetings(on day: Day) -> [ClubTimetable.Meeting] { timetable.meetings(on: day) { belongs(to: $0.id, on: day) } }
 }

@@ -32,3 +32,23 @@ extension SchoolTimetable {
     /// The subjects that the school's pupils take apart from their classes, in all years.
     package var curricula: Curricula { schoolDays.curricula }
 }
+
+extension SchoolDays {
+    /// Returns the days on which a period at home takes away the lessons of a group of one.
+    ///
+    /// The group has the holidays of its pupil's class. A suspension of that class does not stop teaching at home.
+    func closedDays(ofIndividual group: UUID, _ closed: ClosedDays) -> Set<Day> {
+        curricula.all.filter { $0.groupID == group }.reduce(into: []) { found, own in
+            for day in own.first...own.last where closed.closure(of: own.classID, on: day) != nil {
+                if !learningDay(day, of: own.classID, pupil: own.pupilIDs.first).hasLessons { found.insert(day) }
+            }
+        }
+    }
+
+    /// Whether a period at home keeps a pupil from a meeting at his school. A subject of his own goes on remotely, as any lesson does.
+    func keeps(_ pupil: UUID, of schoolClass: UUID, from meeting: ClubTimetable.Meeting) -> Bool {
+        let learning: LearningDay = learningDay(meeting.day, of: schoolClass, pupil: pupil)
+        guard curricula.own(in: meeting.group.id, of: pupil, on: meeting.day) != nil else { return learning.keepsFromClubs }
+        return learning.homePeriod.flatMap { ClosedDays.Closure($0.kind) } != nil
+    }
+}

@@ -43,6 +43,7 @@ struct HomePeriodForms {
         let reader: FormReader = try await visit.formReader()
         guard try reader.read(Self.inputs.sure) else { return .page(try await NewHomePeriodPage(for: visit, database, isPreview: true)) }
         let id: UUID = try await database.transaction { tx in
+            try StudyGroups.lock(school, in: tx)
             try AnnounceClassDays.lock(school, in: tx)
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
             let period: EnteredPeriod = try Self.inputs.period(reader, snapshot, in: tx)
@@ -84,6 +85,7 @@ struct HomePeriodForms {
             return .page(try await HomePeriodPage(for: visit, database, previewing: change))
         }
         try await database.transaction { tx in
+            try StudyGroups.lock(school, in: tx)
             try AnnounceClassDays.lock(school, in: tx)
             guard let period = try EnteredPeriod.find(id, school: school, in: tx) else { throw Problem.notFound }
             guard var changed = try edit(period, school, tx) else { return }
@@ -95,6 +97,9 @@ struct HomePeriodForms {
 
     private func save(_ period: EnteredPeriod, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
         try period.save(at: school, in: tx)
+        if let pupil = period.whom.pupil, try FollowCurricula.run(for: [pupil], at: school, in: tx) {
+            try GroupStates.tell(of: school, in: tx, outbox: outbox)
+        }
         try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)
     }
 }

@@ -25,6 +25,8 @@ struct HomePeriodPage: Page {
     let last: Field
     let preview: HomePeriodPreview?
     let saved: String?
+    /// The curriculum of a pupil who is taught at home.
+    let curriculum: String?
 }
 
 extension HomePeriodPage {
@@ -74,6 +76,7 @@ extension HomePeriodPage {
         isWithdrawn = period.isWithdrawn
         last = form.field(HomePeriodForms.lastDay.last, period.last)
         preview = read.preview
+        curriculum = period.kind == .taughtAtHome ? period.whom.pupil.map { CurriculumPage.address(school, $0) } : nil
         saved = visit.isAsked(.saved) && !period.isWithdrawn ? visit.tr("Saved") : nil
     }
 

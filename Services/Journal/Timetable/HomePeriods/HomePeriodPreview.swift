@@ -48,7 +48,7 @@ extension HomePeriodPreview {
         ]
         counts += further.filter { $0.value > 0 }
         if !effect.gone.isEmpty { notes.append(visit.tr("The topics of lesson plans move to the next lessons.")) }
-        if period.kind == .taughtAtHome { notes.append(visit.tr("The pupil stays in the lists and gradebooks of his class.")) }
+        if period.kind == .taughtAtHome { notes.append(visit.tr("The pupil stays in his class. His curriculum sets his lessons.")) }
         if effect.days.lowerBound < visit.today { notes.append(visit.tr("The period holds for the days already past too.")) }
         if effect.schoolDays == 0 { warnings.append(visit.tr("There is no school day for these pupils among these days.")) }
         try addOverlaps(effect.overlaps, snapshot.days.entered, visit, in: tx)

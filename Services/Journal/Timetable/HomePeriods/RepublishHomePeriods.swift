@@ -19,12 +19,17 @@ package enum RepublishHomePeriods {
         for school in schools { try publish(school, at: now, in: tx, outbox) }
     }
 
-    /// Deletes the periods of a pupil who is erased, and publishes his schools' days without them.
+    /// Deletes the periods and the curriculum of a pupil who is erased, and publishes his schools' days without them.
     package static func forget(_ pupil: UUID, at now: Date, in tx: borrowing Transaction, _ outbox: Outbox) throws {
-        let schools: [UUID] = try tx.rows("select distinct school_id from home_period where pupil_id = \(pupil) order by 1", as: UUID.self)
+        let schools: [UUID] = try tx.rows(
+            """
+            select school_id from home_period where pupil_id = \(pupil) union select school_id from own_subject where person_id = \(pupil)
+            order by 1
+            """, as: UUID.self)
         for school in schools {
             try AnnounceClassDays.lock(school, in: tx)
             try tx.execute("delete from home_period where pupil_id = \(pupil) and school_id = \(school)")
+            try tx.execute("delete from own_subject where person_id = \(pupil) and school_id = \(school)")
             try publish(school, at: now, in: tx, outbox)
         }
     }

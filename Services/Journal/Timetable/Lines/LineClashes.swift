@@ -11,12 +11,14 @@ package struct LineClashes: Sendable {
         case teacher(UUID, TimetableLine)
         case room(String, TimetableLine)
         case pupils(TimetableLine)
+        case individualLesson(GroupHour)
     }
 
     let timetable: SchoolTimetable
     /// The first day that is checked.
     let first: Day
     private let lines: [TimetableLine]
+    private let individualHours: [GroupHour]
     /// The pupils of each subgroup, by group ID.
     private let members: [UUID: Set<UUID>]
 
@@ -24,6 +26,7 @@ package struct LineClashes: Sendable {
     package init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
         first = day
+        individualHours = GroupHour.all(for: .individual, timetable, from: day)
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
         let learners = try transaction.records(
             """
@@ -56,13 +59,14 @@ package struct LineClashes: Sendable {
     ///   - old: the ID of the line that `line` replaces.
     package func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
         let classes = part?.classIDs ?? [line.group]
-        return held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
+        let ofLines: [Clash] = held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
             let isTogether = timetable.sitTogether(line.content, of: classes, other.content, of: timetable.classes(of: other.group))
             let teachers = isTogether ? [] : line.teachers.filter(other.teachers.contains)
             let rooms = isTogether ? [] : line.rooms.filter(other.rooms.contains)
             let isBoth = meet(part, classes, timetable.part(other.group), timetable.classes(of: other.group))
             return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (isBoth ? [.pupils(other)] : [])
         }
+        return ofLines + individualHours.filter { $0.clashes(with: line, of: classes, timetable) }.map { .individualLesson($0) }
     }
 
     /// Whether somebody would have to be in both lessons.
@@ -89,6 +93,7 @@ extension Planner {
         switch clash {
         case .teacher(let teacher, let other): visit.tr("%@ teaches %@ then: %@", name(teacher), who(other.group), other.subject)
         case .room(let room, let other): visit.tr("Room %@ is taken then: %@, %@", room, who(other.group), other.subject)
+        case .individualLesson(let hour): hour.busyWords(self, visit)
         case .pupils(let other): visit.tr("The pupils have another lesson then: %@, %@", who(other.group), other.subject)
         }
     }

@@ -145,10 +145,9 @@ struct TimetableReading: Sendable {
     /// Returns a day's meetings of clubs, without those from which the shown child is kept at home.
     func clubMeetings(on day: Day) -> [ClubTimetable.Meeting] {
         let all: [ClubTimetable.Meeting] = clubs?.meetings[day] ?? []
-        guard case .child(let child) = choice, let timetable = timetable(on: day), let schoolClass = schoolClass(on: day),
-            timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child).keepsFromClubs
+        guard case .child(let child) = choice, let timetable = timetable(on: day), let schoolClass = schoolClass(on: day)
         else { return all }
-        return all.filter { $0.group.schoolID != timetable.school }
+        return all.filter { $0.group.schoolID != timetable.school || !timetable.schoolDays.keeps(child, of: schoolClass, from: $0) }
     }
 
     /// Returns what a period at home makes of a school day for the class that is shown; for a teacher or a room, only common holidays.

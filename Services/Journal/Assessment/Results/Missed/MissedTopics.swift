@@ -21,10 +21,11 @@ struct MissedTopics: Sendable {
     let wholeDays: Set<Day>
 
     /// - Parameter held: the numbers of all lessons that a class had on a day.
-    init(_ lessons: [Lesson], held: (UUID, Day) -> Set<Int>) {
+    /// - Parameter counted: the lessons' entries as `held` numbers them, where that differs.
+    init(_ lessons: [Lesson], counted: [AbsenceCount.Entry]? = nil, held: (UUID, Day) -> Set<Int>) {
         self.lessons = lessons.sorted { ($0.entry.day, $0.entry.number) < ($1.entry.day, $1.entry.number) }
-        count = AbsenceCount(lessons.map(\.entry), held: held)
-        let days = Dictionary(grouping: lessons.map(\.entry), by: \.day)
+        count = AbsenceCount(counted ?? lessons.map(\.entry), held: held)
+        let days = Dictionary(grouping: counted ?? lessons.map(\.entry), by: \.day)
         wholeDays = Set(days.filter { AbsenceCount($0.value, held: held).days == 1 }.keys)
     }
 
@@ -46,19 +47,29 @@ struct MissedTopics: Sendable {
         let lessons = try lessons(of: child.id, from: from, to: to, in: tx)
         guard !lessons.isEmpty else { return MissedTopics([]) { _, _ in [] } }
         let groups = try OwnGroups.of([child.id], in: tx)
+        let apart: [OwnSubject] = try Curricula.of([child.id], in: tx).all
+        // The lessons of his own subjects belong to his day in the class. Their numbers repeat, so each subject gets its own hundred.
+        let counted: [AbsenceCount.Entry] = lessons.map(\.entry).map { entry in
+            guard let place = apart.firstIndex(where: { $0.groupID == entry.classID && $0.holds(on: entry.day) }) else { return entry }
+            return AbsenceCount.Entry(
+                classID: apart[place].classID, day: entry.day, number: entry.number + 100 * place, state: entry.state, reason: entry.reason)
+        }
         var held: [UUID: [Day: Set<Int>]] = [:]
         // More than one class only for a pupil who moved within these days.
-        for (classID, lessons) in Dictionary(grouping: lessons, by: \.entry.classID) {
+        for (classID, entries) in Dictionary(grouping: counted, by: \.classID) {
             let school = try classID == child.classID ? child.schoolID : Directory.schoolClass(classID, in: tx)?.schoolID
             guard let school else { continue }
             let timetable = try SchoolTimetable.of(school: school, only: classID, in: tx)
-            let days = Set(lessons.map(\.entry.day))
+            let days = Set(entries.map(\.day))
             let known = try HeldLessons(timetable, days.map { (classID: classID, day: $0) }, in: tx)
             for day in days {
                 let own = groups.own(known.slots(of: classID, on: day), of: child.id, in: classID, on: day, by: timetable)
-                held[classID, default: [:]][day] = Set(own.map(\.number))
+                let further: [Int] = apart.enumerated().filter { $1.holds(on: day) }.flatMap { place, subject in
+                    timetable.clubs.meetings(on: day) { $0.id == subject.groupID }.map { $0.number + 100 * place }
+                }
+                held[classID, default: [:]][day] = Set(own.map(\.number) + further)
             }
         }
-        return MissedTopics(lessons) { held[$0]?[$1] ?? [] }
+        return MissedTopics(lessons, counted: counted) { held[$0]?[$1] ?? [] }
     }
 }

@@ -9,6 +9,7 @@ import Postgres
 struct DueLessons {
     private let snapshot: TimetableSnapshot
     private let groups: OwnGroups
+    private let curricula: Curricula
     /// By class.
     private let written: [UUID: [Series]]
     /// A cache of the lessons by class and day, filled on demand.
@@ -33,8 +34,10 @@ struct DueLessons {
         /// The numbers of those that all its pupils have.
         let common: Set<Int>
         let divided: [SchoolTimetable.Slot]
+        let all: [SchoolTimetable.Slot]
 
         init(_ slots: [SchoolTimetable.Slot]) {
+            all = slots
             common = Set(slots.filter { $0.part == nil }.map(\.number))
             divided = slots.filter { $0.part != nil }
         }
@@ -45,11 +48,12 @@ struct DueLessons {
         let timetable = snapshot.timetable()
         self.snapshot = snapshot
         self.days = days
+        curricula = timetable.curricula
         ownPeriods = Dictionary(grouping: timetable.schoolDays.homePeriods.filter { $0.pupilID != nil }, by: \.pupilID)
         groups = try OwnGroups.of(pupils, in: transaction)
         // What several classes have together stands in the journal of the first.
         let journals: [UUID] = Set(classes).union(classes.flatMap(timetable.partIDs).compactMap { timetable.part($0)?.classIDs.first })
-            .sorted()
+            .union(pupils.flatMap(timetable.curricula.subjects(of:)).compactMap(\.groupID)).sorted()
         written = try Self.written(in: journals, timetable, days: days, in: transaction)
     }
 
@@ -82,14 +86,37 @@ struct DueLessons {
     /// The numbers of the lessons that a class has for a pupil on one of the days that were read.
     mutating func numbers(of pupil: UUID, in schoolClass: UUID, on day: Day) -> Set<Int> {
         guard let lessons = lessons(of: schoolClass)[day] else { return [] }
+        guard ownSubjects(of: pupil, in: schoolClass, on: day).isEmpty else {
+            return Set(
+                groups.own(lessons.all, of: pupil, in: schoolClass, on: day, by: snapshot.timetable(only: schoolClass)).map(\.number))
+        }
         guard !lessons.divided.isEmpty else { return lessons.common }
         let timetable = snapshot.timetable(only: schoolClass)
         return lessons.common.union(
             groups.own(lessons.divided, of: pupil, in: schoolClass, on: day, by: timetable).map(\.number))
     }
 
+    private func ownSubjects(of pupil: UUID, in schoolClass: UUID, on day: Day) -> [OwnSubject] {
+        curricula.subjects(of: pupil).filter { $0.classID == schoolClass && $0.holds(on: day) }
+    }
+
+    /// Returns how many lessons a pupil had on a day in the subjects that he takes apart from his class (HM-7).
+    private func ownLessons(of pupil: UUID, in schoolClass: UUID, on day: Day) -> Int {
+        ownSubjects(of: pupil, in: schoolClass, on: day).compactMap(\.groupID).reduce(0) { count, group in
+            let planned: [Int] = snapshot.clubs.meetings(on: day) { $0.id == group }
+                .filter { !snapshot.timetable().schoolDays.keeps(pupil, of: schoolClass, from: $0) }.map(\.number)
+            return count + Set(planned + (written[group] ?? []).filter { $0.days.contains(day) }.map(\.number)).count
+        }
+    }
+
     /// Whether a class had lessons for a pupil on a day, and `isMissed` holds for the number of each (AB-3).
-    mutating func isWholeDay(of pupil: UUID, in schoolClass: UUID, on day: Day, isMissed: (Int) -> Bool) -> Bool {
+    ///
+    /// - Parameter missed: how many lessons he missed in all. Those of his own subjects are counted, because their numbers repeat.
+    mutating func isWholeDay(of pupil: UUID, in schoolClass: UUID, on day: Day, missed: Int, isMissed: (Int) -> Bool) -> Bool {
+        guard ownSubjects(of: pupil, in: schoolClass, on: day).isEmpty else {
+            let common: Set<Int> = numbers(of: pupil, in: schoolClass, on: day)
+            return common.allSatisfy(isMissed) && missed >= common.count + ownLessons(of: pupil, in: schoolClass, on: day)
+        }
         guard let lessons = lessons(of: schoolClass)[day], lessons.common.allSatisfy(isMissed) else { return false }
         // Nearly always so, and it spares finding his groups.
         if !lessons.common.isEmpty, lessons.divided.allSatisfy({ isMissed($0.number) }) { return true }
@@ -110,7 +137,9 @@ struct DueLessons {
             let own: [Day] = days.filter {
                 stays.stay(of: alike[0], on: $0)?.classID == schoolClass && !isFree(alike[0], in: schoolClass, on: $0)
             }
-            let counts = own.map { ($0, numbers(of: alike[0], in: schoolClass, on: $0).count) }
+            let counts: [(Day, Int)] = own.map { day in
+                (day, numbers(of: alike[0], in: schoolClass, on: day).count + ownLessons(of: alike[0], in: schoolClass, on: day))
+            }
             return Alike(pupils: alike, lessons: Dictionary(uniqueKeysWithValues: counts.filter { $0.1 > 0 }))
         }
     }
@@ -120,6 +149,7 @@ struct DueLessons {
         guard ownPeriods[pupil] != nil else { return false }
         let learning: LearningDay = snapshot.timetable().schoolDays.learningDay(day, of: schoolClass, pupil: pupil)
         return learning.homePeriod?.pupilID == pupil && learning.lessons != .atSchool && learning.lessons != .remote
+            && !learning.hasOwnLessons
     }
 
     private struct Place: Hashable {
@@ -130,6 +160,8 @@ struct DueLessons {
 
     /// A pupil's classes, his own periods at home, and those of his groups that have lessons in the timetable.
     private func places(of pupil: UUID, _ stays: SchoolStays) -> Set<Place> {
+        // Nobody is like a pupil who has a curriculum of his own.
+        guard curricula.subjects(of: pupil).isEmpty else { return [Place(id: pupil, from: nil, until: nil)] }
         let timetable = snapshot.timetable()
         let classes = (stays.byPupil[pupil] ?? []).map { Place(id: $0.classID, from: $0.from, until: $0.until) }
         let parts = groups.stays(of: pupil).filter { timetable.part($0.groupID) != nil }

@@ -31,6 +31,11 @@ enum HomeReasons {
         }
 
         func isExplained(by days: SchoolDays) -> Bool { days.learningDay(day, of: classID, pupil: pupil).explainsAbsence }
+
+        /// A reason once given lasts as long as its period, even if the pupil's curriculum is dated back over it.
+        func keepsReason(by days: SchoolDays) -> Bool {
+            isExplained(by: days) || days.learningDay(day, of: classID, pupil: pupil).hasOwnLessons
+        }
     }
 
     /// The condition that the row `attendance` has its reason from a period at home.
@@ -69,7 +74,7 @@ enum HomeReasons {
             select \(Absence.columns) from home_reason
             join attendance on attendance.id = attendance_id join lesson on lesson.id = lesson_id where home_reason.school_id = \(school)
             """, as: Absence.self
-        ).filter { !$0.isExplained(by: days) }.map(\.id)
+        ).filter { !$0.keepsReason(by: days) }.map(\.id)
         if !lapsed.isEmpty {
             try GiveReason.set(nil, from: nil, where: "attendance.id = any(\(lapsed)) and \(isGiven)", in: transaction, outbox: outbox)
             try transaction.execute("delete from home_reason where attendance_id = any(\(lapsed))")
@@ -113,5 +118,6 @@ enum HomeReasons {
 
 extension LearningDay {
     /// Whether a period at home is a valid reason for missing the day's lessons. In a remote lesson «н» says that he took no part (HM-6).
-    var explainsAbsence: Bool { homePeriod.map { $0.kind != .remote } ?? false }
+    /// A pupil who has lessons of his own at home is expected in all that remain his.
+    var explainsAbsence: Bool { homePeriod.map { $0.kind != .remote && !hasOwnLessons } ?? false }
 }

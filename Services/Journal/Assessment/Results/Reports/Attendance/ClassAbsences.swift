@@ -58,7 +58,9 @@ struct ClassAbsences: Sendable {
                 of: Set(pupils.values.joined()).sorted(), in: classes, school: school, days: first...last, in: tx)
             for one in noted {
                 var count: AbsenceCount = one.count
-                if count.lessons > 0, due.isWholeDay(of: one.pupil, in: one.classID, on: one.day, isMissed: one.isMissed) {
+                if count.lessons > 0,
+                    due.isWholeDay(of: one.pupil, in: one.classID, on: one.day, missed: count.lessons, isMissed: one.isMissed)
+                {
                     count.days = 1
                     count.illDays = count.illLessons == count.lessons ? 1 : 0
                 }
@@ -112,9 +114,10 @@ struct ClassAbsences: Sendable {
         func isMissed(_ number: Int) -> Bool { (numbers >> number) & 1 == 1 }
 
         /// Returns the days on which anybody missed lessons of these classes or was late, as ``AbsenceCount`` counts them.
+        /// In a subject that a pupil takes apart, his own lessons count in place of the class's (HM-8).
         static func all(in classes: [UUID], days: ClosedRange<Day>, in tx: borrowing Transaction) throws -> [NotedDay] {
             let lessons: SQL = """
-                select id, class_id, group_id, day, number from lesson
+                select id, class_id, group_id, day, number, subject from lesson
                 where day between \(days.lowerBound) and \(days.upperBound)
                 """
             // What several classes have together stands in the journal of the first, which may not be asked for.
@@ -122,7 +125,8 @@ struct ClassAbsences: Sendable {
                 """
                 with shared as materialized (
                     select id, class_ids from study_group
-                    where kind <> 'wholeClass' and class_ids && \(classes)::uuid[] and cardinality(class_ids) > 1)
+                    where kind <> 'wholeClass' and class_ids && \(classes)::uuid[] and cardinality(class_ids) > 1),
+                    apart as materialized (select * from own_subject where class_id = any(\(classes)::uuid[]))
                 select class_id, person_id, day, coalesce(bit_or(1 << number) filter (where state <> 'late'), 0) as numbers,
                     count(*) filter (where state <> 'late') as lessons,
                     count(*) filter (where state <> 'late' and reason = 'illness') as ill,
@@ -130,6 +134,13 @@ struct ClassAbsences: Sendable {
                     count(*) filter (where state = 'absent' and reason is null) as open,
                     count(*) filter (where state = 'late') as late
                 from (
+                    select apart.class_id, apart.person_id, day, number, state, reason from apart
+                    cross join lateral (
+                        \(lessons) and class_id = apart.group_id and day between apart.from_on and apart.until_on offset 0) lesson
+                    cross join lateral (
+                        select state, reason from attendance
+                        where lesson_id = lesson.id and person_id = apart.person_id and state <> 'present' offset 0) attendance
+                    union all
                     select \(AbsenceClass.expression(among: "shared.class_ids")) as class_id, person_id, day, number, state, reason
                     from (
                         select own.* from unnest(\(classes)::uuid[]) as journal (id)
@@ -141,7 +152,11 @@ struct ClassAbsences: Sendable {
                     cross join lateral (
                         select person_id, state, reason from attendance where lesson_id = lesson.id and state <> 'present' offset 0
                     ) attendance
-                    left join shared on shared.id = lesson.group_id offset 0) entry
+                    left join shared on shared.id = lesson.group_id
+                    where not exists (
+                        select from apart where apart.person_id = attendance.person_id and apart.subject = lesson.subject
+                            and lesson.day between apart.from_on and apart.until_on)
+                    offset 0) entry
                 where class_id = any(\(classes)::uuid[]) group by class_id, person_id, day
                 """, as: NotedDay.self)
         }

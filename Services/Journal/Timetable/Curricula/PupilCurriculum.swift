@@ -1,0 +1,60 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// One pupil's entries at a school, with the stays and periods at home that decide on which days they hold.
+struct PupilCurriculum: Sendable {
+    /// The entry that counts on a day, and the class in which the pupil is then.
+    struct Holding: Sendable {
+        let entry: CurriculumEntry
+        let classID: UUID
+    }
+
+    let pupil: UUID
+    let timetable: SchoolTimetable
+    let entries: [CurriculumEntry]
+    /// The pupil's stays at the school, with those that orders for later days begin.
+    let stays: [ClassStay]
+    /// The periods in which he is taught at home.
+    let homePeriods: [EnteredPeriod]
+
+    init(of pupil: UUID, _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
+        self.pupil = pupil
+        self.timetable = timetable
+        entries = try CurriculumEntry.standing(of: pupil, at: timetable.school, in: tx)
+        stays = try Directory.stays(ofPupils: [pupil], includingComing: true, in: tx).filter { $0.schoolID == timetable.school }
+        homePeriods = timetable.enteredPeriods.filter { $0.kind == .taughtAtHome && $0.whom.pupil == pupil }
+    }
+
+    var school: UUID { timetable.school }
+
+    func schoolClass(on day: Day) -> UUID? { stays.first { $0.includes(day) }?.classID }
+
+    func isAtHome(on day: Day) -> Bool { homePeriods.contains { $0.days.contains(day) } }
+
+    /// Returns the days on which an entry would hold if no later one outranked it. No entry outlives its school year.
+    func days(of terms: CurriculumEntry.Terms) -> [Day] {
+        let turn: Day? = timetable.calendar.turns[CurriculumEntry.year(of: terms.first)].flatMap { $0 > terms.first ? $0 - 1 : nil }
+        let end: Day = CurriculumEntry.lastDay(ofYearWith: terms.first)
+        let last: Day = min(end, terms.last ?? end, turn ?? end)
+        guard terms.first <= last else { return [] }
+        let classes: [UUID] = terms.group.flatMap { timetable.clubs.group($0)?.classIDs } ?? []
+        return (terms.first...last).filter { day in
+            guard let own = schoolClass(on: day) else { return false }
+            return (classes.isEmpty || classes.contains(own)) && (!terms.isForHome || isAtHome(on: day))
+        }
+    }
+
+    /// What counts, by subject and day.
+    var holdings: [String: [Day: Holding]] {
+        var found: [String: [Day: Holding]] = [:]
+        for entry in entries {
+            for day in days(of: entry.terms) {
+                found[entry.terms.subject, default: [:]][day] = schoolClass(on: day).map { Holding(entry: entry, classID: $0) }
+            }
+        }
+        return found
+    }
+}
