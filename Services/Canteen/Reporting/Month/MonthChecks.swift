@@ -19,6 +19,10 @@ struct MonthChecks: Sendable {
         case unconfirmed
         /// A till's sale numbers have gaps: some of its sales have not arrived.
         case notSent
+        /// A child has a category of compensation on a day on which Journal does not have him taught at home.
+        case notAtHome
+        /// A child is taught at home and has no category of compensation.
+        case notCompensated
     }
 
     struct Finding: Sendable, Equatable {
@@ -109,6 +113,7 @@ struct MonthChecks: Sendable {
             found += missed.map { Finding(kind: .unconfirmed, subject: .schoolClass(schoolClass), day: $0) }
         }
         found += try Self.unsettled(at: school, in: month, transaction)
+        found += try Self.homeMismatches(of: booked, roster, today: today, in: transaction)
         findings = found.sorted { $0.day < $1.day }
     }
 

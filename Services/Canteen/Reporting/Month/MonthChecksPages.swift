@@ -89,6 +89,12 @@ struct MonthChecksPage: Page {
         let list = format.list(of: days)
         let dayReport = naming.isNamed ? nil : Routes.address("/canteen/sales", query: ["day": first])
         switch subject {
+        case .pupil(let pupil) where findings.contains { $0.kind == .notAtHome || $0.kind == .notCompensated }:
+            // The list of compensation has names for every reader, so an account's number here would tell whose it is.
+            let name: String = naming.roster.pupils[pupil]?.first?.name ?? ""
+            return Item(
+                who: name.isEmpty ? naming.visit.tr("Data erased") : name, schoolClass: naming.schoolClass(of: pupil, on: first),
+                days: list, amount: nil, address: nil)
         case .pupil(let pupil):
             let lines = Routes.address(
                 "/canteen/schools/{school}/meal-sheet/lines", booked.school,
@@ -223,6 +229,8 @@ extension MonthChecks.Kind {
         case .unsettled: visit.tr("Sales that are not settled")
         case .unconfirmed: visit.tr("Classes of which nobody was charged")
         case .notSent: visit.tr("Tills that have not sent all sales")
+        case .notAtHome: visit.tr("Compensated, but not taught at home")
+        case .notCompensated: visit.tr("Taught at home, without compensation")
         }
     }
 
@@ -242,6 +250,10 @@ extension MonthChecks.Kind {
         case .unconfirmed:
             visit.tr("These days had a menu, and the class has children with a category. If it ate, its teacher confirms who did.")
         case .notSent: visit.tr("Numbers of sales are missing. Connect the till to the network: it sends them by itself.")
+        case .notAtHome:
+            visit.tr("The money follows the category. Ask the deputy head to enter the teaching at home, or end the child's document.")
+        case .notCompensated:
+            visit.tr("If the family is entitled to compensation, enter its document in the category for children at home.")
         }
     }
 }
