@@ -17,7 +17,11 @@ enum NotifierHearings {
             placed: { placed, tx, _ in
                 try DueLetters.lookAgain(atGuardiansOf: placed.pupils, in: tx)
                 try homeDays.placesChanged(of: placed.pupils, now: Date(), in: tx)
-            }, daysChanged: { schools, tx, _ in try homeDays.calendarsChanged(at: schools, now: Date(), in: tx) },
+            },
+            daysChanged: { schools, tx, _ in
+                try homeDays.calendarsChanged(at: schools, now: Date(), in: tx)
+                try CourseMarks.follow(at: schools, now: Date(), in: tx)
+            },
             rightsChanged: { people, tx in try DueLetters.lookAgain(at: people, in: tx) })
     }
 
@@ -59,7 +63,7 @@ enum NotifierHearings {
             told(SaleUndone.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .each(SalesForgotten.self) { received, tx, _ in try WhenSalesAreForgotten.react(to: received, in: tx) },
             told(MealsCancelled.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.withoutCatchingUp(),
-            told(MarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.needing(revision: 2),
+            .batch(MarkChanged.self) { received, tx, _ in try tell(marks: received, in: tx) }.needing(revision: 2),
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(TermRiskChanged.self) { received, tx, _ in try NewsOfTermRisks.tell(received, in: tx) },
             told(AttendanceChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
@@ -135,6 +139,11 @@ enum NotifierHearings {
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1
         LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(\.childID))
+    }
+
+    static func tell(marks: [Received<MarkChanged>], in tx: borrowing Transaction) throws {
+        let subjects: [UUID: String] = try CourseMarks.subjects(of: marks.map(\.event), in: tx)
+        try tell(marks, in: tx) { WhenSomethingHappens.notice(of: $0.event, subject: subjects[$0.event.markID], version: $0.version) }
     }
 
     /// The event has a moment; which day that is, the clock of the school says.

@@ -165,6 +165,7 @@ struct LessonMaterial: Sendable {
     /// Of a divided class a child has the lessons of his group, and of all groups where he is in none yet.
     func learns(_ child: UUID, _ subject: String, in group: UUID?, on day: Day) -> Bool {
         let own: [UUID: String] = groups(of: child, on: day)
+        guard !published.curricula.exempts(child, from: subject, in: group, on: day) else { return false }
         return group.map { own[$0] != nil } ?? true || !own.values.contains(subject)
     }
 
@@ -180,15 +181,18 @@ struct LessonMaterial: Sendable {
 
     /// A child's lessons that are held on a day, in the order in which they begin.
     func lessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        learningDay(day, of: child)?.lessons == .atHome ? [] : classLessons(of: child, on: day)
+        learningDay(day, of: child)?.followsClassFromHome == true ? [] : classLessons(of: child, on: day)
     }
 
     /// The same with the lessons that his class has while he is taught at home, whose homework is still his.
     func classLessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        guard learningDay(day, of: child)?.areClassLessonsOff != true else { return [] }
-        return own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day).filter { !$0.isCancelled }
-            .sorted { $0.startsAt < $1.startsAt }
+        let isOff: Bool = learningDay(day, of: child)?.areClassLessonsOff == true
+        let ofClass: [LessonSlot] = isOff ? [] : own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day)
+        return (ofClass + ownLessons(of: child, on: day)).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
     }
+
+    /// A day's lessons in the subjects that a child takes apart from his class, cancelled ones included.
+    func ownLessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { published.ownLessons(of: child, in: homes[child.id], on: day) }
 
     /// When a child's first lesson of a day begins and his last one ends; nil without lessons.
     func hours(of child: ChildRecord, on day: Day) -> (begins: TimeOfDay, ends: TimeOfDay)? {
@@ -198,7 +202,8 @@ struct LessonMaterial: Sendable {
     }
 
     func nextSchoolDay(of child: ChildRecord) -> Day? {
-        days(of: child).map(\.day).first { $0 > day && classLessons(of: child, on: $0).contains { !$0.isClub } }
+        let own: [ClassDay] = published.ownGroups(of: child.id).flatMap { published.days[$0] ?? [] }
+        return (days(of: child) + own).map(\.day).sorted().first { $0 > day && classLessons(of: child, on: $0).contains { !$0.isClub } }
     }
 
     /// What a child writes in the next seven days.
@@ -225,7 +230,10 @@ struct LessonMaterial: Sendable {
 
     /// The lessons of a child's class and groups that are written down, in their order.
     func taught(to child: ChildRecord) -> [TaughtLesson] {
-        places(of: child, on: day).flatMap { taught[$0] ?? [] }.filter { !isAmong($0.offFor, child, on: day) }.map(\.lesson).sorted {
+        let written: [Written] = places(of: child, on: day).flatMap { place in
+            (taught[place] ?? []).filter { !published.curricula.exempts(child.id, from: $0.lesson.subject, in: place, on: $0.lesson.day) }
+        }
+        return written.filter { !isAmong($0.offFor, child, on: day) }.map(\.lesson).sorted {
             ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
         }
     }
@@ -252,7 +260,12 @@ struct LessonMaterial: Sendable {
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
         let due: Day = nextSchoolDay(of: child) ?? day
         let places: [UUID] = places(of: child, on: due) + [child.id]
-        let had: [Written] = places.flatMap { homework[$0]?[subject] ?? [] }.filter { !isAmong($0.offFor, child, on: due) }
+        let set: [Written] = places.flatMap { place in
+            (homework[place]?[subject] ?? []).filter {
+                published.curricula.isSubject(subject, of: child.id, in: place, number: $0.lesson.number, on: due)
+            }
+        }
+        let had: [Written] = set.filter { !isAmong($0.offFor, child, on: due) }
         return had.filter { !isTaughtToday || $0.lesson.day == day }
             .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }?.homework
     }
@@ -262,6 +275,7 @@ struct LessonMaterial: Sendable {
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let isAtHome: Bool = itinerary(of: child).isAtHome(on: due)
         return tasks.filter { task in
+            if task.isForAll, published.curricula.exempts(child.id, from: task.subject, in: task.group, on: due) { return false }
             let isHis: Bool = (task.isForAll || task.pupils.contains(child.id)) && !isAmong(task.offFor, child, on: due)
             return task.due == due && isHis && (places.contains(task.group) || !task.isForAll && isAtHome)
         }

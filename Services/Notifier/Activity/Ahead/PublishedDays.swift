@@ -56,6 +56,8 @@ struct PublishedDays: Sendable {
     private(set) var outings: [UUID: [Outing]] = [:]
     private var calendars: [UUID: SchoolDays] = [:]
     private var hours: [UUID: Hours] = [:]
+    /// The subjects that the children take apart from their classes on the days that are read, or shortly before.
+    private(set) var curricula: Curricula = Curricula()
 
     /// How many days back notes are read: a letter tells of nothing older.
     private static let memory = 21
@@ -128,6 +130,8 @@ struct PublishedDays: Sendable {
             case .outing(let outing): outings[owner, default: []].append(outing)
             }
         }
+        let own: [OwnSubject] = children.flatMap { child in calendars.values.flatMap { $0.curricula.subjects(of: child.id) } }
+        curricula = Curricula(own.filter { $0.first <= last + WhatComes.reach && day - Self.memory <= $0.last }.withoutRepeats)
         try readOtherGroups(known: groups, on: (earliest ?? day)...last, in: tx)
     }
 
@@ -141,7 +145,7 @@ struct PublishedDays: Sendable {
                 asked[place.kind == .begun ? first.day - 1 : first.day, default: []].append((child, index))
             }
         }
-        var found: Set<UUID> = []
+        var found: Set<UUID> = Set(curricula.all.compactMap(\.groupID))
         for (day, places) in asked {
             let groups: [UUID: [UUID: String]] = try Directory.groups(beside: places.map(\.child).sorted(), on: day, in: tx)
             for (child, index) in places { itineraries[child]?.others[index].groups = groups[child] ?? [:] }
@@ -205,8 +209,22 @@ struct PublishedDays: Sendable {
         return all.sorted { $0.first < $1.first }
     }
 
-    /// Returns the days of a child's club, without those on which he is kept from his own school.
+    /// Returns a day's lessons in the subjects that a child takes apart from his class, cancelled ones included.
+    func ownLessons(of child: ChildRecord, in home: UUID?, on day: Day) -> [LessonSlot] {
+        let groups: [UUID] = ownGroups(of: child.id)
+        guard !groups.isEmpty else { return [] }
+        let kind: HomePeriodKind? = learningDay(day, of: child, in: home)?.homePeriod?.kind
+        guard kind != .holidays, kind != .suspended else { return [] }
+        return groups.flatMap { days[$0] ?? [] }.filter { $0.day == day }.flatMap(\.lessons)
+            .compactMap { curricula.lesson(from: $0, of: child.id, on: day) }
+    }
+
+    /// Returns the groups in which a child takes subjects of his own on any of the days that are read.
+    func ownGroups(of child: UUID) -> [UUID] { curricula.subjects(of: child).compactMap(\.groupID).withoutRepeats }
+
+    /// Returns the days of a child's club, without those on which he is kept from his own school or it is his subject.
     func days(ofClub club: UUID, on day: Day, for child: ChildRecord, in home: UUID?) -> [ClassDay] {
+        guard curricula.own(in: club, of: child.id, on: day) == nil else { return [] }
         let all: [ClassDay] = (days[club] ?? []).filter { $0.day == day }
         guard !all.isEmpty, learningDay(day, of: child, in: home)?.keepsFromClubs == true else { return all }
         let school: UUID = itinerary(of: child.id).school(of: child, on: day)

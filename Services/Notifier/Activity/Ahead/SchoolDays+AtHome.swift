@@ -21,7 +21,7 @@ extension LearningDay {
     }
 
     /// Whether a period leaves the pupil none of his class's lessons, whatever the published timetable still says.
-    var isWithoutClassLessons: Bool { homePeriod != nil && lessons != .atSchool && lessons != .remote }
+    var isWithoutClassLessons: Bool { homePeriod != nil && lessons != .atSchool && lessons != .remote && !hasOwnLessons }
 
     /// Whether a period has taken the lessons from the whole class, and not only from a pupil who is taught at home.
     var areClassLessonsOff: Bool { homePeriod != nil && !hasLessons }

@@ -13,12 +13,14 @@ extension Words {
     /// «уроки с 8:30 до 13:20», with the clubs that follow or precede them.
     func hours(of next: WhatComes.SchoolDay) -> String {
         let clubs: [String] = next.timetable.filter(\.isClub).map { "\($0.subject) \($0.startsAt.text)–\($0.endsAt.text)" }
+        // The lessons of a pupil at home lie hours apart, so each is named.
+        let own: [String] = next.timetable.filter { !$0.isClub }.map { "\(subjectInSentence($0.subject)) \($0.startsAt.text)" }
         let span: String = "\(next.begins.text)–\(next.ends.text)"
         let lessons: String =
             switch next.homeKind {
             case .remote?: tr("remote lessons, %@", span)
             case .mayStayHome?: tr("staying at home is allowed; for those who come, lessons are at %@", span)
-            case .taughtAtHome?: status(atHome: .taughtAtHome)
+            case .taughtAtHome?: own.isEmpty ? status(atHome: .taughtAtHome) : own.joined(separator: ", ")
             default: tr("lessons from %@ to %@", next.begins.text, next.ends.text)
             }
         return ([lessons] + clubs).joined(separator: "; ")
@@ -38,6 +40,7 @@ extension Words {
     private func change(_ change: WhatComes.Change) -> String {
         let number: Int = change.number
         switch change.kind {
+        case .cancelled where LessonNumber.isOfMeeting(number): return tr("The lesson is cancelled: %@", change.subject)
         case .cancelled: return tr("Lesson %@ is cancelled: %@", number, change.subject)
         case .added: return tr("Lesson %@ is added: %@", number, change.subject)
         case .replaces(let usual): return tr("Lesson %@ is replaced: %@ → %@", number, usual, change.subject)

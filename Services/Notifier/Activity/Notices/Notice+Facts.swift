@@ -110,6 +110,8 @@ extension Notice {
         /// The kind of work, or the name of the period.
         var work: String?
         var comment: String?
+        /// The course or club in which it was given; nil in a class.
+        var course: CourseMarks.Source?
     }
 
     /// The register's entry for one lesson.

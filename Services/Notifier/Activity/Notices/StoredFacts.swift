@@ -25,6 +25,7 @@ struct StoredFacts: Codable, Sendable {
     private var shown: String?
     private var previousShown: String?
     private var work: String?
+    private var course: CourseMarks.Source?
     private var text: String?
     private var by: String?
     private var amount: Money?
@@ -78,6 +79,7 @@ struct StoredFacts: Codable, Sendable {
         case .mark(let mark):
             (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, MarkValue.plain(mark.value))
             (previous, work, text) = (mark.previousValue.map(MarkValue.plain), mark.work, mark.comment)
+            course = mark.course
             shown = value == mark.value ? nil : mark.value
             previousShown = previous == mark.previousValue ? nil : mark.previousValue
         case .attendance(let attendance):
@@ -185,7 +187,7 @@ struct StoredFacts: Codable, Sendable {
             try .mark(
                 Notice.Mark(
                     subject: required(subject), lessonNumber: lessonNumber, value: required(shown ?? value),
-                    previousValue: previousShown ?? previous, work: work, comment: text))
+                    previousValue: previousShown ?? previous, work: work, comment: text, course: course))
         case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
         case .absence where lessonNumber == nil:
             try .discrepancy(state(), lessonNumbers: lessonNumbers(), passedGateAt: by.map { try required(TimeOfDay($0)) })

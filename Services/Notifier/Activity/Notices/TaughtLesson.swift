@@ -8,6 +8,6 @@ struct TaughtLesson: Sendable, Equatable {
     let topic: String?
 
     func isLesson(of mark: Notice.Mark, on day: Day) -> Bool {
-        self.day == day && number == mark.lessonNumber && subject == mark.subject
+        self.day == day && number == mark.lessonNumber && subject == mark.course?.subject ?? mark.subject
     }
 }

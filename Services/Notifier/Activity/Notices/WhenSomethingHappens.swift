@@ -26,14 +26,17 @@ enum WhenSomethingHappens {
     }
 
     /// A mark stands at its lesson on the day line; a mark for an earlier day stands where it was given.
-    static func notice(of mark: MarkChanged, version: Int64) -> Notice {
+    ///
+    /// - Parameter subject: what `CourseMarks` calls the subject of a mark in a course or club.
+    static func notice(of mark: MarkChanged, subject: String? = nil, version: Int64) -> Notice {
         Notice(
             id: .derived(from: mark.markID, "notice"), childID: mark.personID, schoolID: nil, day: mark.day, at: mark.at,
             audience: .family, topic: .diary,
             facts: .mark(
                 Notice.Mark(
-                    subject: mark.subject, lessonNumber: mark.lessonNumber, value: mark.shown ?? mark.value,
-                    previousValue: mark.previousShown ?? mark.previous, work: mark.work, comment: mark.comment)),
+                    subject: subject ?? mark.subject, lessonNumber: mark.lessonNumber, value: mark.shown ?? mark.value,
+                    previousValue: mark.previousShown ?? mark.previous, work: mark.work, comment: mark.comment,
+                    course: subject == nil ? nil : CourseMarks.Source(groupID: mark.classID, subject: mark.subject))),
             version: version, isEnded: mark.ended)
     }
 

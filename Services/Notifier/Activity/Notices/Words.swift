@@ -96,11 +96,19 @@ struct Words: Sendable {
         }
     }
 
+    /// Says that a lesson is cancelled. One that keeps clock hours has no number that a family knows.
+    func cancelled(_ number: Int, _ subject: String, on day: Day) -> String {
+        guard !LessonNumber.isOfMeeting(number) else { return tr("The lesson on %@ is cancelled: %@", format.date(day), subject) }
+        return tr("Lesson %@ on %@ is cancelled: %@", number, format.date(day), subject)
+    }
+
     /// With dates and never «tomorrow»: it may be read on another day.
     private func changed(_ lesson: Notice.ChangedLesson) -> String {
         let (day, number) = (format.date(lesson.day), lesson.number)
         switch lesson.state {
-        case .cancelled: return tr("Lesson %@ on %@ is cancelled: %@", number, day, lesson.subject)
+        case .cancelled: return cancelled(number, lesson.subject, on: lesson.day)
+        case .restored where LessonNumber.isOfMeeting(number):
+            return tr("The lesson on %@ is as in the timetable again: %@", day, lesson.subject)
         case .moved(lesson.day, let new): return tr("Lesson %@ on %@ is moved to lesson %@: %@", number, day, new, lesson.subject)
         case .moved(let other, let new):
             return tr("Lesson %@ on %@ is moved to %@, lesson %@: %@", number, day, format.date(other), new, lesson.subject)

@@ -14,9 +14,10 @@ enum LessonPresence: Sendable, Equatable {
         number: Int, _ slot: LessonSlot?, on day: Day, isWritten: Bool, _ notices: [Notice], _ notes: [AbsenceNote],
         in zone: SchoolZone
     ) {
-        if let entry = notices.compactMap(\.attendance).first(where: { $0.lessonNumber == number }) {
+        func isIt(_ other: Int?, _ subject: String?) -> Bool { LessonNumber.isSame(other, subject, as: number, slot?.subject) }
+        if let entry = notices.compactMap(\.attendance).first(where: { isIt($0.lessonNumber, $0.subject) }) {
             self = entry.state == .late ? .there : .missed
-        } else if isWritten || notices.contains(where: { $0.mark?.lessonNumber == number }) {
+        } else if isWritten || notices.contains(where: { isIt($0.mark?.lessonNumber, $0.mark?.subject) }) {
             self = .there
         } else if let slot, Self.isInside(from: zone.date(day, slot.startsAt), to: zone.date(day, slot.endsAt), notices) {
             self = .there

@@ -65,7 +65,7 @@ extension Matter {
     static func cancellation(of lessons: [LessonSlot], on day: Day, beside notices: [Notice], _ words: Words) -> Matter? {
         let told = Set(notices.filter { !$0.isEnded }.compactMap(\.lesson?.id))
         let lines: [String] = lessons.filter { !told.contains($0.lessonID) }.map {
-            words.tr("Lesson %@ on %@ is cancelled: %@", $0.number, words.format.date(day), $0.subject)
+            words.cancelled($0.number, $0.subject, on: day)
         }.withoutRepeats
         guard let first = lines.first else { return nil }
         let headline: String =

@@ -122,9 +122,10 @@ struct ChildWeek: Sendable {
         let entries = notices.compactMap(\.attendance)
         let written = Set(records.filter { $0.topic != nil || $0.homework != nil }.map(\.number))
             .union(entries.map(\.lessonNumber)).union(notices.compactMap(\.mark?.lessonNumber))
-        let lessons = slots.filter { !$0.isClub }
+        let lessons = slots.filter { !$0.isClub && !LessonNumber.isOfMeeting($0.number) }
         let ahead = Set(lessons.filter { zone.date(day, $0.startsAt) > now }.map(\.number))
-        let held = written.filter(lessonNumbers.contains).union(lessons.map(\.number)).sorted().map { number -> OneDay.Lesson in
+        let numbers: Set<Int> = written.filter { !LessonNumber.isOfMeeting($0) }.union(lessons.map(\.number))
+        let held = numbers.sorted().map { number -> OneDay.Lesson in
             let presence = LessonPresence(
                 number: number, lessons.first { $0.number == number }, on: day, isWritten: written.contains(number),
                 notices,
@@ -132,16 +133,22 @@ struct ChildWeek: Sendable {
             if presence == .missed { return .missed }
             return ahead.contains(number) ? .ahead : presence == .there ? .there : .unknown
         }
-        let meetings = Set(notices.compactMap(\.mark?.lessonNumber)).count { !lessonNumbers.contains($0) }
+        let apart: [LessonSlot] = slots.filter { !$0.isClub && LessonNumber.isOfMeeting($0.number) }
+        let own: [OneDay.Lesson] = apart.map { slot in
+            let isWritten: Bool = records.contains { $0.place == slot.groupID && $0.number == slot.number }
+            let presence: LessonPresence = LessonPresence(
+                number: slot.number, slot, on: day, isWritten: isWritten, notices, notes, in: zone)
+            if presence == .missed { return .missed }
+            return zone.date(day, slot.startsAt) > now ? .ahead : presence == .there ? .there : .unknown
+        }
+        let others: [Notice.Mark] = notices.compactMap(\.mark).filter { mark in !apart.contains { $0.subject == mark.subject } }
+        let meetings = Set(others.compactMap(\.lessonNumber)).count(where: LessonNumber.isOfMeeting)
         let doors = notices.filter { $0.kind == .entered || $0.kind == .left }
         return OneDay(
             day: day, entered: doors.first { $0.kind == .entered }?.at, left: doors.last.flatMap { $0.kind == .left ? $0.at : nil },
             isLate: held.first == .missed || entries.contains { $0.state == .late && $0.lessonNumber == lessons.first?.number },
-            lessons: held + Array(repeating: .club, count: max(meetings, slots.count(where: \.isClub))))
+            lessons: held + own + Array(repeating: .club, count: max(meetings, slots.count(where: \.isClub))))
     }
-
-    /// The numbers of regular lessons; Journal records club meetings under higher ones.
-    private static let lessonNumbers = 0...14
 
     /// Returns the subjects with marks, sorted so that rising averages come first and falling ones last.
     private static func subjects(_ notices: [Notice], _ averages: [SubjectAverage], week: ClosedRange<Day>) -> [Subject] {
@@ -175,8 +182,11 @@ struct ChildWeek: Sendable {
         let itinerary: Itinerary = material.itinerary(of: child)
         let homework = records.compactMap { record -> Coming? in
             guard let text = record.homework, !text.isEmpty else { return nil }
-            let later = held.filter { $0.subject == record.subject && ($0.day, $0.number) > (record.day, record.number) }
+            let isOfMeeting: Bool = LessonNumber.isOfMeeting(record.number)
+            let alike = held.filter { $0.subject == record.subject && LessonNumber.isOfMeeting($0.number) == isOfMeeting }
+            let later = alike.filter { ($0.day, $0.number) > (record.day, record.number) }
             guard let due = record.due ?? later.map(\.day).min(), record.isCarried || itinerary.isAtHome(on: due) else { return nil }
+            guard isOfMeeting || material.isSubject(record, of: child, on: due) else { return nil }
             return Coming(day: due, subject: record.subject, text: text)
         }
         let works = planned.compactMap { lesson in

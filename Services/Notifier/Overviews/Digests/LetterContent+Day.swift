@@ -60,7 +60,7 @@ extension LetterContent.Kid {
             report.weight.isRoutine ? Self.routine(of: story, report, words) : Array(report.headlines.prefix(3)),
             weight: report.weight, isAlone: isAlone)
         cancelled = story.comes.changes.filter { $0.kind == .cancelled }.map {
-            words.tr("Lesson %@ on %@ is cancelled: %@", $0.number, words.format.date($0.day), $0.subject)
+            words.cancelled($0.number, $0.subject, on: $0.day)
         }
         let spent: String? = Spending(changed, beside: report, namesGoods: true, words).text
         let isOfToday: Bool = report.matters.allSatisfy { $0.weight != .payment || $0.notices.last?.day == today }

@@ -18,6 +18,8 @@ struct WeekMaterial: Sendable {
         let offFor: [UUID]
         /// Whether it was set before the summer, so that it follows the child into his next class.
         var isCarried = false
+        /// The class or group that had the lesson.
+        var place: UUID?
     }
 
     /// Homework that was set beside that of a lesson.
@@ -187,6 +189,7 @@ struct WeekMaterial: Sendable {
     func isSet(_ task: Task, to child: ChildRecord) -> Bool {
         let itinerary: Itinerary = itinerary(of: child)
         guard itinerary.isAtHome(on: task.due) else { return itinerary.other(on: task.due)?.classAndGroups.contains(task.place) == true }
+        if task.isForAll, published.curricula.exempts(child.id, from: task.subject, in: task.place, on: task.due) { return false }
         return !task.isForAll || task.place == child.classID || groups[child.id]?[task.place] != nil
     }
 
@@ -199,7 +202,8 @@ struct WeekMaterial: Sendable {
             return place.classAndGroups.flatMap { records[$0] ?? [] }.compactMap { record -> ChildWeek.Coming? in
                 guard !record.offFor.contains(place.classID) else { return nil }
                 let later = held.filter { $0.lesson.subject == record.subject && ($0.day, $0.lesson.number) > (record.day, record.number) }
-                guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due)
+                guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due),
+                    !published.curricula.exempts(child.id, from: record.subject, on: due)
                 else { return nil }
                 return ChildWeek.Coming(day: due, subject: record.subject, text: text)
             }
@@ -228,7 +232,8 @@ struct WeekMaterial: Sendable {
         let isAway: Bool = (forHomework ? learning?.areClassLessonsOff : learning?.isWithoutClassLessons) == true
         let held: [LessonSlot] = isAway ? [] : published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
         let ofClass = held.filter { lesson in
-            lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
+            guard !published.curricula.exempts(child.id, from: lesson.subject, on: day) else { return false }
+            return lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
         }
         // A club that he joined during the week may have met without him.
         let clubs = own.keys.filter {
@@ -237,7 +242,13 @@ struct WeekMaterial: Sendable {
         let meetings: [LessonSlot] = clubs.flatMap {
             published.days(ofClub: $0, on: day, for: child, in: child.classID).last?.lessons ?? []
         }
-        return (ofClass + meetings).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+        let apart: [LessonSlot] = published.ownLessons(of: child, in: child.classID, on: day)
+        return (ofClass + apart + meetings).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+    }
+
+    /// Whether the child takes a record's subject, on a day, in the class or group that made the record.
+    func isSubject(_ record: Record, of child: ChildRecord, on day: Day) -> Bool {
+        published.curricula.isSubject(record.subject, of: child.id, in: record.place ?? child.id, number: record.number, on: day)
     }
 
     /// Returns the lesson records of the child's class and groups, in chronological order.
@@ -247,9 +258,11 @@ struct WeekMaterial: Sendable {
             (records[place] ?? []).filter { !$0.offFor.contains { $0 == child.classID } }.map { record in
                 var record: Record = record
                 record.isCarried = place == child.id
+                record.place = place
                 return record
             }
         }
-        return all.sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
+        return all.filter { !published.curricula.exempts(child.id, from: $0.subject, in: $0.place, on: $0.day) }
+            .sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
     }
 }

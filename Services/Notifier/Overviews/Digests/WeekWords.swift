@@ -200,7 +200,9 @@ struct WeekWords {
         }
         let record = week.taught.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
         let parts = [record?.topic ?? entry.lessonTopic, record?.homework.map { words.tr("homework: %@", $0) }].compactMap(\.self)
-        let text = parts.isEmpty ? words.tr("lesson %@", entry.lessonNumber) : parts.joined(separator: "; ")
+        let isApart: Bool = LessonNumber.isOfMeeting(entry.lessonNumber)
+        let lesson: String = isApart ? words.tr("a lesson apart from the class") : words.tr("lesson %@", entry.lessonNumber)
+        let text = parts.isEmpty ? lesson : parts.joined(separator: "; ")
         return LetterWeek.Item(label: entry.subject, text: text, isStrong: true)
     }
 
@@ -225,7 +227,8 @@ struct WeekWords {
     /// The homework of the days ahead; when whole, with their cancelled lessons and class tests.
     private func ahead(isWhole: Bool) -> [LetterWeek.Dated] {
         let cancelled: [(day: Day, item: LetterWeek.Item)] = week.cancelled.map { day, lesson in
-            let text: String = words.tr("lesson %@ is cancelled", lesson.number)
+            let isApart: Bool = LessonNumber.isOfMeeting(lesson.number)
+            let text: String = isApart ? words.tr("the lesson is cancelled") : words.tr("lesson %@ is cancelled", lesson.number)
             return (day, LetterWeek.Item(label: lesson.subject, text: text, isAlarm: true))
         }
         let set: [(day: Day, item: LetterWeek.Item)] = week.coming.filter { isWhole || !$0.isWork }.map { one in

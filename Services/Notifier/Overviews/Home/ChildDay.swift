@@ -50,7 +50,7 @@ struct ChildDay: Sendable {
     /// The lessons that are written down, of earlier days too in a letter; empty without the diary.
     let taught: [TaughtLesson]
     /// The numbers of the day's lessons that are written down.
-    let writtenLessons: Set<Int>
+    let writtenLessons: [(number: Int, subject: String)]
     /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
     /// Programmes of other organisations. The school's gates say nothing about them.
@@ -107,7 +107,7 @@ struct ChildDay: Sendable {
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
         taught = sharing.diary ? written : []
-        writtenLessons = Set(written.filter { $0.day == day }.map(\.number))
+        writtenLessons = written.filter { $0.day == day }.map { ($0.number, $0.subject) }
         let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
@@ -188,7 +188,7 @@ struct ChildDay: Sendable {
     }
 
     func isMarkedAbsent(from lesson: LessonSlot) -> Bool {
-        notices.contains { $0.kind == .absence && $0.attendance?.lessonNumber == lesson.number }
+        notices.contains { $0.kind == .absence && $0.isAbout(lesson) }
     }
 
     /// The lesson that runs now.
@@ -202,14 +202,13 @@ struct ChildDay: Sendable {
 
     var line: DayLine {
         func time(_ date: Date) -> TimeOfDay { zone.timeOfDay(of: date) }
-        let absent = Dictionary(notices.compactMap(\.attendance).map { ($0.lessonNumber, $0) }, uniquingKeysWith: { first, _ in first })
-        let middles = Dictionary(
-            lessons.filter { !$0.isClub }.map { ($0.number, $0.startsAt.adding(minutes: ($0.endsAt.minutes - $0.startsAt.minutes) / 2)) },
-            uniquingKeysWith: { first, _ in first })
+        func middle(_ lesson: LessonSlot) -> TimeOfDay {
+            lesson.startsAt.adding(minutes: (lesson.endsAt.minutes - lesson.startsAt.minutes) / 2)
+        }
         let commented = Set(notices.compactMap { notice -> String? in if case .comment(let subject, _) = notice.facts { subject } else { nil } })
         return DayLine(
             lessons: timetable.map { lesson in
-                let attendance = lesson.isClub ? nil : absent[lesson.number]
+                let attendance = lesson.isClub ? nil : notices.first { $0.attendance != nil && $0.isAbout(lesson) }?.attendance
                 let presence: DayLine.Lesson.Presence =
                     attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed }
                     ?? (!lesson.isClub && self.attendance(of: lesson) == .missed ? .missed : .there)
@@ -218,9 +217,9 @@ struct ChildDay: Sendable {
             doors: notices.filter { $0.kind == .entered || $0.kind == .left }.map { .init(at: time($0.at), entered: $0.kind == .entered) },
             marks: notices.compactMap { notice in
                 // The result of a period belongs to no hour of the day.
-                guard let mark = notice.mark, let number = mark.lessonNumber else { return nil }
+                guard let mark = notice.mark, mark.lessonNumber != nil else { return nil }
                 return .init(
-                    at: middles[number] ?? time(notice.at), value: mark.value,
+                    at: lessons.first { !$0.isClub && notice.isAbout($0) }.map(middle) ?? time(notice.at), value: mark.value,
                     hasComment: mark.comment != nil || commented.contains(mark.subject))
             },
             sums: notices.compactMap { notice in

@@ -37,6 +37,7 @@ extension Words {
 
     /// «на втором уроке».
     func inLesson(_ number: Int) -> String {
+        guard !LessonNumber.isOfMeeting(number) else { return tr("in a lesson") }
         let names = [
             tr("in the first lesson"), tr("in the second lesson"), tr("in the third lesson"), tr("in the fourth lesson"),
             tr("in the fifth lesson"), tr("in the sixth lesson"), tr("in the seventh lesson"), tr("in the eighth lesson"),

@@ -73,12 +73,15 @@ struct NewsOfLessons {
     }
 
     private func tell(in tx: borrowing Transaction) throws {
-        let pupils: [UUID] = try Itinerary.pupils(in: changes.event.classID, on: max(changes.event.day, today), in: tx)
+        let calendar: SchoolDays = try Directory.schoolDays(of: changes.event.schoolID, in: tx)
+        // The day of a course concerns those whose own subject it is.
+        let own: [OwnSubject] = calendar.curricula.all.filter { $0.groupID == changes.event.classID && $0.holds(on: changes.event.day) }
+        let pupils: [UUID] =
+            try Itinerary.pupils(in: changes.event.classID, on: max(changes.event.day, today), in: tx) + own.flatMap(\.pupilIDs)
         let earlier = try Notice.of(pupils, kind: .lesson, since: today - Self.memory, in: tx)
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored
         let groups = try fresh.allSatisfy { $0.groupID == nil } ? [:] : Directory.groups(beside: pupils, on: changes.event.day, in: tx)
-        let calendar: SchoolDays = try Directory.schoolDays(of: changes.event.schoolID, in: tx)
         var notices: [Notice] = []
         for child in pupils {
             for change in changes.removed where !fresh.contains(where: { $0.lessonID == change.lessonID }) {
@@ -92,6 +95,7 @@ struct NewsOfLessons {
                     notices.append(last.ended(isOld: !changes.isNews))
                 }
                 guard changes.isNews, change.groupID.map({ groups[child]?[$0] != nil }) ?? true else { continue }
+                guard !calendar.curricula.exempts(child, from: change.subject, in: change.groupID, on: change.home.day) else { continue }
                 // A period at home has its own alert.
                 let days: [LearningDay] = change.hours.map { calendar.learningDay($0.day, of: changes.event.classID, pupil: child) }
                 guard !days.allSatisfy(\.isWithoutClassLessons) else { continue }
