@@ -33,6 +33,7 @@ struct ClubHoursForm {
         let inputs = Self.inputs
         try await database.transaction { [outbox] tx in
             guard let group = try Directory.group(id, in: tx) else { throw Problem.notFound }
+            try GroupPurposeForm.refuseIndividual(id, in: tx)
             guard try ClubTimetable.hasOwnHours(group, in: tx) else { throw Self.hoursAreElsewhere }
             let (times, room, from) = try reader.read(inputs.times, inputs.room, inputs.from)
             try StudyGroups.lock(group.schoolID, in: tx)

@@ -34,6 +34,7 @@ struct GroupForms {
     private func group(_ visit: Visit) async throws -> GroupRecord {
         let id = try visit.uuid("group")
         guard let found = try await database.read({ try Directory.group(id, in: $0) }) else { throw Problem.notFound }
+        try await database.read { try GroupPurposeForm.refuseIndividual(id, in: $0) }
         return found
     }
 
@@ -108,7 +109,8 @@ struct GroupForms {
         try await checkSpelling(ofSubject: subject, at: school, reader)
         let id = reader.form.newID("group", of: school, token: inputs.token.name, at: visit.now)
         try await change(school) { tx in
-            if try StudyGroups.found(id, kind, title, subject, classes: classes, school: school, in: tx) {
+            if try StudyGroups.found(id, kind.kind, title, subject, classes: classes, school: school, in: tx) {
+                try kind.purpose?.set(for: id, in: tx)
                 try GroupStates.changed([id], in: tx)
             }
             try FormTokens.note(reader.form, made: id, as: "group", visit, in: tx)

@@ -50,11 +50,19 @@ enum GroupInputs {
         var text: String { groupID?.text ?? "none" }
     }
 
+    /// What a new group is: its kind and its purpose in one choice.
+    enum NewKind: String, CaseIterable {
+        case merged, club, course, extendedDay
+
+        var kind: GroupKind { GroupKind(rawValue: rawValue) ?? .club }
+        var purpose: GroupPurpose? { self == .extendedDay ? .extendedDay : GroupPurpose(stored: nil, kind: kind) }
+    }
+
     /// The fields that create a merged class, a club or a course. Whole classes and subgroups are created elsewhere.
     struct Founding: Inputs {
         /// The form's idempotency token: sending the form twice creates one group.
         let token = Input.identifier("id").optional
-        let kind = Input.choice("kind", .tr("What it is"), of: [GroupKind.merged, .club, .course]) { .tr($0.english) }
+        let kind = Input.choice("kind", .tr("What it is"), of: NewKind.allCases) { .tr($0.purpose?.english ?? $0.kind.english) }
         let title = GroupInputs.title.assisted(placeholder: .verbatim("10А + 10Б"))
         let subject = GroupInputs.subject
         let classes = Input.identifier("class").many

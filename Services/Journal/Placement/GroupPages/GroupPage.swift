@@ -63,6 +63,8 @@ struct GroupPage: Page {
     let from: Field
     let name: Field
     let mayRename: Bool
+    /// The field that says what a club or course is for; nil where the reader cannot change that.
+    let purpose: Field?
     let closing: Confirmation?
     let saved: String?
 }
@@ -78,8 +80,9 @@ extension GroupPage {
         let record = read.record
         title = record.kind == .wholeClass ? read.classes[group]?.name.text ?? record.title : record.title
         let homes = record.classIDs.compactMap { read.classes[$0]?.name }.sorted().map(\.text).joined(separator: ", ")
+        let stated: GroupPurpose? = record.kind == .supplementary ? nil : read.purpose
         detail = [
-            visit.tr(record.kind.english), record.subject, record.kind == .wholeClass || homes.isEmpty ? nil : homes,
+            visit.tr(stated?.english ?? record.kind.english), record.subject, record.kind == .wholeClass || homes.isEmpty ? nil : homes,
             visit.trn(read.members.count, "%d pupil", "%d pupils"),
         ].compactMap(\.self).joined(separator: " · ")
         teachers = Self.teachers(read, visit)
@@ -122,7 +125,8 @@ extension GroupPage {
         wrongPupils = joining.errors[inputs.pupils]
         from = joining.field(inputs.from, read.day, id: "from-pupils")
         mayRename = read.mayManage && record.kind != .wholeClass
-        name = form.field(GroupInputs.title, record.title)
+        name = form.ifSent(!visit.path.hasSuffix("/purpose")).field(GroupInputs.title, record.title)
+        purpose = read.mayManage ? stated.map { form.ifSent(visit.path.hasSuffix("/purpose")).field(GroupPurposeForm.purpose, $0) } : nil
         closing =
             mayRename && !read.isOfProgramme
             ? Confirmation(
@@ -199,6 +203,7 @@ extension GroupPage {
 
     private struct Reading: Sendable {
         let record: GroupRecord
+        let purpose: GroupPurpose?
         let day: Day
         let classes: [UUID: ClassRecord]
         let members: [ChildRecord]
@@ -236,7 +241,9 @@ extension GroupPage {
             teachers = try GroupPeople.teachers(of: [group], in: tx)
             people = try Directory.people(Array(Set(teachers.map(\.personID) + learners.map(\.personID))), in: tx)
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
-            mayManage = powers.may(.manageGroups, group)
+            let purpose: GroupPurpose? = try GroupPurpose.of(group, in: tx)
+            self.purpose = purpose
+            mayManage = powers.may(.manageGroups, group) && purpose != .individual
             mayWrite = powers.may(.enterLessons, group)
             mayEnterStaff =
                 try mayManage && Directory.decide(viewer, .administer, about: .school(record.schoolID), on: today, in: tx) == .allowed

@@ -40,6 +40,9 @@ enum GroupRoutes {
         book.form("/journal/groups/{group}/hours", .manageGroups, about: group, inputs: ClubHoursForm.inputs, again: groupAgain) {
             try await ClubHoursForm(database: database, outbox: outbox).save($0)
         }
+        book.form("/journal/groups/{group}/purpose", .manageGroups, about: group, inputs: GroupPurposeForm.purpose, again: groupAgain) {
+            try await GroupPurposeForm(database: database, outbox: outbox).save($0)
+        }
         book.form("/journal/groups/{group}/teachers", .manageGroups, about: group, inputs: GroupInputs.appointing, again: groupAgain) {
             try await forms.appoint($0)
         }

@@ -86,14 +86,16 @@ extension GroupsPage {
                 address: isClass
                     ? Routes.address("/journal/classes/{class}/groups", group.id) : Routes.address("/journal/groups/{group}", group.id))
         }
-        func part(_ id: String, _ title: String, _ kinds: Set<GroupKind>) -> Part? {
-            let groups = read.groups.filter { kinds.contains($0.kind) }
+        func part(_ id: String, _ title: String, _ kinds: Set<GroupKind>, _ purposes: Set<GroupPurpose?> = [nil]) -> Part? {
+            let groups = read.groups.filter { kinds.contains($0.kind) && purposes.contains(read.purposes[$0.id]) }
             return groups.isEmpty ? nil : Part(id: id, title: title, links: groups.map(link))
         }
         parts = [
             part("classes", visit.tr("Classes"), [.wholeClass]), part("subgroups", visit.tr("Subgroups"), [.subgroup]),
             part("merged", visit.tr("Merged classes"), [.merged]),
-            part("clubs", visit.tr("Clubs and courses"), [.club, .course, .supplementary]),
+            part("clubs", visit.tr("Clubs and courses"), ClubLessons.kinds, [.club, .extracurricular]),
+            part("extended-day", visit.tr("Extended-day groups"), ClubLessons.kinds, [.extendedDay]),
+            part("individual", visit.tr("Individual lessons"), ClubLessons.kinds, [.individual]),
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
         newYears = read.turned.filter(read.managed.contains).map {
@@ -126,6 +128,7 @@ extension GroupsPage {
     private struct Reading {
         let schools: [SchoolRecord]
         let groups: [GroupRecord]
+        let purposes: [UUID: GroupPurpose]
         let classes: [ClassRecord]
         let sizes: [UUID: Int]
         let troubles: [UUID: Int]
@@ -142,6 +145,7 @@ extension GroupsPage {
             let order = Dictionary(classes.enumerated().map { ($1.id, $0) }, uniquingKeysWith: { $1 })
             groups = try schools.flatMap { try Directory.groups(ofSchool: $0.id, in: tx) }.filter { seen.contains($0.id) }
                 .sorted { (order[$0.id] ?? 0, $0.title, $0.id) < (order[$1.id] ?? 0, $1.title, $1.id) }
+            purposes = try GroupPurpose.of(groups.map(\.id), in: tx)
             var sizes: [UUID: Int] = [:]
             var troubles: [UUID: Int] = [:]
             var turned: [UUID] = []
