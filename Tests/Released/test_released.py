@@ -61,6 +61,29 @@ def test_pages_hold_what_their_description_promises(documents: dict[str, Any], a
     assert not missing, "\n".join(missing)
 
 
+def test_clubs_open_in_the_gradebook_with_their_marks(installation: Installation, answers: dict[str, Any]) -> None:
+    """AF-2. The first format had no clubs. It comes after `answers`, because a sign-in shows on pages."""
+    demo = installation.demo
+    director = demo.signed_in("director")
+
+    def page(address: str) -> Any:
+        return pages.answer_of(director, f"{demo.facts['address']}/journal/groups/{address}")
+
+    own = f"""select id from journal.study_group where kind in ('club', 'course', 'supplementary') and not ended
+        and school_id in (select school_id from journal.directory_pupil where roster_number = '{demo.facts["family"][0]}')"""
+    for (group,) in demo.ask(own):
+        assert all(page(f"{group}/{tab}")["heading"] for tab in ("gradebook", "register", "plan"))
+    marks = demo.ask(f"""select class_id, day, number, topic, person_id, value
+        from journal.lesson join journal.mark on lesson_id = lesson.id and not ended
+        where class_id in ({own}) and person_id in (select id from journal.directory_pupil)""")
+    assert bool(marks) == (installation.facts["format"] > 1)
+    for group, day, number, topic, pupil, value in marks:
+        book, former = page(f"{group}/gradebook?day={day}&number={number}"), page(f"{group}/journal?day={day}")
+        row = next(row for row in book["rows"] if row["field"] == f"cell-{pupil}")
+        assert (row["value"], row["average"]) == (value, "")
+        assert row in former["rows"] and former["topic"]["value"] == topic
+
+
 def test_the_books_are_right(opened: StoredData) -> None:
     assert "The books are right" in opened.command("ledger", "verify")
 

@@ -22,7 +22,7 @@ struct OwnLessons: Sendable {
         /// The club or course whose meeting it is.
         var club: ClubTimetable.Group?
 
-        var title: String { club?.heading ?? "\(name) \(slot.subject)" }
+        var title: String { club == nil ? "\(name) \(slot.subject)" : name }
 
         /// The list at the door, which is the main page of an extended-day group's meeting.
         var door: String? {
@@ -93,7 +93,7 @@ extension OwnLessons {
         var gradebooks: [Gradebook] = []
         var reasons: [String?] = []
         var coming: [Day: [String]] = [:]
-        var otherClubs: [GroupRecord] = []
+        var otherClubs: [ClubTimetable.Group] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
         // Whoever has no group yet may have taken over a lesson.
         let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
@@ -137,16 +137,17 @@ extension OwnLessons {
                     }
                 }
             }
-            let clubs: [GroupRecord] = try Directory.groups(ofSchool: school, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
+            let clubs: [ClubTimetable.Group] = timetable.listedClubs(on: today)
+            let substituted: Set<UUID> = Set(timetable.lessons(of: viewer.personID, from: from, to: to + 1).map(\.group))
+            let headings = try GroupHeadings(timetable, in: tx) { powers.may(.enterLessons, $0) || substituted.contains($0) }
             otherClubs += clubs.filter { !powers.may(.enterLessons, $0.id) }
-            gradebooks += clubs.filter { powers.may(.enterLessons, $0.id) }.map(Self.gradebook(ofClub:))
-            lessons += Self.meetings(of: viewer.personID, on: from...(to + 1), timetable, powers) { home, day in
+            gradebooks += clubs.filter { powers.may(.enterLessons, $0.id) }.map { Self.gradebook(of: $0, headings) }
+            lessons += Self.meetings(of: viewer.personID, on: from...(to + 1), timetable, powers, headings) { home, day in
                 guard let record = classes.first(where: { $0.id == home }), let own = periods[record.name.grade] else { return true }
                 return LessonLock(visit, record, day, in: own.period(on: day), locks, rules) { powers.may(.closePeriods, home) }.mayWrite
             }
         }
-        let appointments: [GroupPeople.Teacher] = try GroupPeople.teachers(of: otherClubs.map(\.id), in: tx)
-            .filter { $0.personID == viewer.personID }
+        let appointments: [GroupPeople.Teacher] = otherClubs.flatMap(\.teachers).filter { $0.personID == viewer.personID }
         self.coming = coming.merging(Self.firstDays(of: otherClubs, appointments, after: today), uniquingKeysWith: +)
         lessons.sort { Self.order($0) < Self.order($1) }
         following = lessons.filter { $0.key.day > to }
@@ -160,7 +161,8 @@ extension OwnLessons {
     ///
     /// - Parameter mayWrite: whether a class's day is still open; asked for a meeting that is a pupil's subject.
     private static func meetings(
-        of teacher: UUID, on days: ClosedRange<Day>, _ timetable: SchoolTimetable, _ powers: GroupPowers, mayWrite: (UUID, Day) -> Bool
+        of teacher: UUID, on days: ClosedRange<Day>, _ timetable: SchoolTimetable, _ powers: GroupPowers,
+        _ headings: GroupHeadings, mayWrite: (UUID, Day) -> Bool
     ) -> [Lesson] {
         var found: [Lesson] = []
         for club in timetable.clubs.groups where !club.isClosed {
@@ -169,7 +171,7 @@ extension OwnLessons {
                     let home: UUID? = timetable.curricula.all.first { $0.groupID == club.id && $0.holds(on: day) }?.classID
                     found.append(
                         Lesson(
-                            slot: slot, name: club.title, needsHomework: home.map { timetable.grades[$0] != 1 } ?? false,
+                            slot: slot, name: headings.heading(of: club), needsHomework: home.map { timetable.grades[$0] != 1 } ?? false,
                             key: slot.key(in: club.id, on: day), bell: timetable.bell(slot.number, of: club.id, on: day),
                             isOwn: powers.may(.enterLessons, club.id), mayWrite: home.map { mayWrite($0, day) } ?? true, club: club))
                 }
@@ -186,8 +188,8 @@ extension OwnLessons {
         (lesson.key.day, lesson.bell?.starts.minutes ?? 0, lesson.slot.number)
     }
 
-    private static func gradebook(ofClub club: GroupRecord) -> Gradebook {
-        Gradebook(title: club.title, address: Routes.address("/journal/groups/{group}/journal", club.id))
+    private static func gradebook(of club: ClubTimetable.Group, _ headings: GroupHeadings) -> Gradebook {
+        Gradebook(title: headings.heading(of: club), address: Routes.address("/journal/groups/{group}/journal", club.id))
     }
 
     /// Returns the study periods by grade.
@@ -209,7 +211,9 @@ extension OwnLessons {
     }
 
     /// Returns the titles of the clubs to which a teacher is appointed from a coming day, by that day.
-    private static func firstDays(of clubs: [GroupRecord], _ appointments: [GroupPeople.Teacher], after today: Day) -> [Day: [String]] {
+    private static func firstDays(of clubs: [ClubTimetable.Group], _ appointments: [GroupPeople.Teacher], after today: Day) -> [Day:
+        [String]]
+    {
         var titles: [Day: [String]] = [:]
         for club in clubs {
             let days: [Day] = appointments.filter { $0.groupID == club.id }.compactMap(\.from).filter { today < $0 }

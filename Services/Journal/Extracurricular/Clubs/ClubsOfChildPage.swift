@@ -39,7 +39,9 @@ extension ClubsOfChildPage {
         let (record, groups, teachers, people, lessons, cells, seesAbsence) = try await database.read { tx in
             let powers = try Directory.powers(of: visit.viewer, about: [child], at: visit.now, on: today, in: tx)
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
-            let groups = try Directory.groups(of: child, on: today, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
+            let all: [GroupRecord] = try Directory.groups(of: child, on: today, in: tx).filter { ClubLessons.kinds.contains($0.kind) }
+            let purposes: [UUID: GroupPurpose] = try GroupPurpose.of(all.filter { $0.kind == .course }.map(\.id), in: tx)
+            let groups: [GroupRecord] = all.filter { purposes[$0.id] != .individual }
             let teachers = try Directory.teachers(of: groups.map(\.id), on: today, in: tx)
             let lessons = try WrittenLesson.latest(
                 ofClubs: groups.map { ($0.id, $0.subject ?? $0.title) }, through: today, limit: Self.shown, in: tx)
@@ -56,7 +58,7 @@ extension ClubsOfChildPage {
             let rows = (lessons[group.id] ?? []).map { lesson in
                 let cell = cells[lesson.id]?[child]
                 let attendance = seesAbsence ? cell?.attendance : nil
-                let sign = cell?.mark?.value ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
+                let sign = cell?.allMarks ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
                 return Row(
                     day: visit.format.date(lesson.day, thisYear: today.year), topic: lesson.topic ?? "", mark: sign.map { MarkCell($0) })
             }

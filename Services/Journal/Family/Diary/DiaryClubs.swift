@@ -51,6 +51,6 @@ struct DiaryClubs: Sendable {
         let absence = seesAbsence ? cell?.attendance.flatMap { RegisterSign.text($0.state, $0.reason) } : nil
         return Row(
             title: group.title, detail: (words + [written[group.id]?[lesson]?.topic]).compactMap(\.self).joined(separator: " · "),
-            sign: (cell?.mark?.value ?? absence).map { MarkCell($0) }, isNow: isNow)
+            sign: (cell?.allMarks ?? absence).map { MarkCell($0) }, isNow: isNow)
     }
 }

@@ -95,7 +95,6 @@ extension GroupsPage {
             part("merged", visit.tr("Merged classes"), [.merged]),
             part("clubs", visit.tr("Clubs and courses"), ClubLessons.kinds, [.club, .extracurricular]),
             part("extended-day", visit.tr("Extended-day groups"), ClubLessons.kinds, [.extendedDay]),
-            part("individual", visit.tr("Individual lessons"), ClubLessons.kinds, [.individual]),
         ].compactMap(\.self)
         isEmpty = parts.isEmpty
         newYears = read.turned.filter(read.managed.contains).map {

@@ -104,19 +104,10 @@ struct TakeProposal {
     private func copyPlans(of books: [NewYearProposal.Book], in tx: borrowing Transaction) throws {
         let next = change.year + 1
         let uses = books.compactMap { book in
-            book.plan.map { (book: book, old: $0, new: UUID.derived(from: $0, "plan of \(next)")) }
+            book.plan.map { (book: book, old: $0, new: LessonPlan.id(ofCopy: $0, in: next)) }
         }
         guard !uses.isEmpty else { return }
-        try tx.execute(
-            """
-            with copied as (
-                insert into lesson_plan (id, school_id, year, grade, subject, lines, made_by, made_by_name, made_at, copy_of)
-                select distinct copy.id, school_id, \(next)::integer, grade, subject, lines, made_by, made_by_name, made_at, p.id
-                from unnest(\(uses.map(\.new))::uuid[], \(uses.map(\.old))::uuid[]) as copy (id, of_id) join lesson_plan p on p.id = copy.of_id
-                on conflict do nothing returning id, copy_of)
-            insert into plan_line (plan_id, number, section, topic, work, homework, minutes)
-            select copied.id, number, section, topic, work, homework, minutes from copied join plan_line on plan_id = copied.copy_of
-            """)
+        try LessonPlan.copy(uses.map(\.old), into: next, in: tx)
         try tx.execute(
             """
             insert into plan_use (class_id, year, subject, group_id, school_id, plan_id, taken_with_change)

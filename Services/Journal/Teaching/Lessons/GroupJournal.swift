@@ -11,6 +11,7 @@ struct GroupJournal: Sendable {
     static let reach: Int = 400
 
     let group: ClubTimetable.Group
+    let heading: String
     /// The meetings that are recorded or have homework, and the one that the request opens.
     private(set) var meetings: [LessonChange.Place]
     /// The records by which it is a subject of some pupils' own curricula.
@@ -18,6 +19,7 @@ struct GroupJournal: Sendable {
 
     init(_ group: ClubTimetable.Group, _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
         self.group = group
+        heading = try GroupHeadings(timetable, in: tx) { $0 == group.id }.heading(of: group)
         ownSubjects = timetable.curricula.all.filter { $0.groupID == group.id }
         meetings = try tx.records(
             """
@@ -56,4 +58,9 @@ extension LessonKey {
     func meetingHours(_ bell: SchoolTimetable.Bell?, _ visit: Visit) -> String {
         bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? visit.tr("meeting %@", number - ClubLessons.number + 1)
     }
+}
+
+extension LessonCells {
+    /// A pupil's marks for all works of a meeting, as in `5/4`; nil for none.
+    var allMarks: String? { marks.isEmpty ? nil : marks.sorted { $0.key < $1.key }.map(\.value.value).joined(separator: "/") }
 }

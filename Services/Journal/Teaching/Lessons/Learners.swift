@@ -107,7 +107,7 @@ package struct Learners: Sendable {
     }
 
     /// Returns the heading of their gradebook: `7 «Б» Биология`, `Шахматы`.
-    func heading(_ subject: String) -> String { journal?.group.heading ?? "\(title) \(subject)" }
+    func heading(_ subject: String) -> String { journal?.heading ?? "\(title) \(subject)" }
 
     static let ofEarlierYear = Problem(.notFound, "The class had other pupils then: the deputy head opens the journals of past years")
 

@@ -87,6 +87,23 @@ struct LessonPlan: Sendable {
 
     static func find(_ id: UUID, in tx: borrowing Transaction) throws -> LessonPlan? { try found("id = \(id)", in: tx).first }
 
+    static func id(ofCopy plan: UUID, in year: Int) -> UUID { .derived(from: plan, "plan of \(year)") }
+
+    /// Copies plans into another school year, each once.
+    static func copy(_ plans: [UUID], into year: Int, in tx: borrowing Transaction) throws {
+        let copies: [UUID] = plans.map { id(ofCopy: $0, in: year) }
+        try tx.execute(
+            """
+            with copied as (
+                insert into lesson_plan (id, school_id, year, grade, subject, lines, made_by, made_by_name, made_at, copy_of)
+                select distinct copy.id, school_id, \(year)::integer, grade, subject, lines, made_by, made_by_name, made_at, p.id
+                from unnest(\(copies)::uuid[], \(plans)::uuid[]) as copy (id, of_id) join lesson_plan p on p.id = copy.of_id
+                on conflict do nothing returning id, copy_of)
+            insert into plan_line (plan_id, number, section, topic, work, homework, minutes)
+            select copied.id, number, section, topic, work, homework, minutes from copied join plan_line on plan_id = copied.copy_of
+            """)
+    }
+
     private static func found(_ condition: SQL, in tx: borrowing Transaction) throws -> [LessonPlan] {
         try tx.records(
             """

@@ -53,6 +53,10 @@ extension TurningSchool {
                 _ = try GroupPeople.appoint(school.biologist, id, teaching: title, from: begin, in: tx)
                 for pupil in [school.masha, school.egor] { _ = try GroupPeople.join(pupil, id, from: begin, in: tx) }
             }
+            try GroupPurpose.extracurricular.set(for: chess, in: tx)
+            try tx.execute(
+                "insert into lesson_plan values (\(chess), \(school.school), 2025, 0, 'Шахматы', 1, \(school.biologist), '', now())")
+            try tx.execute("insert into plan_use values (\(chess), 2025, 'Шахматы', \(chess), \(school.school), \(chess))")
             try GroupStates.changed([chess, choir, theatre], in: tx)
         }
     }
@@ -96,6 +100,8 @@ extension TurningSchool {
             try await expectEqual(people(of: chess, on: day - 1), all)
             try await expectEqual(people(of: chess, on: day), [school.masha, turning.linguist])
             try await expectEqual(people(of: choir, on: day), [])
+            try await expectEqual(school.database.read { try GroupPurpose.of(chess, in: $0) }, .extracurricular)
+            try await expectEqual(school.database.rows("select year from lesson_plan where copy_of = \(chess)", as: Int.self), [2026])
             try await expectEqual(people(of: theatre, on: day), all)
 
             try await turning.move(on: nil, version: version + 1)

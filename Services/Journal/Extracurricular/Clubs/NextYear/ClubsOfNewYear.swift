@@ -6,7 +6,7 @@ import Postgres
 
 /// The step of a change of year that asks whether each club goes on, with whom and under whom.
 ///
-/// Programmes and modular courses are not asked about: they end on their own days, and contracts are prolonged.
+/// Programmes, modular courses and individual groups are not asked about: they end on their own days, and contracts are prolonged.
 package struct ClubsOfNewYear: Sendable {
     struct Club: Sendable {
         let id: UUID
@@ -80,7 +80,7 @@ package struct ClubsOfNewYear: Sendable {
             select g.id, g.title, g.subject, g.class_ids, g.ended, a.goes_on, a.teacher_person_id,
                 a.carried_out_on is not null as is_carried_out
             from study_group g left join club_answer a on a.change_id = \(change) and a.group_id = g.id
-            where g.school_id = \(school) and g.kind in ('club', 'course')
+            where g.school_id = \(school) and g.kind in ('club', 'course') and g.purpose is distinct from 'individual'
                 and (not g.ended or a.carried_out_on is not null and not a.goes_on)
                 and not exists (
                     select from course_offer o join course_period p on p.offer_id = o.id

@@ -23,6 +23,11 @@ enum TurnClubs {
             var leading: Set<UUID> = []
             if club.answer?.goesOn == true {
                 added = try keep(members[club.id] ?? [], in: club, since: step.day, droppingFrom: first, in: tx)
+                let used: [UUID] = try tx.rows(
+                    "select plan_id from plan_use where class_id = \(club.id) and year = \(step.year) and plan_id is not null",
+                    as: UUID.self)
+                // Its second year may have other topics, so the copy is only offered.
+                try LessonPlan.copy(used, into: step.year + 1, in: tx)
                 let present: [UUID] = (teachers[club.id] ?? []).map(\.personID)
                 leading = staff.intersection(club.answer?.teacher.map { [$0] } ?? present)
             }

@@ -27,7 +27,7 @@ struct PlanBooks: Sendable {
 
         /// The class under which it is listed; nil for a club or course.
         var shelf: UUID? { club == nil ? book.classID : nil }
-        var heading: String { club?.heading ?? "\(title) \(book.subject)" }
+        var heading: String { club == nil ? "\(title) \(book.subject)" : title }
     }
 
     let school: UUID
@@ -60,17 +60,20 @@ struct PlanBooks: Sendable {
                 }
             }
         }
-        let ofClubs: [Entry] = timetable.clubs.groups.filter { !$0.isClosed }.map { club in
+        let listed: Set<UUID?> = Set(timetable.listedClubs(on: today).map(\.id) + [try? visit.uuid("group")])
+        let clubs: [ClubTimetable.Group] = timetable.clubs.groups.filter { listed.contains($0.id) }
+        let headings: GroupHeadings = try GroupHeadings(timetable, in: tx) { powers.may(.enterLessons, $0) }
+        let ofClubs: [Entry] = clubs.map { club in
             let own: [UUID] = club.teacherIDs(on: today)
             let mayRead: Bool = powers.may(.enterLessons, club.id)
             let home: UUID? = club.purpose == .individual ? timetable.curricula.all.first { $0.groupID == club.id }?.classID : nil
             return Entry(
-                book: PlanYear.Book(classID: club.id, groupID: nil, subject: club.subject), className: nil, title: club.title,
+                book: PlanYear.Book(classID: club.id, groupID: nil, subject: club.subject), className: nil,
+                title: headings.heading(of: club),
                 mayRead: mayRead, mayChange: mayRead && (powers.may(.closePeriods, club.id) || own.isEmpty || own.contains(reader)),
                 isOwn: mayRead && own.contains(reader), grade: home.flatMap { timetable.grades[$0] } ?? 0, club: club)
         }
-        // The title of an individual group names its pupil.
-        all = ofClasses + ofClubs.filter { $0.mayRead || $0.club?.purpose != .individual }
+        all = ofClasses + ofClubs
         (self.school, self.timetable, self.isHead) = (school, timetable, isHead)
     }
 }
