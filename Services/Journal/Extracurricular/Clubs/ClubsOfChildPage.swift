@@ -11,6 +11,7 @@ struct ClubsOfChildPage: Page {
         let day: String
         let topic: String
         let mark: MarkCell?
+        let homework: String?
     }
 
     struct Club: Encodable, Sendable, Equatable {
@@ -60,7 +61,8 @@ extension ClubsOfChildPage {
                 let attendance = seesAbsence ? cell?.attendance : nil
                 let sign = cell?.allMarks ?? attendance.flatMap { RegisterSign.text($0.state, $0.reason) }
                 return Row(
-                    day: visit.format.date(lesson.day, thisYear: today.year), topic: lesson.topic ?? "", mark: sign.map { MarkCell($0) })
+                    day: visit.format.date(lesson.day, thisYear: today.year), topic: lesson.topic ?? "", mark: sign.map { MarkCell($0) },
+                    homework: lesson.homework)
             }
             return Club(
                 title: group.title,

@@ -41,6 +41,10 @@ struct GroupPage: Page {
     /// The addresses of that gradebook's year as files.
     let pdf: String?
     let xlsx: String?
+    /// The address of an extended-day group's list of today.
+    let door: String?
+    /// The address of the curricula, where an individual group is changed; only for a user who manages the timetable.
+    let curricula: String?
     /// The address of the page that assigns pupils to subgroups; only for a subgroup that the user manages.
     let places: String?
     let address: String
@@ -94,6 +98,8 @@ extension GroupPage {
         journal = ClubLessons.kinds.contains(record.kind) && read.mayWrite ? Routes.address("/journal/groups/{group}/journal", group) : nil
         pdf = journal == nil ? nil : Routes.address("/journal/groups/{group}/journal.pdf", group)
         xlsx = journal == nil ? nil : Routes.address("/journal/groups/{group}/journal.xlsx", group)
+        door = read.mayWrite && read.purpose == .extendedDay ? Routes.address("/journal/groups/{group}/extended-day", group) : nil
+        curricula = read.leadsToCurricula ? Routes.address("/journal/schools/{school}/curricula", record.schoolID) : nil
         places =
             record.kind == .subgroup && read.mayManage
             ? record.classIDs.first.map { Routes.address("/journal/classes/{class}/groups", $0) } : nil
@@ -204,6 +210,7 @@ extension GroupPage {
     private struct Reading: Sendable {
         let record: GroupRecord
         let purpose: GroupPurpose?
+        let leadsToCurricula: Bool
         let day: Day
         let classes: [UUID: ClassRecord]
         let members: [ChildRecord]
@@ -243,6 +250,7 @@ extension GroupPage {
             let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
             let purpose: GroupPurpose? = try GroupPurpose.of(group, in: tx)
             self.purpose = purpose
+            leadsToCurricula = powers.may(.manageTimetable, group) && purpose == .individual
             mayManage = powers.may(.manageGroups, group) && purpose != .individual
             mayWrite = powers.may(.enterLessons, group)
             mayEnterStaff =

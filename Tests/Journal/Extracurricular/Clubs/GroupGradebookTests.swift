@@ -85,6 +85,8 @@ import Web
             try await expectEqual(biologist.get("\(day)/16/keypad").status, .notFound)
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             try await shows(mother, school.diary, "Мхи", "Поход", "11:30–12:10")
+            try await shows(mother, "\(school.diary)?week=2026-11-23", "Принести лупу")
+            try await shows(mother, "/journal/children/\(school.masha.text)/clubs", "Гербарий", "Поход")
         }
     }
 
