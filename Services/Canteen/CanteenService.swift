@@ -87,6 +87,7 @@ import Web
         .of(MenuDue.self, RemindOfMenu.told),
         .of(TillChanged.self, Till.told),
         .of(CashSaleChanged.self, CashSale.told),
+        .of(CashShareChanged.self, CashShare.told),
         .of(MealCategoryChanged.self, MealCategory.told),
         .of(MealEntitlementChanged.self, MealEntitlement.told),
         .of(CompensationChanged.self, revision: 2, CompensationDue.told),

@@ -65,9 +65,11 @@ enum WhatIsKept {
         KeptTable(
             "drawer_count", about: [], merely: ["counted_by"],
             .kept("It is a document of the school's books; it names nobody.")),
+        KeptTable("shift_count", about: [], merely: ["counted_by"], .kept("It is a document of the school's books; it names nobody.")),
+        KeptTable("relayed_sale", about: [], merely: ["sent_by"], .kept("It is a document of the school's books; it names nobody.")),
         KeptTable("child_bans", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable(
-            "sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions", "benefit"], isForGuardians: true,
+            "sale", about: ["person_id"], merely: ["sold_by"], hides: ["basket", "portions", "benefit", "cash_parts"], isForGuardians: true,
             .kept("A sale is a document of the school's books; it names nobody.")),
     ])
 

@@ -41,7 +41,7 @@ struct DayReportPage: Page {
         let address: String?
     }
 
-    /// A cashier's cash of the day.
+    /// A cashier's cash of one shift.
     struct Cash: Encodable, Sendable, Equatable {
         let cashier: String
         /// How many cash sales, and their sum.
@@ -67,6 +67,8 @@ struct DayReportPage: Page {
     /// The part of the total that staff bought.
     let staff: Row?
     let drawers: [Cash]
+    /// A sentence on the cash in the drawers that paid families' shares of sales from accounts.
+    let cashShares: String?
     /// A sentence on the day's cash in Ledger's books.
     let cashBooked: String?
     let isCashBookedOtherwise: Bool
@@ -110,14 +112,17 @@ extension DayReportPage {
             visit.tr("Altogether"), report.places.reduce(0) { $0 + $1.count }, report.places.map(\.sold).total,
             report.places.map(\.charged).total, visit)
         let refunded = report.differences.compactMap(\.kind.refund)
-        let cashSales: [CashSale] = read.drawers.flatMap(\.standing)
+        let cashSales: [CashSale] = read.cashSales.filter { !$0.isUndone }
         let left = report.places.map(\.sold).total - refunded.total + cashSales.map(\.amount).total
         takings = visit.format.money(left)
         afterRefunds = Self.toTakings(left, sales: total.count, refunded: refunded, cash: cashSales, visit)
         let ofStaff: DayReport.OfPlace = report.ofStaff
         staff = ofStaff.count == 0 ? nil : Self.line(visit.tr("of which staff"), ofStaff.count, ofStaff.sold, visit)
         drawers = read.drawers.map { Self.cash(in: $0, read, visit) }
-        let cashDifference: Money = bookedDay?.cashDifference(from: read.drawers.flatMap(\.sales)) ?? .zero
+        let shares: Money = read.drawers.map(\.taken).total - cashSales.map(\.amount).total
+        cashShares =
+            shares == .zero ? nil : visit.tr("Of this cash, %@ paid families' shares of sales from accounts.", visit.format.money(shares))
+        let cashDifference: Money = bookedDay?.cashDifference(from: read.cashSales) ?? .zero
         isCashBookedOtherwise = cashDifference != .zero
         cashBooked = bookedDay?.cash.flatMap { Self.words(forBookedCash: $0, differingBy: cashDifference, visit) }
         let isNamed = permission == .sellAtTill
@@ -169,14 +174,11 @@ extension DayReportPage {
     }
 
     private static func cash(in drawer: Drawer, _ read: Reading, _ visit: Visit) -> Cash {
-        let undone: Int = drawer.sales.count - drawer.standing.count
-        let parts: [String?] = [
-            visit.trn(drawer.standing.count, "%d sale", "%d sales"), visit.format.money(drawer.taken),
-            undone == 0 ? nil : visit.tr("taken back: %@", undone),
-        ]
+        let name: String = read.cashiers[drawer.cashier]?.name.initials ?? visit.tr("Cashier")
+        let isOnly: Bool = read.drawers.count { $0.cashier == drawer.cashier } == 1
         return Cash(
-            cashier: read.cashiers[drawer.cashier]?.name.initials ?? visit.tr("Cashier"),
-            taken: parts.compactMap(\.self).joined(separator: " · "), words: drawer.words(visit), isRight: drawer.isRight)
+            cashier: isOnly ? name : visit.tr("%@, shift no. %@", name, drawer.number), taken: drawer.takings(visit),
+            words: drawer.words(visit), isRight: drawer.isRight)
     }
 
     private static func words(forBookedCash cash: Money, differingBy difference: Money, _ visit: Visit) -> String? {
@@ -266,6 +268,7 @@ private struct Reading: Sendable {
     /// The account numbers of the staff among the buyers.
     let staffAccounts: [StaffAccount]
     let drawers: [Drawer]
+    let cashSales: [CashSale]
     let cashiers: [UUID: PersonRecord]
     let booked: BookedDay?
     let keepsBooks: Bool
@@ -290,6 +293,7 @@ private struct Reading: Sendable {
         self.children = children
         staffAccounts = try StaffAccount.of(people.filter { children[$0]?.isStaff != false }, in: tx)
         drawers = try Drawer.all(at: school.id, on: day, in: tx)
+        cashSales = try CashSale.all(at: school.id, on: day, in: tx)
         cashiers = try Directory.people(drawers.map(\.cashier), in: tx)
         booked = try BookedDay.of(school.id, on: day, in: school.zone, tx)
         keepsBooks = decided[0] == .allowed

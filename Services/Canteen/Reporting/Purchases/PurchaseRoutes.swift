@@ -21,6 +21,9 @@ struct PurchaseRoutes {
         book.page("/canteen/staff-accounts", .topUpAtDesk, about: .anySchool) {
             try await StaffAccountsPage(for: $0, database)
         }
+        book.page("/canteen/children/{child}/account-owner", .topUpAtDesk, about: .child(parameter: "child")) {
+            try await AccountOwnerPage(for: $0, database)
+        }
         let repeated = RepeatedMealForm(database: database, outbox: outbox)
         book.post(
             "/canteen/schools/{school}/sales/{sale}/repetition", .topUpAtDesk, about: .school(parameter: "school"),

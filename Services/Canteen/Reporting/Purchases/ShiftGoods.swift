@@ -57,11 +57,11 @@ struct ShiftGoods: Sendable {
         let sales: SQL = """
             select id, state, items, portions, amount_kopecks, \(Sale.corrected("budget_kopecks")) as budget_kopecks, case
                 when class_id is not null then 'classes' when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others'
-            end as source, false as is_cash, \(Sale.isOfStaff) as is_staff
+            end as source, cash_kopecks, \(Sale.isOfStaff) as is_staff
             from sale s where school_id = \(school.id) and day = \(day) and state in ('pending', 'completed')
             union all
             select id, 'completed', items, portions, amount_kopecks, 0,
-                case when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others' end, true, false
+                case when \(isOfAllTills) or sold_by = \(visit.viewer.personID) then 'own' else 'others' end, amount_kopecks, false
             from cash_sale where school_id = \(school.id) and day = \(day) and undone_at is null
             """
         lines = try tx.records(
@@ -83,7 +83,7 @@ struct ShiftGoods: Sendable {
             select s.source, coalesce(sum(s.amount_kopecks) filter (where s.state = 'completed'), 0)::bigint as sold,
                 coalesce(sum(back.amount), 0)::bigint as refunded, count(*) filter (where s.state = 'pending') as waiting,
                 coalesce(sum(s.budget_kopecks - coalesce(back.budget, 0)) filter (where s.state = 'completed'), 0)::bigint as budget,
-                coalesce(sum(s.amount_kopecks) filter (where s.is_cash), 0)::bigint as cash,
+                coalesce(sum(s.cash_kopecks) filter (where s.state = 'completed'), 0)::bigint as cash,
                 coalesce(sum(s.amount_kopecks - coalesce(back.amount, 0))
                     filter (where s.state = 'completed' and s.is_staff), 0)::bigint as staff
             from (\(sales)) s

@@ -3,81 +3,123 @@ import Kernel
 import Postgres
 import Web
 
-/// A cashier's cash of a day: what she took, and what she counted at the end of her shift.
+/// A cashier's cash of one shift. A count closes a shift, and what she sells or undoes after it belongs to the next one.
 ///
-/// What the drawer should have held follows from the sales as they stand, so one that arrives late mends the count.
+/// A sale is placed by the moment at which it was made, so one that arrives late mends the count of its own shift.
 struct Drawer: Sendable, Equatable {
-    struct Count: Sendable, Equatable {
+    /// Cash that came into the drawer, or left it by an undoing.
+    struct Movement: Sendable, Equatable {
+        let sale: UUID
         let cashier: UUID
-        /// The change with which the shift began.
-        let float: Money
-        let counted: Money
-        let countedAt: Date
-
-        /// Stores the count; a later one of the same day replaces it.
-        func save(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws {
-            try transaction.execute(
-                """
-                insert into drawer_count (school_id, day, counted_by, float_kopecks, counted_kopecks, counted_at)
-                values (\(school), \(day), \(cashier), \(float), \(counted), \(countedAt))
-                on conflict (school_id, day, counted_by) do update set float_kopecks = excluded.float_kopecks,
-                    counted_kopecks = excluded.counted_kopecks, counted_at = excluded.counted_at
-                """)
-        }
+        let amount: Money
+        let madeAt: Date
+        /// Whether a colleague's session sent it.
+        let isRelayed: Bool
     }
 
     let cashier: UUID
-    /// Her cash sales, the undone ones too.
-    let sales: [CashSale]
-    let count: Count?
+    /// Counts her shifts of the day from 1.
+    let number: Int
+    let movements: [Movement]
+    /// The closing count and its corrections; empty while the shift is open.
+    let counts: [ShiftCount]
 
-    var standing: [CashSale] { sales.filter { !$0.isUndone } }
-    var taken: Money { standing.map(\.amount).total }
+    var count: ShiftCount? { counts.last }
+    var closedAt: Date? { counts.first?.countedAt }
+    var taken: Money { movements.map(\.amount).total }
 
-    /// What was counted, less what the drawer should have held at that moment; nil without a count.
-    var difference: Money? { count.map { $0.counted - $0.float - taken(by: $0.countedAt) } }
+    /// What was counted, less what the drawer should have held; nil without a count.
+    var difference: Money? { count.map { $0.counted - $0.float - taken } }
+    var isRight: Bool { difference == .zero }
 
-    /// Whether the drawer is counted, agrees, and has not changed since.
-    var isRight: Bool { difference == .zero && count.map { taken(by: $0.countedAt) } == taken }
-
-    private func taken(by moment: Date) -> Money {
-        sales.filter { $0.soldAt <= moment && ($0.undoneAt ?? .distantFuture) > moment }.map(\.amount).total
-    }
-
-    /// Returns the drawers of all cashiers who took cash or counted it.
+    /// Returns the shifts in which cash moved or was counted, each cashier's in their order.
     static func all(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Drawer] {
-        let sales: [CashSale] = try CashSale.all(at: school, on: day, in: transaction)
-        let counts: [Count] = try transaction.records(
+        let movements: [Movement] = try transaction.records(
             """
-            select counted_by, float_kopecks, counted_kopecks, counted_at from drawer_count
-            where school_id = \(school) and day = \(day)
+            select s.id, s.sold_by, moved.amount, moved.made_at, exists (select from relayed_sale r where r.sale_id = s.id) as is_relayed
+            from (
+                select id, sold_by, amount_kopecks, sold_at, undone_at from cash_sale where school_id = \(school) and day = \(day)
+                union all
+                select id, sold_by, cash_kopecks, sold_at, cash_returned_at from sale
+                -- Written so that the index of all schools' cash is not chosen.
+                where school_id = \(school) and day = \(day) and cash_kopecks <> 0
+            ) s
+            cross join lateral (values (s.amount_kopecks, s.sold_at), (-s.amount_kopecks, s.undone_at)) moved (amount, made_at)
+            where moved.made_at is not null
             """
         ) { row in
-            try Count(
-                cashier: row["counted_by"], float: row["float_kopecks"], counted: row["counted_kopecks"],
-                countedAt: row["counted_at"])
+            try Movement(
+                sale: row["id"], cashier: row["sold_by"], amount: row["amount"], madeAt: row["made_at"], isRelayed: row["is_relayed"])
         }
-        return Set(sales.map(\.soldBy) + counts.map(\.cashier)).sorted().map { cashier in
-            Drawer(
-                cashier: cashier, sales: sales.filter { $0.soldBy == cashier },
-                count: counts.first { $0.cashier == cashier })
+        let counts: [ShiftCount] = try ShiftCount.all(at: school, on: day, in: transaction)
+        return Set(movements.map(\.cashier) + counts.map(\.cashier)).sorted().flatMap { cashier in
+            shifts(of: cashier, movements.filter { $0.cashier == cashier }, counts.filter { $0.cashier == cashier })
         }
+    }
+
+    /// Returns one cashier's shifts, with an open one also if she has sold only from accounts since her last count.
+    static func own(of cashier: UUID, at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Drawer] {
+        let own: [Drawer] = try all(at: school, on: day, in: transaction).filter { $0.cashier == cashier }
+        guard let closedAt = own.last?.closedAt else { return own }
+        let hasSold: Bool? = try transaction.first(
+            """
+            select exists (
+                select from sale where school_id = \(school) and day = \(day) and sold_by = \(cashier) and sold_at > \(closedAt)
+                    and class_id is null and state <> 'refused')
+            """, as: Bool.self)
+        return hasSold == true ? own + [Drawer(cashier: cashier, number: own.count + 1, movements: [], counts: [])] : own
+    }
+
+    private static func shifts(of cashier: UUID, _ movements: [Movement], _ counts: [ShiftCount]) -> [Drawer] {
+        var shifts: [Drawer] = []
+        var later: [Movement] = movements
+        var closed: Set<UUID> = []
+        for closing in counts where closed.insert(closing.shift).inserted {
+            shifts.append(
+                Drawer(
+                    cashier: cashier, number: shifts.count + 1, movements: later.filter { $0.madeAt <= closing.countedAt },
+                    counts: counts.filter { $0.shift == closing.shift }))
+            later.removeAll { $0.madeAt <= closing.countedAt }
+        }
+        return later.isEmpty ? shifts : shifts + [Drawer(cashier: cashier, number: shifts.count + 1, movements: later, counts: [])]
+    }
+
+    /// Says how many sales brought cash, and how much.
+    func takings(_ visit: Visit) -> String {
+        let undone: Set<UUID> = Set(movements.filter { $0.amount < .zero }.map(\.sale))
+        let relayed: Set<UUID> = Set(movements.filter(\.isRelayed).map(\.sale))
+        let parts: [String?] = [
+            visit.trn(movements.count { !undone.contains($0.sale) }, "%d sale", "%d sales"), visit.format.money(taken),
+            undone.isEmpty ? nil : visit.tr("taken back: %@", undone.count),
+            relayed.isEmpty ? nil : visit.tr("sent later by another cashier: %@", relayed.count),
+        ]
+        return parts.compactMap(\.self).joined(separator: " · ")
     }
 
     /// Says how the count came out.
     func words(_ visit: Visit) -> String {
-        guard let count, let difference else { return visit.tr("The drawer is not counted.") }
-        let counted: String = visit.tr(
-            "Counted at %@: %@, of which %@ was there at the start.", visit.format.time(count.countedAt),
-            visit.format.money(count.counted), visit.format.money(count.float))
-        let outcome: String =
-            difference == .zero
-            ? visit.tr("It agrees with the sales.")
-            : difference < .zero
-                ? visit.tr("Shortage: %@.", visit.format.money(-difference))
-                : visit.tr("Surplus: %@.", visit.format.money(difference))
-        let since: Money = taken - taken(by: count.countedAt)
-        let later: String? = since == .zero ? nil : visit.tr("Cash since the count: %@.", visit.format.money(since))
-        return [counted, outcome, later].compactMap(\.self).joined(separator: " ")
+        guard let count, let closedAt, let difference else { return visit.tr("The drawer is not counted.") }
+        let money: (Money) -> String = visit.format.money
+        var sentences: [String] = [
+            visit.tr(
+                "Counted at %@: %@, of which %@ was there at the start.", visit.format.time(closedAt), money(count.counted),
+                money(count.float))
+        ]
+        if difference == .zero {
+            sentences.append(visit.tr("It agrees with the sales."))
+        } else {
+            sentences.append(
+                difference < .zero ? visit.tr("Shortage: %@.", money(-difference)) : visit.tr("Surplus: %@.", money(difference)))
+        }
+        if count.handedIn > .zero {
+            sentences.append(visit.tr("Handed in: %@, left in the drawer: %@.", money(count.handedIn), money(count.left)))
+        }
+        for (old, new) in zip(counts, counts.dropFirst()) {
+            sentences.append(
+                visit.tr(
+                    "Corrected at %@; it said: change %@, counted %@, handed in %@.", visit.format.time(new.countedAt), money(old.float),
+                    money(old.counted), money(old.handedIn)))
+        }
+        return sentences.joined(separator: " ")
     }
 }

@@ -21,6 +21,12 @@ struct OfflineCash {
             /// The id of the day's price list, from the till's offline data.
             let prices: UUID
             let soldAt: Date
+            /// Who made it, which may not be its sender.
+            let cashier: UUID?
+            /// What the till left for the budget to pay; the next two fields count only with that.
+            let budget: Money?
+            let secondPortions: Set<MealKind>?
+            let undoneBecause: String?
         }
 
         let sales: [Sold]
@@ -52,8 +58,15 @@ struct OfflineCash {
         let till: Till? = try Till.everyone(of: school.id, in: tx).first { $0.id == sold.till } ?? chosen
         let sale = SellForCash(
             saleID: sold.saleID, school: school, till: till, person: sold.buyer, basket: Basket(lines: sold.items),
-            soldBy: visit.viewer.personID)
+            soldBy: try OfflineAuthor.accept(sold.cashier, of: sold.saleID, at: school.id, visit, in: tx))
         guard try sale.repeated(in: tx) == nil else { return }
+        if let child = sold.buyer, let budget = sold.budget, budget > .zero {
+            let settle = SettleSale(
+                sale: sale.shared(with: child, at: sold.soldAt, secondPortions: sold.secondPortions), prices: sold.prices,
+                undoneBecause: sold.undoneBecause.flatMap(UndoSale.reason), budgetBesideCash: budget)
+            _ = try settle.run(now: visit.now, in: tx, outbox: outbox)
+            return
+        }
         guard let (list, since) = try PriceList.kept(sold.prices, of: school.id, in: tx) else {
             throw SellGoods.Refused.unknownPrices
         }

@@ -51,6 +51,8 @@ struct OfflineSales {
             let secondPortions: Set<MealKind>?
             /// Why the cashier took the sale back before it was sent.
             let undoneBecause: String?
+            /// Who made it, which may not be its sender.
+            let cashier: UUID?
         }
 
         let sales: [Sold]
@@ -89,19 +91,19 @@ struct OfflineSales {
             let (school, till) = try Self.place(visit, in: tx)
             return (school, till, try Till.everyone(of: school.id, in: tx))
         }
-        let by = visit.device == nil ? visit.viewer.personID : nil
         var results: [Result.Settled] = []
         // In the order in which they were sold, each by itself: one that cannot be taken holds up no other.
         for sold in sent {
-            let sale = SellGoods(
-                saleID: sold.saleID, school: school.id, till: visit.device == nil ? tills.first { $0.id == sold.till } ?? till : till,
-                buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
-                localSequence: sold.sequence, soldBy: by, secondPortions: sold.secondPortions)
             do {
-                let settle = SettleSale(
-                    sale: sale, prices: sold.prices, undoneBecause: sold.undoneBecause.flatMap(UndoSale.reason))
-                let settled = try await database.transaction { [outbox] in
-                    try settle.run(now: visit.now, in: $0, outbox: outbox)
+                let settled: SettleSale.Settled = try await database.transaction { [outbox] tx in
+                    let isPage: Bool = visit.device == nil
+                    let by: UUID? = try isPage ? OfflineAuthor.accept(sold.cashier, of: sold.saleID, at: school.id, visit, in: tx) : nil
+                    let sale = SellGoods(
+                        saleID: sold.saleID, school: school.id, till: isPage ? tills.first { $0.id == sold.till } ?? till : till,
+                        buyer: .person(sold.person), basket: Basket(lines: sold.items), kind: .personal, soldAt: sold.soldAt,
+                        localSequence: sold.sequence, soldBy: by, secondPortions: sold.secondPortions)
+                    return try SettleSale(sale: sale, prices: sold.prices, undoneBecause: sold.undoneBecause.flatMap(UndoSale.reason))
+                        .run(now: visit.now, in: tx, outbox: outbox)
                 }
                 results.append(.init(saleID: sold.saleID, isKept: settled.isKept, wrong: nil))
             } catch let refused as SellGoods.Refused {

@@ -12,6 +12,8 @@ struct OfflineUndoings {
             let saleID: UUID
             let reason: String
             let undoneAt: Date
+            /// Who made it, which may not be its sender.
+            let cashier: UUID?
         }
 
         let sales: [Undone]
@@ -32,11 +34,12 @@ struct OfflineUndoings {
                 results.append(.init(saleID: undone.saleID, isKept: false, wrong: visit.tr("Say why it was a mistake")))
                 continue
             }
-            let undo = UndoSale(saleID: undone.saleID, reason: reason, by: visit.viewer.personID)
             let moment: Date = min(max(undone.undoneAt, visit.now - Self.maximumDelay), visit.now)
             do {
                 let isKept: Bool = try await database.transaction { [outbox] tx in
                     let school: UUID = try TillForm.place(of: visit, in: tx).school.id
+                    let cashier: UUID = try OfflineAuthor.accept(undone.cashier, of: undone.saleID, at: school, visit, in: tx)
+                    let undo = UndoSale(saleID: undone.saleID, reason: reason, by: cashier)
                     return try undo.settle(at: school, pressedAt: moment, now: visit.now, in: tx, outbox: outbox)
                 }
                 results.append(.init(saleID: undone.saleID, isKept: isKept, wrong: nil))

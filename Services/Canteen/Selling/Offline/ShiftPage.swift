@@ -14,6 +14,17 @@ struct ShiftPage: Page {
         let amount: String
     }
 
+    /// A shift of today that a count has closed, with the form that corrects the count.
+    struct Closed: Encodable, Sendable, Equatable {
+        let shift: UUID
+        let heading: String
+        let takings: String
+        let words: String
+        let isRight: Bool
+        let fields: [Field]
+        let isRefused: Bool
+    }
+
     static let template = "till/shift"
     let title: String
     let section = "till"
@@ -29,6 +40,14 @@ struct ShiftPage: Page {
     let isDrawerRight: Bool
     let float: Field
     let counted: Field
+    let handedIn: Field
+    /// The id under which the next count closes a shift.
+    let shift: UUID
+    /// The heading of the shift that waits for its count; nil if nothing was sold since the last count.
+    let open: String?
+    let openTakings: String?
+    /// The latest first.
+    let closed: [Closed]
     let nothing: StateBlock
 }
 
@@ -45,7 +64,9 @@ extension ShiftPage {
                     count(*) filter (where state = 'undone') as undone,
                     coalesce(sum(amount_kopecks) filter (where state = 'completed' and is_staff), 0)::bigint as staff
                 from (
-                    select s.till_name, s.state, s.amount_kopecks, s.is_offline, \(Sale.isOfStaff) as is_staff from sale s
+                    select s.till_name, s.state, s.amount_kopecks, s.is_offline and s.cash_kopecks is null as is_offline,
+                        \(Sale.isOfStaff) as is_staff
+                    from sale s
                     where s.school_id = \(school.id) and s.sold_by = \(visit.viewer.personID) and s.class_id is null
                         and s.day = \(day)
                     union all
@@ -55,7 +76,7 @@ extension ShiftPage {
                 ) sold
                 group by till_name order by till_name
                 """, as: TillTotals.self)
-            return (day, sums, try Drawer.all(at: school.id, on: day, in: tx).first { $0.cashier == visit.viewer.personID })
+            return (day, sums, try Drawer.own(of: visit.viewer.personID, at: school.id, on: day, in: tx))
         }
         title = visit.tr("End of the shift")
         self.day = visit.format.longDate(day)
@@ -71,14 +92,41 @@ extension ShiftPage {
         hasRows = !rows.isEmpty
         total = visit.format.money(sums.map(\.amount).total)
         func unlessZero(_ sum: Money) -> String? { sum == .zero ? nil : visit.format.money(sum) }
-        cash = unlessZero(own?.taken ?? .zero)
+        cash = unlessZero(own.map(\.taken).total)
         staff = unlessZero(sums.map(\.staff).total)
-        drawer = own?.words(visit)
-        isDrawerRight = own?.isRight ?? true
-        let form = try await FormRenderer(for: visit, errors: errors)
-        float = form.field(DrawerForm.inputs.float, own?.count?.float)
+        drawer = own.last?.words(visit)
+        isDrawerRight = own.last?.isRight ?? true
+        let sent = try await FormRenderer(for: visit, errors: errors)
+        closed = own.reversed().compactMap { Closed($0, sent) }
+        let form: FormRenderer = closed.contains(where: \.isRefused) ? FormRenderer(for: visit, typed: nil) : sent
+        open = own.last?.count == nil || form.typed != nil ? visit.tr("Shift no. %@", closed.count + 1) : nil
+        openTakings = own.last.flatMap { $0.count == nil ? $0.takings(visit) : nil }
+        shift = .v7(at: visit.now)
+        let left: Money? = own.compactMap(\.count).last?.left
+        let hint: String? = left.map { visit.tr("By the last count, %@ stayed in the drawer.", visit.format.money($0)) }
+        float = form.field(DrawerForm.inputs.float, left, hint: hint)
+        handedIn = form.field(DrawerForm.inputs.handedIn)
         counted = form.field(DrawerForm.inputs.counted)
         nothing = .empty(visit.tr("Nothing was sold today"), visit.tr("What you sell appears here, till by till."))
+    }
+}
+
+extension ShiftPage.Closed {
+    /// Returns nil for an open shift.
+    fileprivate init?(_ drawer: Drawer, _ sent: FormRenderer) {
+        guard let count = drawer.count else { return nil }
+        let visit: Visit = sent.visit
+        let inputs: DrawerForm.Fields = DrawerForm.inputs
+        let named: UUID? = sent.reader?[inputs.shift]
+        let form: FormRenderer = named == count.shift ? sent : FormRenderer(for: visit, typed: nil)
+        self.init(
+            shift: count.shift, heading: visit.tr("Shift no. %@ is closed", drawer.number), takings: drawer.takings(visit),
+            words: drawer.words(visit), isRight: drawer.isRight,
+            fields: [
+                form.field(inputs.float, count.float, label: visit.tr("Change at its start"), id: "float-\(drawer.number)"),
+                form.field(inputs.counted, count.counted, label: visit.tr("In the drawer at its end"), id: "counted-\(drawer.number)"),
+                form.field(inputs.handedIn, count.handedIn, id: "handed-in-\(drawer.number)"),
+            ], isRefused: named == count.shift)
     }
 }
 

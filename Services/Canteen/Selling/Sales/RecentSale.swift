@@ -22,7 +22,9 @@ struct RecentSale: Sendable, Equatable {
         let since: Date = now - UndoSale.longest
         return try transaction.records(
             """
-            select id, person_id, false as is_cash, amount_kopecks, budget_kopecks, items, sold_at, day from sale
+            select id, person_id, coalesce(cash_kopecks > 0, false) as is_cash, amount_kopecks,
+                coalesce(amount_kopecks - cash_kopecks, budget_kopecks) as budget_kopecks, items, sold_at, day
+            from sale
             where sold_by = \(cashier) and sold_at > \(since) and class_id is null and state = 'completed'
                 and undone_because is null
             union all

@@ -81,14 +81,20 @@ struct TillForm {
         var shown = TillPage.Shown(card: "", person: person, isGuest: person == nil, typed: form.form)
         do {
             let given: Money? = try form.read(Self.given)
-            let sale: CashSale = try await database.transaction { [outbox] tx in
+            let ended = CanteenNews.salesEnded.waiter(for: saleID)
+            let sale: SellForCash.Paid = try await database.transaction { [outbox] tx in
                 let (school, till) = try Self.place(of: visit, in: tx)
                 return try SellForCash(
                     saleID: saleID, school: school, till: till, person: person, basket: basket,
                     soldBy: visit.viewer.personID
                 ).run(given: given, secondPortions: confirmed, now: visit.now, in: tx, outbox: outbox)
             }
-            shown = TillPage.Shown(card: "", paid: Self.words(for: sale, given: given, visit), sold: sale.id)
+            // The page can offer to take the sale back only once Ledger has answered.
+            for _ in 1...4 where sale.fromBudget > .zero {
+                guard try await Sale.sale(saleID, database)?.state == .pending else { break }
+                await ended.wait(upTo: .milliseconds(250))
+            }
+            shown = TillPage.Shown(card: "", paid: Self.words(for: sale, given: given, visit), sold: saleID)
             return .page(try await TillPage(for: visit, database, shown))
         } catch let errors as FieldErrors {
             shown.refused = errors[Self.given]
@@ -193,10 +199,12 @@ struct TillForm {
             .map { Set($0.flatMap { $0.split(separator: " ") }.compactMap { MealKind(rawValue: String($0)) }) }
     }
 
-    private static func words(for sale: CashSale, given: Money?, _ visit: Visit) -> String {
+    private static func words(for sale: SellForCash.Paid, given: Money?, _ visit: Visit) -> String {
         guard !sale.isUndone else { return visit.tr("This sale was taken back.") }
-        let paid: String = visit.format.money(sale.amount)
-        guard let given, given > sale.amount else { return visit.tr("Paid in cash: %@", paid) }
-        return visit.tr("Paid in cash: %@. Change: %@", paid, visit.format.money(given - sale.amount))
+        guard sale.cash > .zero else { return visit.tr("The budget pays it all: take no cash.") }
+        var paid: String = visit.format.money(sale.cash)
+        if sale.fromBudget > .zero { paid = visit.tr("%@, and the budget pays %@", paid, visit.format.money(sale.fromBudget)) }
+        guard let given, given > sale.cash else { return visit.tr("Paid in cash: %@", paid) }
+        return visit.tr("Paid in cash: %@. Change: %@", paid, visit.format.money(given - sale.cash))
     }
 }

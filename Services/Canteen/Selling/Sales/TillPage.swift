@@ -121,6 +121,13 @@ struct TillPage: Page {
     let till: String
     let tills: [TillChoice]
     let hasTills: Bool
+    /// Whether the school has several tills, and this browser has not said which it is.
+    let asksForTill: Bool
+    /// Whether nothing is sold before that is answered; the answer to a bill that was sent is shown all the same.
+    let waitsForTill: Bool
+    /// Who sells, and where; an offline sale keeps both until it is sent.
+    let cashierID: String
+    let tillID: String
     let card: String
     /// Who was chosen without a card; empty otherwise.
     let person: String
@@ -171,6 +178,10 @@ extension TillPage {
         till = read.till?.name ?? visit.tr("Till")
         tills = read.tills.map { TillChoice(id: $0.id.text, name: $0.name, isChosen: $0.id == read.till?.id) }
         hasTills = read.tills.count > 1
+        asksForTill = hasTills && read.till?.id != visit.cookie(Self.cookie).flatMap(UUID.init(uuidString:))
+        waitsForTill = asksForTill && shown.card == nil
+        cashierID = visit.viewer.personID.text
+        tillID = read.till?.id.text ?? ""
         self.card = code
         self.person = read.child?.id.text ?? ""
         matches = read.matches.map {
@@ -326,7 +337,7 @@ extension TillPage {
 
 extension TillPage.LastSale {
     fileprivate init(_ sale: RecentSale, _ buyers: [UUID: ChildRecord], _ visit: Visit) {
-        let sum = visit.format.money(sale.amount)
+        let sum = visit.format.money(sale.isCash ? sale.amount - sale.fromBudget : sale.amount)
         self.init(
             words: "\(Self.subject(of: sale, buyers, visit)), \(sale.isCash ? visit.tr("%@ in cash", sum) : sum)",
             action: Routes.address("/canteen/till/sales/{sale}/undoing", sale.id), saleID: sale.id.text,

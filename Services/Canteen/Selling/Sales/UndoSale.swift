@@ -61,7 +61,7 @@ struct UndoSale {
         guard let own,
             try Self.withdraw(own, because: reason, note: "the cashier undid it: \(reason)", in: tx, outbox: outbox)
         else { throw Refused.tooLate }
-        return nil
+        return try CashShare.giveBack(self, at: moment, in: tx, outbox: outbox)
     }
 
     /// Carries out an undoing that was made without the network; it may come late, and more than once.
@@ -77,7 +77,11 @@ struct UndoSale {
             // A bill that was dropped after a try without an answer may never have arrived.
             guard let sale = try Sale.locked(saleID, in: tx), sale.schoolID == school else { return true }
             guard sale.state != .pending else { return false }
-            guard sale.state == .completed, sale.undoneBecause == nil else { return true }
+            guard sale.state == .completed, sale.undoneBecause == nil else {
+                // The sale has ended in another way, and its cash has left the drawer all the same.
+                try CashShare.giveBack(self, at: pressedAt, in: tx, outbox: outbox)
+                return true
+            }
         }
         try run(in: tx, outbox: outbox, at: now, pressedAt: pressedAt)
         return true

@@ -18,7 +18,7 @@ export function showSum(line, key, kopecks, isAlarm = false) {
 /**
  * @param {HTMLElement} form
  * @param {number} budget
- * @param {number} due What the account pays.
+ * @param {number} due What the family pays.
  */
 export function showBudget(form, budget, due) {
   const [budgetLine, ownLine] = findAll(form, "[data-budget-line], [data-own-line]");
@@ -39,18 +39,18 @@ export const cashGiven = (form) => parseCash(cashField(form).value);
 /**
  * Shows the change. While cash is typed the account cannot pay, or a habitual press would take the price twice.
  * @param {HTMLElement} form
- * @param {number} total
+ * @param {{ total: number, due: number }} sums Cash pays only what is due after the budget's part.
  * @param {boolean} isGuest
  */
-export function showCash(form, total, isGuest) {
+export function showCash(form, { total, due }, isGuest) {
   const given = cashGiven(form);
   const line = find(form, "[data-change]");
   find(form, ".pay").toggleAttribute("disabled", !total || (!isGuest && given !== null));
   form.querySelector("[data-cash]")?.toggleAttribute("disabled", !total);
   line.hidden = !total || !given;
   if (given === null) return;
-  if (given) showSum(line, given < total ? "lacking" : "change", Math.abs(given - total), given < total);
-  for (const other of findAll(form, ".after:not([data-change])")) other.hidden = true;
+  if (given) showSum(line, given < due ? "lacking" : "change", Math.abs(given - due), given < due);
+  for (const other of findAll(form, ".after[data-short]")) other.hidden = true;
 }
 
 /**

@@ -141,8 +141,11 @@ export async function renewCopy(listedSales) {
   const [supply, page] = await Promise.all([get(supplyPath, "application/json"), get(tillPath, "text/html")]);
   if (!supply.ok || !page.ok) return;
   const { at } = await supply.clone().json();
+  const fetched = parsePage(await page.clone().text());
+  // A page that asks which till this is cannot sell.
+  if (!fetched.querySelector("[data-till]")) return;
   // After an upgrade the fetched page names other assets than the open one.
-  const assets = [document, parsePage(await page.clone().text())]
+  const assets = [document, fetched]
     .flatMap((one) => addresses(one, "link[rel=stylesheet], link[rel=icon], link[rel=modulepreload], script[src]"));
   await replaceCopy(page, supply, assets);
   await keepListed(listedSales());

@@ -24,16 +24,18 @@ export async function knownSales(supply) {
  */
 export async function recordSale(bill, payment, supply) {
   const { saleID, buyer, basket: items, meals, text: what } = bill;
-  const { total: kopecks, budget } = bill.sums;
+  const { total: kopecks, budget, due } = bill.sums;
   const { day, prices } = bill.account.list;
   const isCash = payment === "cash";
   const who = nameOf(buyer);
-  const text = `${who}: ${what}, ${money(kopecks)}${isCash ? ` ${words.inCash}` : ""}`;
-  const sale = { saleID, till: supply.till?.till, items, prices, soldAt: now().toISOString(), day, meals, kopecks, who, what, text };
+  const text = `${who}: ${what}, ${isCash ? `${money(due)} ${words.inCash}` : money(kopecks)}`;
+  const origin = { cashier: words.cashier, till: words.tillId || supply.till?.till, soldAt: now().toISOString() };
+  const secondPortions = [...bill.secondPortions, ...bill.repeatedMeals];
+  const sale = { saleID, ...origin, items, prices, day, meals, secondPortions, kopecks, budget, who, what, text };
   if (isCash) await enqueue({ ...sale, isCash, buyer: buyer.person });
   else {
     const sequence = Number(remembered("till-number")) + 1;
-    await enqueue({ ...sale, sequence, person: buyer.person, secondPortions: [...bill.secondPortions, ...bill.repeatedMeals], budget });
+    await enqueue({ ...sale, sequence, person: buyer.person });
     remembered("till-number", String(sequence));
   }
   return text;
@@ -45,7 +47,8 @@ export async function recordSale(bill, payment, supply) {
  */
 export function recordUndoing({ saleID, text: what = "", kopecks }, reason) {
   const time = now().toISOString();
-  return enqueue({ saleID: `${saleID} undone`, undoes: saleID, reason, undoneAt: time, soldAt: time, who: words.undoing, what, kopecks });
+  const undoing = { undoes: saleID, reason, undoneAt: time, cashier: words.cashier };
+  return enqueue({ saleID: `${saleID} undone`, ...undoing, soldAt: time, who: words.undoing, what, kopecks });
 }
 
 /**

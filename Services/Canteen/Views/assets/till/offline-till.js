@@ -66,7 +66,8 @@ async function undo(saleID, reason) {
   if (!sale?.isUndone) {
     await recordUndoing(sale ?? { saleID, kopecks: 0 }, reason);
     if (sale) await markUndone(sale, reason);
-    tell("done", `${words.undone} ${sale?.text ?? ""}.${sale?.isCash ? ` ${words.giveBack} ${money(sale.kopecks)}` : ""}`);
+    const cash = sale?.isCash ? sale.kopecks - (sale.budget || 0) : 0;
+    tell("done", `${words.undone} ${sale?.text ?? ""}.${cash ? ` ${words.giveBack} ${money(cash)}` : ""}`);
   }
   view.recentList.open = false;
   await awaitNextBuyer();
@@ -120,12 +121,12 @@ async function awaitNextBuyer() {
  * @param {boolean} isSecondPortion
  */
 function refuse({ sums, account, repeatedMeals }, payment, isSecondPortion) {
-  const given = cashGiven(root) ?? sums.total;
+  const given = cashGiven(root) ?? sums.due;
   let reason = "";
-  if (payment === "cash" && (Number.isNaN(given) || given < sums.total)) {
+  if (payment === "cash" && (Number.isNaN(given) || given < sums.due)) {
     cashField(root).focus();
     cashField(root).select();
-    reason = Number.isNaN(given) ? words.noSum : `${words.tooLittle} ${money(sums.total)}.`;
+    reason = Number.isNaN(given) ? words.noSum : `${words.tooLittle} ${money(sums.due)}.`;
   } else if (payment === "account" && sums.short) reason = `${words.money} ${money(Math.max(0, account.free))}.`;
   else if (payment === "account" && sums.over) reason = `${words.limit} ${money(account.limitLeft)}.`;
   else if (repeatedMeals.length && !isSecondPortion) {
@@ -144,9 +145,9 @@ async function sell(payment, isSecondPortion = false) {
   if (!supply || !bill?.sums.total || isSelling || (bill.tried && bill.tried !== payment)) return;
   lastPayment = payment;
   if (refuse(bill, payment, isSecondPortion)) return;
-  const { total, debt } = bill.sums;
+  const { due, debt } = bill.sums;
   const owed = debt ? `, ${words.owed} ${money(debt)}` : "";
-  const ending = payment === "cash" ? view.changeText((cashGiven(root) ?? total) - total) : owed;
+  const ending = payment === "cash" ? view.changeText((cashGiven(root) ?? due) - due) : owed;
   isSelling = true;
   const text = await recordSale(bill, payment, supply).finally(() => isSelling = false);
   bill = undefined;

@@ -178,7 +178,7 @@ function showPayment({ buyer, account, tried, sums: { total, budget, due, debt, 
   label.textContent = data(label)[isGuest ? "inCash" : fromAccount];
   part("second").hidden = true;
   part("cash").hidden = isGuest;
-  showCash(root, total, isGuest);
+  showCash(root, { total, due }, isGuest);
   // A bill that was tried may be paid already, so it is never paid in the other way too.
   cashField(root).disabled = tried === "account";
   if (tried && !isGuest) find(root, tried === "cash" ? ".pay" : "[data-cash]").toggleAttribute("disabled", true);

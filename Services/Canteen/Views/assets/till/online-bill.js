@@ -42,7 +42,7 @@ function showSums(till, isSpoken = false) {
   // Of two obstacles the greater is named: taking that much off the bill clears both.
   if (over > Math.max(0, -left)) showSum(forecast, "over", over, true);
   else showSum(forecast, left < 0 ? "short" : "left", Math.abs(left), left < 0);
-  showCash(till, total, Boolean(till.querySelector("[name=guest]")));
+  showCash(till, { total, due }, Boolean(till.querySelector("[name=guest]")));
   if (isSpoken) say(`${find(till, ".pay").textContent?.trim()}. ${forecast.hidden ? "" : forecast.textContent}`);
 }
 

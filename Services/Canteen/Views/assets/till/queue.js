@@ -7,6 +7,7 @@
  * @property {string} saleID The entry's key.
  * @property {number} [place] The order of the presses. What was queued before an upgrade has only its `sequence`.
  * @property {number} [sequence] The till's own number of a sale from an account.
+ * @property {string} [cashier] Who made the entry; somebody else may be signed in when it is sent.
  * @property {string} [wrong] Why the server can never take the entry. The following fields then describe it to the cashier.
  * @property {string} soldAt
  * @property {string} who

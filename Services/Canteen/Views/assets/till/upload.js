@@ -8,9 +8,9 @@ let isSending = false;
 
 /** @param {Entry} entry */
 function payload(entry) {
-  if ("undoes" in entry) return { saleID: entry.undoes, reason: entry.reason, undoneAt: entry.undoneAt };
-  const { saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause } = entry;
-  return { saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause };
+  if ("undoes" in entry) return { saleID: entry.undoes, reason: entry.reason, undoneAt: entry.undoneAt, cashier: entry.cashier };
+  const { saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause, cashier, budget } = entry;
+  return { saleID, sequence, till, person, buyer, items, prices, soldAt, secondPortions, undoneBecause, cashier, budget };
 }
 
 /**
