@@ -102,6 +102,7 @@ enum StatementKind: String, CaseIterable, Encodable, Sendable {
         case (.personal, .charge(.personal)), (.personal, .reversal(.personal)): true
         case (.personal, .refusal(.personal, _)), (.personal, .refund(.personal, _)): true
         case (.services, .charge(.service)), (.services, .refusal(.service, _)), (.services, .refund(.service, _)): true
+        case (_, .correction(.payment)), (_, .correction(.till)): self == .topUps
         case (.back, .reversal), (.back, .refund), (.back, .correction): true
         default: false
         }
@@ -180,7 +181,11 @@ extension Transaction {
         let lines = try records(
             """
             select t.id, t.kind, t.purchase, t.method, null::text as reason, t.made_at, t.business_on, t.what, t.receipt, t.by_id,
-                t.device_id, t.sale_id, t.offline, r.id is not null as is_reversed, t.moved, t.balance, t.position,
+                t.device_id, t.sale_id,
+                -- A sale with a share in cash is posted like one without a connection, also when there was one.
+                case when t.offline then not exists (select from correction c where c.about_id = t.sale_id and c.subject = 'till' offset 0)
+                    else false end as offline,
+                r.id is not null as is_reversed, t.moved, t.balance, t.position,
                 case when t.other_id = t.line_of then t.account_id else t.other_id end as other_account_id, t.asked_by_id,
                 coalesce(t.reverses, t.refunds, t.returns) as original_id,
                 -- What both say of a charge stands in its movements too, and those are read anyway.

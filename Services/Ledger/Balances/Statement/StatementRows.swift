@@ -108,6 +108,10 @@ struct StatementRows {
         case .correction(.debt) where line.corrected?.cause == WrittenOffDebt.paidCause:
             visit.tr("Written-off debt paid")
         case .correction(.debt): visit.tr("Debt written off")
+        case .correction(.payment) where line.amount > .zero: visit.tr("Bank payment moved to this account")
+        case .correction(.payment): visit.tr("Bank payment taken off: it was credited by mistake")
+        case .correction(.till) where line.amount > .zero: visit.tr("Cash paid at the canteen's till")
+        case .correction(.till): visit.tr("Cash given back at the canteen's till")
         case .returned(.bankCard) where line.what == TopUp.sbp: visit.tr("Returned through SBP")
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
@@ -157,7 +161,8 @@ struct StatementRows {
 
     /// The accountant's words about a meal may name the grounds of a benefit; the cause never does.
     private func why(_ line: StatementLine, _ subject: Correction.Subject) -> [String] {
-        guard let corrected = line.corrected else { return [] }
+        // The reason for moving a payment may name another family.
+        guard let corrected = line.corrected, subject != .payment, subject != .till else { return [] }
         let cause: String? = corrected.cause.flatMap(RecountCause.init).map { visit.words($0) }
         let isShown: Bool = subject != .meal || read.seesGrounds
         return [cause, isShown ? visit.tr("reason: %@", corrected.reason) : nil].compactMap(\.self)

@@ -15,6 +15,8 @@ struct TopUp: Equatable {
     let method: TopUpMethod
     /// Through whom or with what, as the statement says it; empty when the method says enough.
     var what = ""
+    /// The organisation's account that it comes from, where that is not the method's at the child's school.
+    var source: UUID?
     var receipt: String?
     var by: UUID?
     /// The chargeback that it undoes, and the account of the acquirer that got that money.
@@ -52,7 +54,7 @@ extension Transaction {
     /// - Returns: the account afterwards.
     @discardableResult
     func post(_ topUp: TopUp, to account: Account, _ outbox: Outbox, at now: Date) throws -> Account {
-        let source = topUp.chargeback?.source ?? OrganisationAccount(topUp.method).id(of: account.schoolID)
+        let source = topUp.source ?? topUp.chargeback?.source ?? OrganisationAccount(topUp.method).id(of: account.schoolID)
         try execute(
             """
             with mine as (

@@ -12,6 +12,13 @@ extension VerifyBooks {
                 order by back.sale_id limit 1
                 """),
         Claim(
+            text: "cash for a family's share comes off the supplier's due as it came to the account",
+            firstBreach: """
+                select format('movement %s', c.id) from correction c left join cash_share s on s.transfer_id = c.id
+                where c.subject = 'till' group by c.id having sum(s.amount) is distinct from c.amount
+                order by c.id limit 1
+                """),
+        Claim(
             text: "no budget and no subsidy pays for a member of staff",
             firstBreach: """
                 select format('account %s', m.number) from meals_account m

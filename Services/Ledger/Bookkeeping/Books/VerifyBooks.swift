@@ -57,6 +57,18 @@ struct VerifyBooks {
                 order by c.id limit 1
                 """),
         Claim(
+            text: "a bank payment that was divided or moved lies on accounts as a whole or not at all",
+            firstBreach: """
+                select format('payment %s of %s has brought %s', p.number, p.amount, t.amount + sum(e.amount))
+                from payment_part x
+                join entry e on e.transfer_id = x.transfer_id and e.account_id = x.account_id
+                join partner_payment p on p.partner_id = x.partner_id and p.number = x.number
+                join transfer t on t.id = p.transfer_id
+                group by p.partner_id, p.number, t.id
+                having t.amount + sum(e.amount) not in (0, p.amount) or bool_or(e.amount <> x.amount)
+                order by t.id limit 1
+                """),
+        Claim(
             text: "a transfer in a family takes its amount from one child and brings it to the other",
             firstBreach: """
                 select format('movement %s of account %s', t.id, t.account_id)

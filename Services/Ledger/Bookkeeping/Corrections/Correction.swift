@@ -13,6 +13,10 @@ struct Correction: Sendable, Equatable {
         case certificate
         /// A debt is written off.
         case debt
+        /// Which child a bank payment is for.
+        case payment
+        /// The family's share of a sale is paid in cash at the till, and not with the account's money.
+        case till
     }
 
     /// The key of idempotence, and the id of its movement.

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Web
 
@@ -59,6 +60,8 @@ struct DeskPage: Page {
     let allPath: String
     /// What pupils who have left still have or owe; nil when nothing.
     let leavers: String?
+    /// Where a bank's statement is loaded.
+    let loadPath: String?
     /// What waits for the reader; empty while an account is shown.
     var waiting: [WaitingLine] = []
 }
@@ -81,6 +84,7 @@ extension DeskPage {
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
+                school: try tx.deskSchools(of: visit.viewer).first,
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
@@ -101,7 +105,8 @@ extension DeskPage {
             count: read.taken.count,
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
-            allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit))
+            allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit),
+            loadPath: read.school.map { ListDoor.registers.address(of: $0) })
     }
 
     private static func formAddress(of account: Account) -> String? {
@@ -112,6 +117,7 @@ extension DeskPage {
     }
 
     private struct Reading: Sendable {
+        let school: UUID?
         let account: Account?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int)

@@ -200,6 +200,8 @@ extension Visit {
         case ("topUp", "acquiring"): tr("Bank cards and SBP")
         case ("topUp", "terminal"): tr("Terminals")
         case ("topUp", "bankRegister"): tr("Banks")
+        case ("correction", "terminal"), ("correction", "bankRegister"): tr("Bank payments corrected")
+        case (_, "till"): tr("Families' shares paid in cash at the till")
         case (_, "writeOffs"): line.amount < .zero ? tr("Written-off debts paid after all") : tr("Debts written off")
         case ("accrual", _): tr("Subsidies of the municipality")
         case ("expiry", _): tr("Subsidies back to the municipality")

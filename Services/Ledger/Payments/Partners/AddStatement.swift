@@ -26,14 +26,32 @@ struct AddStatement {
                 on own.number = new.account
             left join partner_payment p on p.partner_id = new.partner_id and p.number = new.number
             """
-        let added: Int = try remember(brought, in: tx, at: now)
+        let added: Set<StatementNumbers.Key> = try remember(brought, in: tx, at: now)
         try list(brought, in: tx, at: now)
         try keepWords(brought, in: tx, at: now)
-        return added
+        // Only when it first comes: an accountant may have let it wait again since.
+        for (line, key) in zip(lines, keys) where added.contains(key) && AcquirerTransfer.matches(line.words) {
+            try setAside(key, in: tx, at: now)
+        }
+        return added.count
     }
 
-    private func remember(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws -> Int {
+    /// Sets the acquirer's transfer aside, unless it names somebody's account.
+    private func setAside(_ key: StatementNumbers.Key, in tx: borrowing Transaction, at now: Date) throws {
+        if bringer.school == nil { try TendRegisters.placeLines(in: tx) }
         try tx.execute(
+            """
+            insert into register_decision (partner_id, number, day, account_number, amount, school_id, outcome, is_of_acquirer, decided_at)
+            select l.partner_id, l.number, l.day, l.account_number, l.amount, l.school_id, 'notOurs', true, \(now)
+            from register_line l
+            where l.partner_id = \(key.partnerID) and l.number = \(key.number) and l.school_id is not null
+                and not exists (select from meals_account m where m.number = l.account_number)
+            on conflict do nothing
+            """)
+    }
+
+    private func remember(_ brought: SQL, in tx: borrowing Transaction, at now: Date) throws -> Set<StatementNumbers.Key> {
+        let added: [(UUID, String)] = try tx.rows(
             """
             insert into statement_payment (partner_id, number, document, day, dated, account_number, amount, school_id,
                 person_id, payer_digest, purpose_digest, brought_at)
@@ -42,7 +60,9 @@ struct AddStatement {
                 b.purpose_digest, \(now)
             from (\(brought)) b
             on conflict do nothing
-            """)
+            returning partner_id, number
+            """, as: UUID.self, String.self)
+        return Set(added.map { StatementNumbers.Key(partnerID: $0.0, number: $0.1) })
     }
 
     /// A line stays with the school that has it, unless that school has disowned it or the account is the bringer's.
@@ -61,7 +81,7 @@ struct AddStatement {
             with b as (\(listed)), disowned as (
                 delete from register_decision d using b
                 where d.partner_id = b.partner_id and d.number = b.number and d.outcome = 'notOurs'
-                    and d.school_id <> b.school_id
+                    and d.school_id <> b.school_id and not d.is_of_acquirer
                 returning d.partner_id, d.number
             )
             insert into register_line (partner_id, day, number, account_number, amount, school_id)

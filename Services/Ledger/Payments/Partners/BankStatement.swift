@@ -127,7 +127,10 @@ struct BankStatement {
         let purpose: String = document["НазначениеПлатежа"].isEmpty ? lines : document["НазначениеПлатежа"]
         var named = Self.account(in: purpose)
         let isIncoming = isToUs || !document["ДатаПоступило"].isEmpty && document["ДатаСписано"].isEmpty
-        if named == nil {
+        let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
+        if named == nil, AcquirerTransfer.matches(PayerWords(payer: name, purpose: purpose)) {
+            account.guess(Sentence("Payment %@ of %@, %@ ₽, is ЮKassa's transfer of card payments: it is not credited.", all: place.values))
+        } else if named == nil {
             account.guess(Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account.", all: place.values))
         } else if !isIncoming, !payer.isEmpty || !payee.isEmpty {
             named = nil
@@ -140,7 +143,6 @@ struct BankStatement {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, stands in the statement more than once: each one counts.", all: place.values))
         }
         let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
-        let name: String = document["Плательщик1"].isEmpty ? document["Плательщик"] : document["Плательщик1"]
         let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
         let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose)]
         return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)

@@ -29,6 +29,10 @@ struct CancelPartnerPayment {
             guard number == cancel.cancelNumber else { throw PartnerRefusal.cancelled }
             return PartnerAnswer.Cancelled(ownNumber: ownNumber, amount: amount, at: at)
         }
+        let parts: [AccountPart] = try PaymentAllocation(cancel.number, of: partner.id, in: transaction)?.parts ?? []
+        let posted: Money? = try transaction.first("select amount from transfer where id = \(topUp)", as: Money.self)
+        // What an accountant has moved or divided is hers to take off.
+        guard posted == amount, parts == [AccountPart(number: account.number, amount: amount)] else { throw PartnerRefusal.notCancellable }
         guard partner.mayCancel, amount <= account.available else { throw PartnerRefusal.notCancellable }
         let id = UUID.derived(from: partner.id, "cancel.\(cancel.number)")
         guard
@@ -50,6 +54,7 @@ struct CancelPartnerPayment {
                 returned: .init(topUpID: topUp, method: partner.method),
                 legs: [.meals(account.id, -amount), .organisation(source, amount)]),
             at: now)
+        try transaction.pauseAutoTopUps(of: account.id, because: .topUpCancelled)
         try transaction.say(.cancelledTopUp, id, of: child, -amount, by: nil, outbox, at: now)
         try transaction.tell(child, outbox, at: now)
         return PartnerAnswer.Cancelled(ownNumber: ownNumber, amount: amount, at: now)

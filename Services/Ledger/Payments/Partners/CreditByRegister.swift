@@ -40,7 +40,7 @@ extension Transaction {
     /// Posts a listed payment under its partner and number. Its payer's words go at once,
     /// unless a person has decided by them.
     func credit(
-        _ payment: ListedPayment, to account: String, isDecided: Bool, _ outbox: Outbox, at now: Date
+        _ payment: ListedPayment, to account: String, part: Money? = nil, isDecided: Bool, _ outbox: Outbox, at now: Date
     ) throws -> PartnerAnswer.Credited {
         guard let partner = try anyPartner(named: payment.partnerName) else { throw PartnerRefusal.paymentNotFound }
         // The money is there already, however little or much it is.
@@ -49,7 +49,7 @@ extension Transaction {
             payment: PartnerPay(
                 number: payment.number, account: account, amount: payment.amount,
                 dated: payment.day.description, day: payment.day),
-            isDecided: isDecided
+            isDecided: isDecided, part: part
         ).run(in: self, outbox, at: now)
         guard !credited.isRepeat else { return credited }
         let erasing: SQL = isDecided ? "" : ", payer = null, purpose = null, words_until = null"

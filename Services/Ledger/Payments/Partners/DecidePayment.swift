@@ -56,7 +56,7 @@ struct DecidePayment: Sendable {
         guard let account = try tx.accounts(.typed(code), at: now).first,
             try tx.payable([account.number], at: school).contains(account.number)
         else { throw Refusal.noAccount }
-        if payment.paidAccount == account.number { return }
+        if payment.holders == [account.number] { return }
         guard payment.waits else { throw Refusal.settledAlready }
         do {
             _ = try tx.credit(payment, to: account.number, isDecided: true, outbox, at: now)
@@ -78,7 +78,7 @@ struct DecidePayment: Sendable {
         try note(outcome, of: payment, paper: paper, in: tx, at: now)
     }
 
-    private func note(
+    func note(
         _ outcome: ListedPayment.Outcome, of payment: ListedPayment, paper: String?, in tx: borrowing Transaction,
         at now: Date
     ) throws {

@@ -48,13 +48,7 @@ struct LikelyAccounts {
     let payment: ListedPayment
 
     func proposals(in tx: borrowing Transaction) throws -> [Proposal] {
-        let paidBefore: Set<UUID> = Set(
-            try tx.rows(
-                """
-                select person_id from statement_payment
-                where payer_digest = \(payment.payerDigest) and payer_digest <> '' and person_id is not null
-                    and school_id = \(payment.school)
-                """, as: UUID.self))
+        let paidBefore: Set<String> = Set(try payment.ofSamePayer(limit: 100, in: tx).flatMap(\.holders))
         let words: [String] = payment.words.purpose.foldedWords
         let numbers: Set<String> = Self.numbers(in: words).union([payment.account])
         let found: [(candidate: Candidate, reasons: [Reason])] = try candidates(in: tx).compactMap { candidate in
@@ -65,7 +59,7 @@ struct LikelyAccounts {
                 reasons.append(.oneDigitOff)
             }
             // A bank that pays in its own name for everybody tells nothing by it.
-            if paidBefore.count <= 8, paidBefore.contains(candidate.child) { reasons.append(.samePayer) }
+            if paidBefore.count <= 8, paidBefore.contains(candidate.number) { reasons.append(.samePayer) }
             if candidate.debt == payment.amount { reasons.append(.sameDebt) }
             return reasons.isEmpty ? nil : (candidate, reasons)
         }

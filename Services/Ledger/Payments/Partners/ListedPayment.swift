@@ -23,16 +23,22 @@ struct ListedPayment: Sendable, Equatable {
     let amount: Money
     let words: PayerWords
     let payerDigest: String
-    /// The account that has got the money.
+    /// The account to which it was credited first.
     let paidAccount: String?
+    /// The accounts that have its money now.
+    let holders: [String]
+    let isCancelled: Bool
+    /// Whether it was set aside as an ``AcquirerTransfer``.
+    let isOfAcquirer: Bool
     let outcome: Outcome?
     /// The number of the order by which it was returned.
     let paper: String?
-    /// Whether it waits while its account has got the same sum for the same day from another source. Registers and
+    /// Whether it waits while its account has got the same sum at about that time from another source. Registers and
     /// statements number one payment differently, so only a person can tell whether it is the same money.
     let hasTwin: Bool
 
     var waits: Bool { paidAccount == nil && outcome == nil }
+    var canBeAllocated: Bool { waits || paidAccount != nil && !isCancelled }
 
     /// Joins a line `l` to its decision `d`. A register that says another day or sum speaks of another payment.
     static let decision: SQL = """
@@ -57,7 +63,92 @@ struct ListedPayment: Sendable, Equatable {
         try all(at: school, "partner.name = \(partner) and l.number = \(number)", in: tx).first
     }
 
-    private static func all(at school: UUID, _ condition: SQL, in tx: borrowing Transaction) throws -> [ListedPayment] {
+    /// The same, or else a payment that a partner has sent online to this school's books and no register lists yet.
+    static func listedOrSent(
+        _ number: String, of partner: String, at school: UUID, in tx: borrowing Transaction
+    ) throws -> ListedPayment? {
+        if let listed = try one(number, of: partner, at: school, in: tx) { return listed }
+        return try all(among: unlisted, at: school, "partner.name = \(partner) and l.number = \(number)", in: tx).first
+    }
+
+    /// Returns a school's latest credited payments that an account has or had, listed or not.
+    static func credited(to account: Account, at school: UUID, limit: Int, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        let condition: SQL = """
+            (l.partner_id, l.number) in (
+                select partner_id, number from partner_payment where account_number = \(account.number)
+                union select partner_id, number from payment_part where account_id = \(account.id))
+            order by l.day desc, l.number limit \(limit)
+            """
+        let found: [ListedPayment] = try all(at: school, condition, in: tx) + all(among: unlisted, at: school, condition, in: tx)
+        return Array(found.sorted { $0.day > $1.day }.prefix(limit))
+    }
+
+    /// Returns the latest credited lines of a school, of one sum and one day where these are given.
+    static func credited(
+        _ amount: Money?, on day: Day?, at school: UUID, limit: Int, in tx: borrowing Transaction
+    ) throws -> [ListedPayment] {
+        let ofSum: SQL = amount.map { "and l.amount = \($0)" } ?? ""
+        let ofDay: SQL = day.map { "and l.day = \($0)" } ?? ""
+        return try all(at: school, "p.number is not null \(ofSum) \(ofDay) order by l.day desc, l.number limit \(limit)", in: tx)
+    }
+
+    /// Returns the latest other payments that were credited under this payer's name.
+    func ofSamePayer(limit: Int, in tx: borrowing Transaction) throws -> [ListedPayment] {
+        guard !payerDigest.isEmpty else { return [] }
+        let condition: SQL = """
+            s.payer_digest = \(payerDigest) and s.payer_digest <> '' and p.number is not null
+                and not (l.partner_id = \(partnerID) and l.number = \(number))
+            order by l.day desc, l.number limit \(limit)
+            """
+        return try Self.all(at: school, condition, in: tx)
+    }
+
+    /// Whether it would have a twin if it named this account.
+    func hasTwin(on account: String, in tx: borrowing Transaction) throws -> Bool {
+        try tx.first(
+            """
+            select \(Self.twin(on: "\(account)::text")) from register_line l
+            left join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
+            where l.partner_id = \(partnerID) and l.number = \(number)
+            """, as: Bool.self) ?? false
+    }
+
+    /// The condition that an account has got the money of line `l`, whose statement is `s`, from another source.
+    ///
+    /// A statement shows a payment up to two weeks after its register, as over the New Year, or a weekend before it.
+    /// A payment that a statement has recognised after it was credited has both its sources, and is no other day's twin.
+    private static func twin(on account: SQL) -> SQL {
+        """
+        exists (
+            select from (
+                select * from partner_payment where account_number = \(account) and partner_day between l.day - 14 and l.day + 14
+                union all
+                select moved.* from payment_part x join partner_payment moved using (partner_id, number)
+                where x.account_id = (select id from meals_account where number = \(account))
+            ) t
+            left join statement_payment ts on ts.partner_id = t.partner_id and ts.number = t.number
+            where t.amount = l.amount and (t.partner_id, t.number) <> (l.partner_id, l.number)
+                and case
+                    when s.number is not null then ts.number is null and l.day - t.partner_day between -3 and 14
+                    when ts.number is null then t.partner_id <> l.partner_id and t.partner_day = l.day
+                    else t.partner_day = l.day or ts.brought_at <= t.received_at and t.partner_day - l.day between -3 and 14
+                end
+                and not exists (select from partner_cancel c where c.partner_id = t.partner_id and c.number = t.number))
+        """
+    }
+
+    /// The payments that stand in no register, with the columns of `register_line`.
+    private static let unlisted: SQL = """
+        (select o.partner_id, o.number, o.partner_day as day, o.account_number, o.amount,
+                (select a.school_id from entry e join account a on a.id = e.account_id
+                    where e.transfer_id = o.transfer_id and e.position is null) as school_id
+            from partner_payment o
+            where not exists (select from register_line r where r.partner_id = o.partner_id and r.number = o.number))
+        """
+
+    private static func all(
+        among lines: SQL = "register_line", at school: UUID, _ condition: SQL, in tx: borrowing Transaction
+    ) throws -> [ListedPayment] {
         try tx.records(
             """
             select l.school_id, l.partner_id, partner.name, partner.title, l.number, l.day, l.account_number, l.amount,
@@ -65,15 +156,11 @@ struct ListedPayment: Sendable, Equatable {
                     else l.number end as shown_number,
                 coalesce(s.payer, '') as payer, coalesce(s.purpose, '') as purpose,
                 coalesce(s.payer_digest, '') as payer_digest, p.account_number as paid_account, d.outcome, d.paper,
-                p.number is null and exists (
-                    select from partner_payment t
-                    left join statement_payment ts on ts.partner_id = t.partner_id and ts.number = t.number
-                    where t.account_number = l.account_number and t.partner_day = l.day and t.amount = l.amount
-                        and case when ts.number is null then t.partner_id <> l.partner_id else s.number is null end
-                        and not exists (
-                            select from partner_cancel c where c.partner_id = t.partner_id and c.number = t.number)
-                ) as has_twin
-            from register_line l
+                coalesce(d.is_of_acquirer, false) as is_of_acquirer,
+                array(select h.number from (\(PaymentAllocation.partsOfPayment)) h order by 1) as holders,
+                exists (select from partner_cancel c where c.partner_id = p.partner_id and c.number = p.number offset 0) as is_cancelled,
+                p.number is null and \(twin(on: "l.account_number")) as has_twin
+            from \(lines) l
             join partner on partner.id = l.partner_id
             left join partner_payment p on p.partner_id = l.partner_id and p.number = l.number
             left join statement_payment s on s.partner_id = l.partner_id and s.number = l.number and s.amount = l.amount
@@ -90,7 +177,8 @@ extension ListedPayment: Record {
             partnerTitle: row["title"], number: row["number"], shownNumber: row["shown_number"], day: row["day"],
             account: row["account_number"], amount: row["amount"],
             words: PayerWords(payer: row["payer"], purpose: row["purpose"]), payerDigest: row["payer_digest"],
-            paidAccount: row["paid_account"], outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
+            paidAccount: row["paid_account"], holders: row["holders"], isCancelled: row["is_cancelled"],
+            isOfAcquirer: row["is_of_acquirer"], outcome: row["outcome", as: String?.self].flatMap(Outcome.init),
             paper: row["paper"], hasTwin: row["has_twin"])
     }
 }

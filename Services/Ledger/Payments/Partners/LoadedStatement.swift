@@ -63,7 +63,7 @@ struct LoadedStatement {
         case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
         case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)
-        case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum for this day already.", number)
+        case .maybeCredited: Sentence("Payment %@ waits: its account has got this sum from another source in these days.", number)
         }
     }
 }

@@ -37,5 +37,16 @@ struct PaymentRoutes {
             "/ledger/schools/{school}/registers/{number}/reopening", .topUpAtDesk, about: school, inputs: partner,
             again: { try await UnclearPaymentPage(for: $0, database, errors: $1) }
         ) { try await forms.decide(.reopen, $0) }
+        book.page("/ledger/desk/bank-payments", .topUpAtDesk, about: .anySchool, inputs: CreditedPaymentsPage.query) {
+            try await CreditedPaymentsPage(for: $0, database)
+        }
+        book.page("/ledger/schools/{school}/registers/{number}/allocation", .topUpAtDesk, about: school, inputs: partner) {
+            try await AllocationPage(for: $0, database)
+        }
+        let allocation = AllocationForm(database: database, outbox: outbox)
+        book.form(
+            "/ledger/schools/{school}/registers/{number}/allocation", .topUpAtDesk, about: school, inputs: AllocationForm.inputs,
+            again: { try await AllocationPage(for: $0, database, typed: $0.formReader().form, errors: $1) }
+        ) { try await allocation.answer($0) }
     }
 }

@@ -40,8 +40,19 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         Routes.address("/ledger/schools/{school}/registers/{number}", school, number, query: ["partner": partner])
     }
 
+    private static func holders(of payment: ListedPayment, _ visit: Visit) -> String {
+        guard !payment.isCancelled else { return visit.tr("cancelled with us") }
+        let numbers: String = payment.holders.map(\.spacedNumber).joined(separator: ", ")
+        return switch payment.holders.count {
+        case 0: visit.tr("taken off the accounts")
+        case 1: visit.tr("credited to the account %@", numbers)
+        default: visit.tr("divided between the accounts %@", numbers)
+        }
+    }
+
     private static func state(of payment: ListedPayment, _ doubt: PaymentQueue.Doubt?, _ visit: Visit) -> String {
-        if let paid = payment.paidAccount { return visit.tr("credited to the account %@", paid.spacedNumber) }
+        if payment.paidAccount != nil { return holders(of: payment, visit) }
+        if payment.isOfAcquirer { return visit.tr("ЮKassa's transfer of card payments, which are credited one by one") }
         if payment.outcome == .notOurs { return visit.tr("not for pupils' accounts") }
         if payment.outcome == .returned {
             return payment.paper.map { visit.tr("returned to the payer by order no. %@", $0) }
@@ -54,7 +65,7 @@ struct PaymentRow: Encodable, Sendable, Equatable {
         case .writtenOff:
             visit.tr("the pupil has left, and his debt was written off; if you credit it, it covers that debt first")
         case .maybeCredited:
-            visit.tr("its account has got this sum for this day already; if it is the same money, mark it as not ours")
+            visit.tr("its account has got this sum from another source in these days; if it is the same money, mark it as not ours")
         case nil: ""
         }
     }

@@ -13,6 +13,8 @@ struct TakePartnerPayment {
     let payment: PartnerPay
     /// Whether an accountant has chosen the account: then a closed one takes more than its debt.
     var isDecided = false
+    /// What this account gets of a payment that the caller divides; nil for all of it.
+    var part: Money?
 
     /// - Throws: ``PartnerRefusal``; nothing was changed then.
     func run(in transaction: borrowing Transaction, _ outbox: Outbox, at now: Date) throws -> PartnerAnswer.Credited {
@@ -44,7 +46,7 @@ struct TakePartnerPayment {
             return known
         }
         try transaction.post(
-            TopUp(id: id, amount: amount, method: partner.method, what: partner.title), to: account, outbox, at: now)
+            TopUp(id: id, amount: part ?? amount, method: partner.method, what: partner.title), to: account, outbox, at: now)
         try transaction.payMonths(ofLeaver: account, outbox, at: now)
         return PartnerAnswer.Credited(ownNumber: ownNumber, amount: amount, at: now, isRepeat: false)
     }

@@ -8,7 +8,10 @@ import Postgres
 enum CashSales {
     static let hearing = Hearing(
         queue: "ledger.cash-sales",
-        [.each(CashSaleChanged.self) { heard, tx, _ in try book(heard.event, in: tx, at: Date()) }])
+        [
+            .each(CashSaleChanged.self) { heard, tx, _ in try book(heard.event, in: tx, at: Date()) },
+            .each(CashShareChanged.self) { heard, tx, outbox in try CashShares.book(heard.event, in: tx, outbox, at: Date()) },
+        ])
 
     /// The amount of a row of `cash_movement`; below zero for an undoing.
     static let signedAmount: SQL = "case target when 'drawer' then amount else -amount end"

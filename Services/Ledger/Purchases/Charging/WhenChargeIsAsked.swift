@@ -22,6 +22,7 @@ struct WhenChargeIsAsked {
         if let wrong = commands.first(where: { !$0.event.hasPossibleBenefit }) {
             throw Unacceptable("charge \(wrong.event.chargeID.text) names portions that its amount does not hold")
         }
+        try CashShares.book(before: commands.map(\.event), in: transaction, outbox, at: now)
         let outcomes = try transaction.decide(commands.map(\.event), at: now)
         var accepted: [(ChargeAccepted, Cause)] = []
         var declined: [(ChargeDeclined, Cause)] = []
@@ -45,7 +46,7 @@ struct WhenChargeIsAsked {
                 case .withdrawn(let event): withdrawn.append((event, command.cause))
                 case nil: throw NotYet("the account of charge \(charge.chargeID.text) is not there")
                 }
-                if outcome.verdict == .new, let below = outcome.lowBelow, let account = outcome.account {
+                if outcome.verdict == .new, charge.cash == nil, let below = outcome.lowBelow, let account = outcome.account {
                     low.append(
                         (
                             BalanceLow(

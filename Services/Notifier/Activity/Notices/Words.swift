@@ -67,7 +67,7 @@ struct Words: Sendable {
                 : tr(isWoman ? "She cancelled %@: %@" : "He cancelled %@: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
         case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
-        case .movement(let kind, let amount): return movement(kind, amount)
+        case .movement(let kind, let amount, let isMisdirected): return movement(kind, amount, isMisdirected: isMisdirected)
         case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
         case .lowBalance(let available, let threshold):
             let left: String = tr(
@@ -238,13 +238,14 @@ struct Words: Sendable {
             : tr("Meals of %@ recounted, %@ is back on the account: %@", days, format.money(amount), why)
     }
 
-    private func movement(_ kind: MovementKind, _ amount: Money) -> String {
+    private func movement(_ kind: MovementKind, _ amount: Money, isMisdirected: Bool) -> String {
         let sum = format.money(amount < .zero ? -amount : amount)
         return switch kind {
         case .familyTransfer where amount > .zero: tr("From another child of the family: %@", sum)
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
         case .cardReturn: tr("An online payment was returned: %@", sum)
+        case .cancelledTopUp where isMisdirected: tr("The accountant took off a bank payment that was credited by mistake: %@", sum)
         case .cancelledTopUp: tr("A top-up was cancelled: %@", sum)
         }
     }
