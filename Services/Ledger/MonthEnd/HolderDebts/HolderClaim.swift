@@ -109,7 +109,7 @@ struct HolderClaims {
 
     /// Returns today's balances without what has moved since a day, other than for meals.
     ///
-    /// An earlier payment stays the old holder's, also if its statement is loaded later or it goes back to its card later.
+    /// An earlier payment stays the old holder's, also if its statement is loaded, it is taken off or it goes back to its card later.
     private func balances(withoutPaymentsSince day: Day, _ zone: SchoolZone, in tx: borrowing Transaction) throws -> Money {
         let start: Date = zone.start(of: day)
         let sum: Money? = try tx.first(
@@ -122,6 +122,7 @@ struct HolderClaims {
                 where a.school_id = \(school) and a.person_id is null and a.kind not in ('supplier', 'municipality', 'till')
                     and case when a.kind = 'acquiring' and l.kind = 'return' then
                         (select made_at >= \(start) from transfer where id = (select returns from transfer where id = l.id)) else true end
+                    and (l.kind <> 'correction' or (select subject <> 'payment' or day >= \(day) from correction where id = l.id))
                 union all
                 select p.amount from statement_payment s
                 cross join lateral (select * from partner_payment where partner_id = s.partner_id and number = s.number offset 0) p

@@ -62,9 +62,10 @@ struct CloseMealMonth {
             if closing == month, let expected, expected != total { throw Refused.changed(total) }
             try transaction.execute(
                 """
-                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash, subsidies)
+                insert into closed_month (school_id, month, closed_at, closed_by, wording, cash, cash_shares, subsidies)
                 values (\(school), \(closing.first), \(now), \(by), \(JSON(wording)),
                     \(StaffAndCash.cashSum(where: "school_id = \(school) and month = \(closing.first)")),
+                    \(CashShares.sumsByDay(where: "school_id = \(school) and month = \(closing.first)")),
                     \(MonthBooks.subsidiesByDay(among: Transaction.monthOfMeals(closing, of: school))))
                 """)
             try PublishMealMonths.tell(closing, of: books, sums: sums, until: now, isClosed: true, in: transaction, outbox)

@@ -68,6 +68,9 @@ struct SettlementPage: Page {
     /// The part of `dueToSupplier` that staff bought; the text is nil for nothing, as with `cash`.
     let staff: Money
     let staffText: String?
+    /// The part of `dueToSupplier` that he took in cash as families' shares.
+    let cashShares: Money
+    let cashSharesText: String?
     /// What was sold for cash, which the supplier has already.
     let cash: Money
     let cashText: String?
@@ -89,6 +92,7 @@ extension SettlementPage {
         let settlement: Settlement
         let suppliers: SupplierAccounts
         let others: StaffAndCash
+        let cashShares: Money
         let today: Day
         let betweenSchools: [BetweenSchools]
     }
@@ -107,7 +111,8 @@ extension SettlementPage {
             return try Reading(
                 schools: schools, names: names, school: school,
                 settlement: tx.settlement(of: school, in: month, zone), suppliers: SupplierAccounts(of: school, in: tx),
-                others: StaffAndCash.of(school, in: month, tx), today: zone.day(of: visit.now),
+                others: StaffAndCash.of(school, in: month, tx), cashShares: CashShares.total(at: school, in: month, tx),
+                today: zone.day(of: visit.now),
                 betweenSchools: BetweenSchools.all(
                     of: school, from: zone.start(of: month.first), until: zone.start(of: month.next.first), visit,
                     in: tx))
@@ -148,6 +153,7 @@ extension SettlementPage {
             providersPath: Routes.address("/ledger/schools/{school}/providers", read.school),
             tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools,
             staff: read.others.staff, staffText: read.others.staff == .zero ? nil : visit.money(read.others.staff),
+            cashShares: read.cashShares, cashSharesText: read.cashShares == .zero ? nil : visit.money(read.cashShares),
             cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
             holder: visit.sentence(about: read.suppliers.terms.holder(on: min(month.next.first - 1, read.today))),
             setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff))
@@ -169,6 +175,7 @@ extension SettlementPage {
         let providers: [(String, Money)] = page.providers.map { (visit.tr("Due to %@", $0.name), $0.amount) }
         let others: [(String, Money)] = [
             (visit.tr("Of it, purchases of staff"), page.staff),
+            (visit.tr("Of it, received in cash as families' shares"), page.cashShares),
             (visit.tr("Cash that the supplier took at the till"), page.cash),
             (visit.tr("Set off against money paid in to the supplier"), page.setOff),
         ].filter { $0.1 != .zero }

@@ -93,7 +93,7 @@ struct MealLine: Sendable {
 
     /// Splits the line among the rows of an act. A charge that is given back whole takes its portions off their rows.
     func parts(in month: Month) -> [SupplierAct.Row] {
-        guard shares.amount != .zero else { return corrections(in: month) }
+        guard shares.amount != .zero else { return shares.cash == .zero ? corrections(in: month) : [cashShare(in: month)] }
         let sign = shares.amount < .zero ? -1 : 1
         let whole = shares * sign
         let inPortions = portions.map { $0.price * $0.quantity }.total
@@ -134,6 +134,13 @@ struct MealLine: Sendable {
                 key: .init(corrected: corrected, subject: piece.subject), count: piece.count * sign * count, shares: shares * (sign * count)
             )
         }
+    }
+
+    /// Moves what a family paid in cash out of the parents' part of its row, whose portions and sum stay.
+    private func cashShare(in month: Month) -> SupplierAct.Row {
+        let subject: SupplierAct.Subject = portions.first.map { .meal($0.meal, ration: $0.ration, price: $0.price) } ?? .buffet
+        let key: SupplierAct.Key = .init(corrected: day < month.first ? Month(of: day).first : nil, subject: subject)
+        return SupplierAct.Row(key: key, count: 0, shares: shares * count)
     }
 
     /// Moves each claim between the payers of its meal's row, whose portions and sum stay.
@@ -272,6 +279,10 @@ extension Transaction {
         select sale_id, case target when 'drawer' then 'charge' else 'reversal' end, null, what, portions, made_at, day,
             \(CashSales.signedAmount), 0, 0, 0, \(CashSales.signedAmount), null, false, null, null, null, 0
         from cash_movement where school_id = \(school) and month = \(month.first)
+        union all
+        select transfer_id, case when amount > 0 then 'charge' else 'reversal' end, account_id, 'Доплата наличными', portions, made_at, day,
+            0, 0, 0, 0, amount, null, false, null, null, null, 0
+        from cash_share where school_id = \(school) and month = \(month.first)
         """
     }
 }

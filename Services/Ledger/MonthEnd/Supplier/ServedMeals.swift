@@ -70,6 +70,7 @@ struct ServedMeals: Sendable {
             select c.month, s.key::date, null, 0, 0, s.value::bigint, 0
             from closed_month c, jsonb_each_text(coalesce(c.subsidies, \(MonthBooks.subsidiesByDay(among: lines)))) s where \(months)
             """
+        let shares: SQL = CashShares.sumsByDay(where: "school_id = c.school_id and month = c.month")
         let nothing: SQL = ""
         return """
             select c.month, s.day, s."categoryID", s.amount, case when s."categoryID" is null then 0 else s.amount end, 0, 0
@@ -84,6 +85,9 @@ struct ServedMeals: Sendable {
                         and day < (select max(change) from unnest(\(terms.changes)::date[]) change where change <= \(lastDay))
                 ) earlier, lateral (values (earlier.day, 1), (\(lastDay), -1)) part (day, sign)
             ) sold (day, cash) where \(months)
+            union all
+            select c.month, s.key::date, null, 0, 0, 0, s.value::bigint
+            from closed_month c, jsonb_each_text(coalesce(c.cash_shares, \(shares))) s where \(months)
             \(terms.hasOutsideHolder ? subsidies : nothing)
             """
     }
@@ -96,6 +100,8 @@ struct ServedMeals: Sendable {
                 and made_at >= \(SchoolZone.moscow.start(of: counted - 1))
         )
         select month, day, null::uuid, amount, 0, subsidised, 0 from line
+        union all
+        select month, day, null, 0, 0, 0, amount from cash_share where school_id = \(school) and month >= \(counted)
         union all
         select month, day, category_id, 0, amount, 0, 0 from budget_part
         where school_id = \(school) and month >= \(counted)

@@ -38,6 +38,21 @@ enum CashShares {
         }
     }
 
+    /// Returns SQL for a JSON object with each day's sum of these rows of `cash_share`.
+    static func sumsByDay(where condition: SQL) -> SQL {
+        """
+        (select coalesce(jsonb_object_agg(day, amount), '{}')
+            from (select day, sum(amount) as amount from cash_share where \(condition) group by day) days)
+        """
+    }
+
+    /// Returns what a school's tills took in an accounting month.
+    static func total(at school: UUID, in month: Month, _ tx: borrowing Transaction) throws -> Money {
+        try tx.first(
+            "select coalesce(sum(amount), 0)::bigint from cash_share where school_id = \(school) and month = \(month.first)",
+            as: Money.self) ?? .zero
+    }
+
     private static func id(of share: CashShareChanged, sign: Int) -> UUID {
         .derived(from: share.saleID, sign > 0 ? "cash share" : "cash share returned")
     }
