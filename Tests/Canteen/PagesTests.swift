@@ -280,7 +280,8 @@ struct Counter: Sendable {
             let cashier = try await counter.reader(canteen.cashier, sections: ["till"])
             let page = try await cashier.get("/canteen/till")
             Self.isWhole(page)
-            #expect(page.body.contains("<h1>Касса 1</h1>") && page.body.contains("Касса 2") && !page.body.contains("Чужая"))
+            #expect(page.body.contains("Какая это касса?") && page.body.contains("Касса 2") && !page.body.contains("Чужая"))
+            #expect(!page.body.contains("data-card"))
             func sold(_ reader: Browser) async throws -> Sale? {
                 let sale = UUID.v7()
                 async let answered: Void = counter.accepting(sale)
@@ -294,6 +295,7 @@ struct Counter: Sendable {
             #expect(plain?.tillName == "Касса 1" && plain?.tillID == first)
             try await expectEqual(cashier.post("/canteen/till/choice", ["till": elsewhere.text]).status, .notFound)
             try await expectEqual(cashier.post("/canteen/till/choice", ["till": second.text]).location, "/canteen/till")
+            try await expect(cashier.get("/canteen/till").body.contains("<h1>Касса 2</h1>"))
             let chosen = try await sold(cashier)
             #expect(chosen?.tillName == "Касса 2" && chosen?.tillID == second)
             // A cookie that names another school's till is nobody's till here.

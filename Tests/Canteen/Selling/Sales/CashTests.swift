@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import HTTPTypes
@@ -93,6 +94,76 @@ import Testing
             try await expectEqual(pay(lunch).status, .ok)
             for way in ["cash-sales", "sales"] { try await expectEqual(pay(lunch, at: way).status, .conflict) }
             try await expectEqual(pay(lunch, second: "lunch").status, .ok)
+        }
+    }
+
+    @Test("SM-3: with a card shown, cash pays only the family's share, with the network or without", arguments: [true, false])
+    func share(isOnline: Bool) async throws {
+        try await Counter.story(canteen) { counter in
+            try await canteen.serve()
+            try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 50)
+            let cashier: Browser = try await cashier(counter)
+            let list: PriceList = try await prices()
+            let lunch: PriceList.Item = try #require(list.items.first { $0.meal == .lunch })
+            let share: Money = lunch.price - Money(roubles: 50)
+            let sale: UUID = .v7()
+            let bill: [String: String] = ["sale": sale.text, "person": canteen.masha.text, "item-\(lunch.item.text)": "1"]
+            let queued: String = tea(sale, list, #""buyer":"\#(canteen.masha.text)","budget":5000,"#)
+                .replacing(canteen.tea.text, with: lunch.item.text)
+            func pay(_ given: Money) async throws -> Browser.Seen {
+                try await cashier.post("/canteen/till/cash-sales", bill.merging(["given": "\(given)"]) { $1 })
+            }
+            func inDrawer() async throws -> [Money] {
+                try await canteen.database.read { try Drawer.all(at: canteen.school, on: canteen.today, in: $0) }.map(\.taken)
+            }
+            try await expectEqual(pay(share - Money(kopecks: 1)).status, .unprocessableContent)
+            async let answered: Void = counter.accepting(sale)
+            if isOnline { try await expectEqual(pay(share).status, .ok) }
+            try await expect(cashier.postJSON("/canteen/till/offline-cash-sales", queued).body.contains(#""isKept":true"#))
+            try await answered
+            try await expect(pay(lunch.price).body.contains("платит бюджет. Сдача: 50\u{a0}₽"))
+            try await expectEqual(inDrawer(), [share])
+            for report in ["shift", "goods", "day"] { PagesTests.isWhole(try await cashier.get("/canteen/till/\(report)")) }
+            try await expect(cashier.post("/canteen/till/sales/\(sale.text)/undoing", ["reason": "не тот"]).body.contains("верните"))
+            _ = try await cashier.postJSON("/canteen/till/offline-undoings", undoing(sale))
+            try await expectEqual(inDrawer(), [.zero])
+            try await expectEqual(
+                canteen.said(sale), [CashShareChanged.name, Charge.name, SaleCompleted.name, WithdrawCharge.name, CashShareChanged.name])
+            let told: [CashShareChanged] = try await canteen.database.read { try CashShare.told(KeysetPage(limit: 9), in: $0) }
+            #expect(told.map(\.ended) == [true] && told.first?.parts.map(\.amount) == [share])
+        }
+    }
+
+    @Test("A count closes a shift; a late sale and its undoing each go to the shift and the cashier that made them")
+    func shifts() async throws {
+        try await Counter.story(canteen) { counter in
+            let colleague: UUID = .v7()
+            let rights = RightsChanged(
+                personID: colleague, version: 1, roles: [.init(schoolID: canteen.school, role: .cashier)], children: [])
+            try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+            let sender: Browser = try await counter.reader(colleague, sections: ["till"])
+            let cashier: Browser = try await cashier(counter)
+            // The first count is stored as a version without shifts stores it.
+            try await canteen.database.execute(
+                "insert into drawer_count values (\(canteen.school), \(canteen.today), \(canteen.cashier), 50000, 51000, '2026-11-20 09:46:10Z')"
+            )
+            let sale: UUID = .v7()
+            let author: String = #""cashier":"\#(canteen.cashier.text)","#
+            _ = try await sender.postJSON("/canteen/till/offline-cash-sales", tea(sale, try await prices(), author))
+            _ = try await sender.postJSON("/canteen/till/offline-undoings", undoing(sale).replacing("[{", with: "[{" + author))
+            try await expect(cashier.get("/canteen/till/shift").body.contains("осталось 510"))
+            var count: [String: String] = ["shift": UUID.v7().text, "float": "100", "counted": "58", "handed-in": "59"]
+            try await expectEqual(cashier.post("/canteen/till/shift", count).status, .unprocessableContent)
+            for counted in ["850", "85", "85"] {
+                count["counted"] = counted
+                try await expectEqual(cashier.post("/canteen/till/shift", count).status, .seeOther)
+            }
+            let shifts: [Drawer] = try await canteen.database.read { try Drawer.all(at: canteen.school, on: canteen.today, in: $0) }
+            #expect(shifts.map(\.difference) == [Money(roubles: -5), .zero] && shifts.map(\.counts.count) == [1, 2])
+            for report in ["shift", "day"] {
+                let page: String = try await cashier.get("/canteen/till/\(report)").body
+                for text in ["Недостача: 5", "Сдано: 59", "в ящике 850", "другим кассиром: 1"] { #expect(page.contains(text), "\(text)") }
+            }
         }
     }
 

@@ -84,6 +84,47 @@ extension SchoolOfTests {
         try await expect(school.firstDifference() == nil)
     }
 
+    @Test(
+        "SM-11: cash for a family's share is booked once in any order, and the supplier is due only the budget's part",
+        arguments: Seeds.of(UInt64(1)...6))
+    func shares(_ seed: UInt64) async throws {
+        var dice = SeededGenerator(seed: seed)
+        let school: SchoolOfTests = school
+        try await school.open()
+        let lunch = SoldPortions(meal: "lunch", ration: "5-11 классы", price: .roubles(80), quantity: 1)
+        let covered = CoveredPortion(meal: "lunch", price: lunch.price, covers: [MealCover(categoryID: .v7(), rate: .roubles(75))])
+        let parts: [CashShareChanged.Part] = [.init(portions: lunch, amount: .roubles(5)), .init(portions: nil, amount: .roubles(15))]
+        var messages: [@Sendable (borrowing Transaction) throws -> Void] = []
+        for place in 0..<6 {
+            let sale: UUID = dice.uuid()
+            let day: Day = school.today - place * 7
+            let states: [CashShareChanged] = [false, true].map {
+                .init(
+                    saleID: sale, personID: school.masha, schoolID: school.school, day: day, parts: parts, by: school.accountant,
+                    isUndone: $0)
+            }
+            let charge = Charge(
+                chargeID: dice.uuid(), saleID: sale, attempt: 1, personID: school.masha, amount: .roubles(95), kind: .personal,
+                what: "Обед; Чай", soldAt: school.now, offlineDay: day, mealDay: day, portions: [lunch],
+                benefit: MealBenefit(schoolID: school.school, grade: 5, portions: [covered]), cash: states[0])
+            messages.append { try WhenChargeIsAsked(now: school.now).react(to: [Received(charge)], in: $0, school.outbox) }
+            messages.append { try CashShares.book(states[0], in: $0, school.outbox, at: school.now) }
+            guard place.isMultiple(of: 3) else { continue }
+            messages.append { _ = try $0.withdraw([school.withdrawal(of: charge)], at: school.now) }
+            messages.append { try CashShares.book(states[1], in: $0, school.outbox, at: school.now) }
+        }
+        for message in (messages + messages).shuffled(using: &dice) { try await school.database.transaction { try message($0) } }
+        try await school.close(school.october)
+        try await expectEqual(school.account(school.masha)?.balance, .zero)
+        for month in [school.october, school.october.next] {
+            let act: SupplierAct = try await school.act(month)
+            #expect(act.shares == Shares(amount: .roubles(190), budget: .roubles(150), cash: .roubles(40)), "seed \(seed)")
+            #expect(act.rows.allSatisfy { $0.shares.parents == .zero && $0.count == 2 })
+        }
+        try await expectEqual(school.database.read { try $0.supplierAccount(of: school.school).debt() }, .roubles(300))
+        try await expectEqual(school.firstDifference(), nil)
+    }
+
     @Test("BY-01: a sum that is none, and a known sale with another sum, are parked") func parked() async throws {
         try await school.open()
         let sale: CashSaleChanged = school.inCash(50, on: school.today)

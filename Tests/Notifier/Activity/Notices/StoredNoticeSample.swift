@@ -103,6 +103,9 @@ struct StoredNoticeSample: Sendable {
             "movement", #"{"amount": -3200, "causes": ["lowered"], "since": "2026-12-25", "until": "2026-12-26"}"#,
             .recount(amount: -sum, causes: [.lowered], firstDay: day - 1, lastDay: day)),
         Self("movement", #"{"amount": -3200, "movement": "familyTransfer"}"#, .movement(.familyTransfer, amount: -sum)),
+        Self(
+            "movement", #"{"amount": -3200, "movement": "cancelledTopUp", "isMisdirected": true}"#,
+            .movement(.cancelledTopUp, amount: -sum, isMisdirected: true)),
         Self("lowBalance", #"{"below": 50000, "amount": 3200}"#, .lowBalance(available: sum, threshold: Money(roubles: 500))),
         Self(
             "service", #"{"meal": "lunch", "until": "2026-12-26", "isStanding": true, "isWanted": false}"#,

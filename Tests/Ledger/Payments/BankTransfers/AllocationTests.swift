@@ -1,0 +1,191 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Ledger
+
+/// An accountant at the pages of her school's bank payments.
+private struct BankDesk: Sendable {
+    let school: SchoolOfTests
+    let browser: Browser
+
+    var bank: String { "school-" + school.school.text.replacing("-", with: "") }
+
+    init(_ cabinet: Cabinet) async throws {
+        school = cabinet.school
+        browser = try await cabinet.accountant()
+    }
+
+    func address(_ number: Int) -> String { "/ledger/schools/\(school.school.text)/registers/\(number)" }
+
+    func load(_ text: String, under partner: Partner? = nil) async throws {
+        let register: PartnerRegister = try PartnerRegister.read(Data(text.utf8), name: "")
+        let bringer = RegisterBringer(school: school.school, desks: [school.school])
+        try await school.database.transaction { tx in
+            guard let bank = try partner ?? SchoolBank.open(school.school, in: tx, at: school.now) else { return }
+            try register.bring(of: bank, file: "", by: bringer, in: tx, at: school.now)
+        }
+    }
+
+    /// A statement of one payment of 700 roubles.
+    static func statement(_ number: Int, payer: String = "Агеева Нина", purpose: String = "За питание") -> String {
+        """
+        1CClientBankExchange\nСекцияДокумент=Платежное поручение\nНомер=\(number)\nДата=20.11.2026\nСумма=700.00
+        Плательщик=\(payer)\nНазначениеПлатежа=\(purpose)\nКонецДокумента\nКонецФайла
+        """
+    }
+
+    @discardableResult
+    func send(_ number: Int, _ fields: [String: String], to act: String = "allocation") async throws -> Browser.Seen {
+        try await browser.post("\(address(number))/\(act)", fields.merging(["partner": bank]) { own, _ in own })
+    }
+
+    /// Returns the fields that confirm a preview; nil if none is shown.
+    func confirmation(_ number: Int, _ fields: [String: String]) async throws -> [String: String]? {
+        let pieces: [String] = try await send(number, fields).body.components(separatedBy: #"name="seen" value=""#)
+        return pieces.dropFirst().first.map { fields.merging(["seen": String($0.prefix(36)), "reason": "Это Агеев"]) { $1 } }
+    }
+
+    func creditAll() async throws { _ = try await browser.post("/ledger/schools/\(school.school.text)/register-credits") }
+
+    func doubts() async throws -> [PaymentQueue.Doubt] {
+        try await school.database.read { try PaymentQueue(at: school.school, in: $0, at: school.now) }.unclear.map(\.doubt)
+    }
+
+    func roubles() async throws -> [Int64] {
+        try await school.database.rows("select balance / 100 from meals_account order by number limit 3", as: Int64.self)
+    }
+}
+
+@Suite("Bank payments that are moved or divided", .database(LedgerService.migrations)) struct AllocationTests {
+    let school = SchoolOfTests()
+
+    @Test("EX-9, D-05: a spent payment is moved after a preview and with a reason, which no family reads") func move() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            try await desk.load(BankDesk.statement(1))
+            try await desk.send(1, ["account": "0270000001"], to: "assignment")
+            let wish: [String: String] = ["account-1": "0270 000 003"]
+            let early: [String: String] = try #require(try await desk.confirmation(1, wish))
+            try await school.decide([school.charge(school.masha, 80)])
+            let warned: Browser.Seen = try await desk.send(1, early)
+            #expect(warned.status == .unprocessableContent)
+            for text in ["будет долг 80", "I44F2EUE3", "/account-owner", "Это Агеев"] { #expect(warned.body.contains(text), "\(text)") }
+            let sure: [String: String] = try #require(try await desk.confirmation(1, wish))
+            let slips: [[String: String]] = [
+                ["reason": ""], ["amount-1": "699"], ["amount-1": "-1"], ["account-1": "0279999999"], ["account-2": "0270000002"],
+                ["amount-1": "1", "account-2": "i44f2eue3"], ["amount-1": "700", "account-6": "0270000002"], ["amount-2": "5"],
+            ]
+            for slip in slips { try await expectEqual(desk.send(1, sure.merging(slip) { $1 }).status, .unprocessableContent, "\(slip)") }
+            let before: Int = try await school.said().count
+            for _ in 1...2 { try await expectEqual(desk.send(1, sure).status, .seeOther) }
+            try await expectEqual(desk.roubles(), [-80, 0, 700])
+            try await expectEqual(Array(school.said().dropFirst(before)), [MoneyMoved.name, AccountChanged.name, TopUpPosted.name])
+
+            let statement: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
+            #expect(statement.contains("зачисленный по ошибке") && !statement.contains("Агеев"))
+            try await expect(desk.browser.get("\(desk.address(1))?partner=\(desk.bank)").body.contains("Это Агеев"))
+            let other: Browser = try await cabinet.reader(cabinet.otherAccountant)
+            for query in ["code=0270000003", "amount=700&day=2026-11-20"] {
+                try await expect(desk.browser.get("/ledger/desk/bank-payments?\(query)").body.contains(desk.address(1)))
+                try await expect(!other.get("/ledger/desk/bank-payments?\(query)").body.contains(desk.address(1)))
+            }
+            try await desk.load(BankDesk.statement(2))
+            let next: String = try await desk.browser.get("\(desk.address(2))?partner=\(desk.bank)").body
+            #expect(next.contains(#"value="0270000003""#) && !next.contains(#"value="0270000001""#) && next.contains("Другие платежи"))
+        }
+    }
+
+    @Test("EX-9: money moves once, whichever forms are sent twice, at once or long after", arguments: Seeds.of(UInt64(1)...8))
+    func once(_ seed: UInt64) async throws {
+        try await Cabinet.story(school) { cabinet in
+            var dice = SeededGenerator(seed: seed)
+            let desk: BankDesk = try await BankDesk(cabinet)
+            var model: [Int: [Int64]] = [:]
+            var sent: [(number: Int, fields: [String: String])] = []
+            for _ in 1...14 {
+                let number: Int = Int.random(in: 1...3, using: &dice)
+                try await desk.load(BankDesk.statement(number))
+                let children: [Int] = Array([0, 1, 2].shuffled(using: &dice).prefix(Int.random(in: 0...3, using: &dice)))
+                var parts: [Int64] = [0, 0, 0]
+                var fields: [String: String] = children.isEmpty ? ["off": "yes"] : [:]
+                for (row, child) in children.enumerated() {
+                    parts[child] = child == children.last ? 700 - parts.reduce(0, +) : Int64.random(in: 1...2, using: &dice) * 100
+                    fields["account-\(row + 1)"] = "027000000\(child + 1)"
+                    if row > 0 { fields["amount-\(row + 1)"] = "\(parts[child])" }
+                }
+                var presses: [(number: Int, fields: [String: String])] = Array(sent.shuffled(using: &dice).prefix(2))
+                if let sure = try await desk.confirmation(number, fields) {
+                    presses += [(number, sure), (number, sure)]
+                    sent.append((number, sure))
+                }
+                try await withThrowingTaskGroup(of: Void.self) { group in
+                    for press in presses { group.addTask { try await expect(desk.send(press.number, press.fields).status.code < 500) } }
+                    try await group.waitForAll()
+                }
+                model[number] = parts
+                if !children.isEmpty { try await desk.send(number, ["account": "0270000001"], to: "assignment") }
+                let expected: [Int64] = (0...2).map { child in model.values.reduce(0) { $0 + $1[child] } }
+                try await expectEqual(desk.roubles(), expected, "seed \(seed)")
+            }
+            try await expectEqual(school.firstDifference(), nil)
+        }
+    }
+
+    @Test("AC-03: a terminal's payment can be moved before any register lists it") func online() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            let partner: Partner = TerminalOfTests.partner(.osmp)
+            let pay = PartnerPay(number: "5", account: "0270000001", amount: .roubles(50), dated: "20261120120000", day: school.today)
+            try await school.database.transaction { tx in
+                try tx.keep(partner, at: school.now)
+                _ = try TakePartnerPayment(partner: partner, payment: pay).run(in: tx, school.outbox, at: school.now)
+            }
+            try await expect(desk.browser.get("/ledger/desk/bank-payments?code=0270000001").body.contains(desk.address(5)))
+            let sure: [String: String]? = try await desk.confirmation(5, ["partner": partner.name, "account-1": "0270000002"])
+            try await desk.send(5, try #require(sure))
+            try await expectEqual(desk.roubles(), [0, 50, 0])
+        }
+    }
+
+    @Test("EX-9: a register and a statement of different days credit one payment once", arguments: [true, false], [true, false])
+    func differentDays(isStatementFirst: Bool, isOnePartner: Bool) async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            let partner: Partner = TerminalOfTests.partner(.osmp)
+            try await school.database.transaction { try $0.keep(partner, at: school.now) }
+            let files: [(String, Partner?)] = [
+                (BankDesk.statement(1, purpose: "л/с 0270000001"), isOnePartner ? partner : nil),
+                ("txn_id,date,account,sum\n777,2026-11-17,0270000001,700\n700,2026-10-17,0270000001,700\n", partner),
+            ]
+            for (text, under) in isStatementFirst ? files : files.reversed() {
+                try await desk.load(text, under: under)
+                try await desk.creditAll()
+            }
+            try await expectEqual(desk.roubles(), [1400, 0, 0])
+            try await expectEqual(desk.doubts(), [.maybeCredited])
+        }
+    }
+
+    @Test("EX-9: the acquirer's transfer does not wait, unless the accountant says so; a parent's wallet does") func acquirer() async throws
+    {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            let payer = "ООО НКО \"ЮМани\""
+            let transfer: String = BankDesk.statement(1, payer: payer, purpose: "По договору НЭК.123456.01 по реестру за 19.11.2026")
+            try await desk.load(transfer)
+            try await desk.load(BankDesk.statement(2, payer: payer, purpose: "За питание Агеева по договору 5"))
+            try await expectEqual(desk.doubts().count, 1)
+            try await expect(desk.browser.get("/ledger/desk/registers").body.contains("перечисление ЮKassa"))
+            try await desk.send(1, [:], to: "reopening")
+            try await desk.load(transfer)
+            try await expectEqual(desk.doubts().count, 2)
+        }
+    }
+}
