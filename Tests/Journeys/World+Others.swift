@@ -104,6 +104,13 @@ extension World {
                     values (\(payment), \(Account.id(of: world.child)), \(world.child), \(world.school), \(world.mother), 5000, 0, 'open',
                         \(payment.text), \(now + 3_600), \(now))
                     """)
+                try tx.execute(
+                    """
+                    insert into auto_top_up (id, account_id, person_id, by_id, school_id, shop, below, amount, fee, cap, terms,
+                        agreed_at, state, by_sbp, check_at)
+                    values (\(payment), \(Account.id(of: world.child)), \(world.child), \(world.mother), \(world.school), '1', 1000, 1000,
+                        0, 1000, '', \(now), 'paused', true, \(now + 86_400))
+                    """)
             }
             let list = try await bring(at: world.school, in: database)
             return { _ in
@@ -111,7 +118,7 @@ extension World {
                     "charge": charge.chargeID, "refund": refund, "request": request, "subsidy": subsidy, "service": service,
                     "subscription": subscription, "payment": payment, "list": list, "receipt": receipt, "organisation": organisation,
                     "order": order, "payout": compensation.compensationID, "remittance": remittance,
-                    "payee": payee, "disbursement": remittance, "debt": HolderDebt.id(agent, holder),
+                    "payee": payee, "disbursement": remittance, "debt": HolderDebt.id(agent, holder), "consent": payment,
                 ]
             }
         }

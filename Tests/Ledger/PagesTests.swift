@@ -76,10 +76,10 @@ struct Cabinet: Sendable {
 
     func reader(
         _ person: UUID, kids: [SessionToken.Kid] = [], isPupil: Bool = false, sections: [String] = [], language: String = "ru",
-        provedUntil: Date? = nil, leavers: [SessionToken.Kid]? = nil
+        provedUntil: Date? = nil, leavers: [SessionToken.Kid]? = nil, session: UUID = .v7()
     ) async throws -> Browser {
         var token = SessionToken(
-            person: person, session: .v7(), rights: 1, name: "Ольга Сергеевна", kids: kids, language: language, isPupil: isPupil,
+            person: person, session: session, rights: 1, name: "Ольга Сергеевна", kids: kids, language: language, isPupil: isPupil,
             sections: sections)
         token.provedUntil = provedUntil
         token.leavers = leavers

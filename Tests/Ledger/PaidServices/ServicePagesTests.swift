@@ -286,6 +286,18 @@ import Web
             try await expect(cabinet.reader(deputy).get(page).body.contains("нет средств"))
             let classTeacher = try await cabinet.reader(cabinet.classTeacher)
             try await expectEqual(classTeacher.get(path).status, .notFound)
+            // Both were noted by mistake: one's money is asked back, and the other owes nothing until he is noted again.
+            for child in school.children {
+                let form: [String: String] = ["id": UUID.v7().text, "day": "2026-11-20", "mistaken": child.text, "reason": "Не был"]
+                for _ in 1...2 {
+                    try await expectEqual(staff.post(path + "/mistakes", form).status, child == school.timur ? .notFound : .seeOther)
+                }
+            }
+            let corrected: String = try await staff.get(path).body
+            #expect(corrected.contains("возврат ждёт подтверждения") && corrected.contains("нет средств: 0"))
+            try await expectEqual(school.database.rows("select amount from refund_request", as: Int.self), [30_000])
+            _ = try await staff.post(path, ["day": "2026-11-20", "child": school.egor.text])
+            try await expect(staff.get(path).body.contains("нет средств: 1"))
             try await expect(school.firstDifference() == nil)
         }
     }

@@ -127,6 +127,33 @@ extension SchoolOfTests {
         }
     }
 
+    @Test("AC-12: a teacher asks for an old charge back, the accountant confirms it, and his own file has it") func refund() async throws {
+        try await Cabinet.story(school) { [teacher] cabinet in
+            let school: SchoolOfTests = cabinet.school
+            try await school.employ(teacher, at: [school.school])
+            try await school.topUp(teacher, 300, at: school.now - 11 * 86_400)
+            let soup: Charge = school.charge(teacher, 128, what: "Суп с клёцками")
+            try await school.decide([soup], at: school.now - 10 * 86_400)
+            let own: Browser = try await cabinet.reader(teacher, sections: ["my-account"])
+            let colleague: Browser = try await cabinet.reader(cabinet.classTeacher)
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let path = "/ledger/children/\(teacher.text)/charges/\(soup.chargeID.text)/refund"
+            let form: [String: String] = ["id": UUID.v7().text, "amount": "128", "reason": "Не брал"]
+            try await expect(own.get("/ledger/my-account").body.contains(path))
+            try await expectEqual(colleague.post(path, form).status, .notFound)
+            try await expectEqual(own.post(path, form).status, .seeOther)
+            let atDesk = "/ledger/schools/\(school.school.text)/staff-charges/\(soup.chargeID.text)/refund"
+            try await expect(accountant.get(atDesk).body.contains("Не брал"))
+            let list: String = try await accountant.get("/ledger/refunds").body
+            let confirmation = String(try #require(list.firstMatch(of: /action="([^"]+confirmation)"/)).1)
+            for _ in 1...2 { try await expectEqual(accountant.post(confirmation, [:]).status, .seeOther) }
+            try await expectEqual(school.account(teacher)?.balance, .roubles(300))
+            try await expect(own.get("/ledger/kept").body.contains("Суп с клёцками"))
+            try await expect(!colleague.get("/ledger/kept").body.contains("Суп с клёцками"))
+            try await expect(school.firstDifference() == nil)
+        }
+    }
+
     @Test("BY-04: a former teacher is in no list of pupils, waits for the accountant, and is paid out")
     func leaver() async throws {
         try await Cabinet.story(school) { [teacher] cabinet in

@@ -249,7 +249,7 @@ import Testing
             _ = try await mother.post(path + "/stop", [:])
             try await expect(mother.get(path).body.contains("Автопополнение отключено. Вы его отключили."))
             let kept: [String] = try await school.database.rows("select terms from auto_top_up", as: String.self)
-            #expect(kept.joined().contains(terms))
+            #expect(kept.joined().contains(terms) && kept.joined().contains("Деньги списывает") && kept.joined().contains("перевыпустит"))
         }
     }
 }

@@ -87,7 +87,7 @@ struct PayingFamily: Sendable {
     func told() async throws -> [String] {
         try await school.database.rows(
             """
-            select concat_ws(' ', said ->> 'step', said ->> 'cause')
+            select concat_ws(' ', said ->> 'step', said ->> 'cause', said ->> 'intervention')
             from (select seq, convert_from(body, 'utf8')::jsonb -> 'data' as said from outbox
                 where routing_key = \(AutoTopUpStepped.name)) news order by seq
             """, as: String.self)

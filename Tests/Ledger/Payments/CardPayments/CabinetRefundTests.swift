@@ -104,7 +104,7 @@ import Testing
         }
     }
 
-    @Test("AC-02: the school that was paid enters a chargeback once, also after the pupil has moved")
+    @Test("AC-02: the school that was paid enters and undoes a chargeback once, also after the pupil has moved")
     func chargeback() async throws {
         try await Cabinet.story(school) { cabinet in
             try await cabinet.introduceSchool()
@@ -129,7 +129,20 @@ import Testing
             try await expectEqual(stranger.post(page + "/chargebacks", form).status, .notFound)
             for _ in 1...2 { try await expectEqual(accountant.post(page + "/chargebacks", form).status, .seeOther) }
             try await expectEqual(shop.balances(), [-30, 0])
-            try await expect(accountant.get(page).body.contains("Оспорено 102"))
+            let entered: String = try await accountant.get(page).body
+            #expect(entered.contains("Оспорено 102") && entered.contains("оспорен в банке"))
+            let undo = String(try #require(entered.firstMatch(of: /action="([^"]+reversal)"/)).1)
+            try await expectEqual(accountant.post(undo, [:]).status, .unprocessableContent)
+            try await expectEqual(stranger.post(undo, ["why": "Не та сумма"]).status, .notFound)
+            for _ in 1...2 { try await expectEqual(accountant.post(undo, ["why": "Не та сумма"]).status, .seeOther) }
+            try await expectEqual(shop.balances(), [70, 0])
+            _ = try await accountant.post(page + "/chargebacks", ["id": UUID.v7().text, "taken": "12", "notice": "№ 7"])
+            try await expectEqual(shop.balances(), [58, 0])
+            let ofNewSchool: [Money] = try await school.database.rows(
+                "select amount from entry where account_id = \(OrganisationAccount.acquiring.id(of: other))", as: Money.self)
+            #expect(ofNewSchool.isEmpty)
+            let statement: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/statement").body
+            #expect(statement.contains("Платёж оспорен в банке") && statement.contains("Оспоренный платёж восстановлен"))
         }
     }
 

@@ -114,6 +114,39 @@ import Testing
         try await expectEqual(shop.kinds(), [])
     }
 
+    @Test(
+        "AC-02: a trip is receipted only when it has begun, and its receipt is taken back when it is cancelled",
+        arguments: [(5, [580, -300]), (25, [280])] as [(Int, [Int64])])
+    func cancelledTrip(inDays days: Int, receipts: [Int64]) async throws {
+        try await shop.open(terms)
+        let payment: UUID = try await shop.pay(1000)
+        try await school.trip(payment, costs: 300, inDays: days)
+        try await eat(280, inMonth: 0)
+        try await round(at: second(ofMonth: 1))
+        try await school.trip(payment, costs: 0, inDays: days, version: 2, at: second(ofMonth: 1))
+        try await round(at: second(ofMonth: 1) + 60)
+        await expectEqual(offsets(), receipts)
+        try await shop.settle.refunds.run(try await shop.askRefund(720, of: payment), at: school.now)
+        try await expectEqual(shop.balances(), [0, 0])
+        try await round(at: second(ofMonth: 2))
+        await expectEqual(offsets(), receipts)
+        try await expectEqual(addresses(), 0)
+    }
+
+    @Test("AC-02: a spent payment's receipt is corrected too; once its address is gone, the accountant is asked to", arguments: [1, 5])
+    func spentPayment(month: Int) async throws {
+        try await shop.open(terms)
+        let payment: UUID = try await shop.pay(300)
+        try await school.trip(payment, costs: 300)
+        try await round(at: second(ofMonth: month))
+        try await school.trip(payment, costs: 100, version: 2, at: second(ofMonth: month))
+        try await round(at: second(ofMonth: month) + 60)
+        try await expectEqual(shop.differences().map(\.amount), month == 1 ? [] : [.roubles(-200)])
+        try await eat(200, inMonth: month)
+        try await round(at: second(ofMonth: month + 1))
+        await expectEqual(offsets(), month == 1 ? [300, -200, 200] : [300])
+    }
+
     @Test("The oldest money pays first; what is taken back or paid out is not given, and a debt is paid by the next")
     func use() {
         let first: UUID = .v7()

@@ -140,13 +140,46 @@ import Testing
     @Test("Only the school's accountant with a fresh proof redirects its money") func grave() async throws {
         try await story { scene in
             let shop = try await scene.emulator.control("shops", "{}")
-            let stale = try await scene.cabinet.reader(scene.school.accountant, provedUntil: .distantPast)
+            let session: UUID = .v7()
+            let stale = try await scene.cabinet.reader(scene.school.accountant, provedUntil: .distantPast, session: session)
             let other = try await scene.cabinet.reader(scene.cabinet.otherAccountant)
             for path in ["/shop", "/shop/removal", "/details"] {
                 try await expect(stale.post(scene.root + path, shop).body.contains("Подтвердите, что это вы"))
                 try await expect(other.post(scene.root + path, shop).status != .seeOther)
             }
             try await expectEqual(scene.school.database.rows("select count(*) from card_shop", as: Int.self), [0])
+            // The secret waits sealed, and opens only in her own session.
+            let question: String = try await stale.post(scene.root + "/shop", shop).body
+            try expect(!question.contains(#require(shop["secret"]).suffix(12)))
+            let sealed: String? = try #require(question.firstMatch(of: /sealed=([^"]+)/)).1.removingPercentEncoding
+            let waiting: [String: String] = ["shop": shop["shop"] ?? "", "sealed": sealed ?? ""]
+            try await expectEqual(scene.cabinet.accountant().post(scene.root + "/shop", waiting).status, .unprocessableContent)
+            let proved: Browser = try await scene.cabinet.reader(scene.school.accountant, session: session)
+            try await expectEqual(proved.post(scene.root + "/shop", waiting).status, .seeOther)
+        }
+    }
+
+    @Test("A refund receipt reads back below zero, and the emulator refuses sums outside the limits") func wire() async throws {
+        try await story { scene in
+            let client: YooKassa = scene.emulator.client()
+            let payment: String = try #require(try await scene.pay(scene.begin(["amount": "100"]))?.acquirerID)
+            let receipt = CardReceipt(email: "olga@example.ru", line: "Поездка", taxSystem: 1, vat: 1)
+            _ = try await client.offset(AdvanceOffset(id: .v7(), payment: payment, amount: .roubles(-30), receipt: receipt))
+            try await expectEqual(client.receipts(of: payment).map(\.offset), [.roubles(-30)])
+            for total in [Money(kopecks: 99), .roubles(350_001)] {
+                let failure: AcquirerFailure? = await #expect(throws: AcquirerFailure.self) {
+                    try await client.debit(CardDebit(id: .v7(), total: total, description: "", method: "any", receipt: nil))
+                }
+                #expect(String(describing: failure).contains("outside the limits"))
+            }
+        }
+    }
+
+    @Test("The emulator lets an unpaid payment expire after an hour") func expiry() async throws {
+        try await story { scene in
+            let begun: CardPayment = try await scene.begin(["amount": "100"])
+            try await scene.emulator.control("clock", #"{"forward": 3600}"#)
+            try await expectEqual(scene.settle.run(begun.id, at: scene.school.now + 3600)?.reason, "expired_on_confirmation")
         }
     }
 

@@ -43,6 +43,16 @@ import Testing
         #expect(subject == "Маша: автопополнение приостановлено" && text.contains("Если школа отменит приказ"))
     }
 
+    @Test("a pause after a cash-out says so, and not that records were restored") func intervention() async throws {
+        try await school.open()
+        try await tell(
+            AutoTopUpStepped(
+                stepID: .v7(), step: .paused, personID: school.masha, payerID: school.mother, schoolID: school.school,
+                amount: Money(roubles: 500), below: Money(roubles: 300), intervention: .cashOut, at: school.at(12)))
+        let (_, _, text) = try #require(try await letters().first)
+        #expect(text.contains("заявление на выплату") && !text.contains("восстановл"))
+    }
+
     @Test("the payer is warned once, though he has turned alerts about money off") func warning() async throws {
         try await school.open()
         try await school.database.transaction { [school] tx in

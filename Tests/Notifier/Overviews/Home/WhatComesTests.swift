@@ -171,9 +171,16 @@ import Web
         #expect(noon.contains(/Маша\.<\/b> <a href="[^"]+">Понедельник, 23 ноября, 8:00–14:00/))
         #expect(noon.contains("Вторник, 24 ноября, 18:00–18:10 — Вечер встреч"))
         #expect(noon.contains("поездка не оплачена") && noon.contains(/В мире звёзд: \D+50\s₽/))
+        let club = UnpaidDue(dueID: .v7(), serviceID: .v7(), what: "Шахматы", amount: Money(roubles: 900), day: friday, owedUntil: friday)
+        for (version, dues) in [(2, [club]), (1, [])] as [(Int64, [UnpaidDue])] {
+            let changed = UnpaidDuesChanged(personID: school.masha, version: version, dues: dues)
+            try await school.database.transaction { try NotifierHearings.remember(dues: Received(changed), in: $0) }
+        }
+        let owing: String = try await home(school.mother, at: at(friday, 12))
+        #expect(owing.contains("ждёт оплаты 900") && owing.contains(/Шахматы: \D+500\s₽/))
         let eve: String = try await home(school.mother, at: at(monday - 1, 18))
         #expect(eve.ranges(of: line).count == 1 && eve.contains(">" + line))
-        #expect(eve.ranges(of: "освобождены от уроков").count == 1)
+        #expect(eve.ranges(of: "освобождены от уроков").count == 1 && !eve.contains("Шахматы"))
         let own: String = try await home(school.masha, at: at(friday, 11))
         #expect(own.contains(line) && !own.contains("Вечер встреч") && !own.contains("не оплачена"))
         let away: String = try await home(school.mother, at: at(monday, 10))
