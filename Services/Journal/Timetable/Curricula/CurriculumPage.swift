@@ -23,6 +23,8 @@ struct CurriculumPage: Page {
     /// The subjects with entries come first.
     let subjects: [HomePeriodsPage.Row]
     let newSubject: String
+    /// The address of his printed journal; nil without individual lessons, and for a user who may not see his marks.
+    let journal: String?
 }
 
 extension CurriculumPage {
@@ -34,6 +36,7 @@ extension CurriculumPage {
         let own: CurriculumReading
         let forms: [StudyForm.Dated]
         let places: [GroupPeople.Learner]
+        let seesMarks: Bool
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -43,7 +46,9 @@ extension CurriculumPage {
             let own: CurriculumReading = try CurriculumReading(visit, in: tx)
             return try Reading(
                 own: own, forms: StudyForm.all(of: own.child.id, at: school, in: tx),
-                places: OwnGroups.of([own.child.id], in: tx).stays(of: own.child.id))
+                places: OwnGroups.of([own.child.id], in: tx).stays(of: own.child.id),
+                seesMarks: Directory.decide(visit.viewer, .seeMarks, about: .schoolClass(own.schoolClass.id), on: visit.today, in: tx)
+                    == .allowed)
         }
         let child: UUID = read.own.child.id
         let inputs: StudyFormInputs = CurriculumForms.formInputs
@@ -76,6 +81,11 @@ extension CurriculumPage {
                 address: OwnSubjectPage.address(school, child, subject))
         }
         newSubject = OwnSubjectPage.address(school, child, nil)
+        let isIndividual: Bool =
+            read.own.day <= visit.today && holdings.values.contains { $0[visit.today]?.entry.terms.way == .individually }
+        journal =
+            read.seesMarks && isIndividual
+            ? Routes.address("/journal/classes/{class}/pupils/{pupil}/journal.pdf", read.own.schoolClass.id, child) : nil
     }
 
     /// Says how a subject is taken on the shown day and later.
