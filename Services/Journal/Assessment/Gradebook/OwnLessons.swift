@@ -189,7 +189,10 @@ extension OwnLessons {
     }
 
     private static func gradebook(of club: ClubTimetable.Group, _ headings: GroupHeadings) -> Gradebook {
-        Gradebook(title: headings.heading(of: club), address: Routes.address("/journal/groups/{group}/journal", club.id))
+        let address: String =
+            club.purpose == .extendedDay
+            ? Routes.address("/journal/groups/{group}/extended-day", club.id) : Routes.address("/journal/groups/{group}/journal", club.id)
+        return Gradebook(title: headings.heading(of: club), address: address)
     }
 
     /// Returns the study periods by grade.
