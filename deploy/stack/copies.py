@@ -64,6 +64,9 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
     Copy("canteen.noted_lesson", f"id, person_id, {VERSION}", "id, person_id, version from journal.attendance"),
     Copy("access.class_hours", f"class_id, day, {VERSION}", f"{DAYS} where day >= current_date", "day >= current_date"),
     Copy(
+        "access.alone_permission", "id, from_time",
+        "id, alone_from from journal.pickup_permission where alone_from is not null and withdrawn_at is null", "not ended"),
+    Copy(
         "access.trip_place", f"id, from_on, {VERSION}", f"{PLACES} and until_on >= current_date",
         "not ended and until_on >= current_date"),
     Copy("journal.trip_place", f"id, from_on, {VERSION}", PLACES, "not ended"),
