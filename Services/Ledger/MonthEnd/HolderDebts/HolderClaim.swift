@@ -120,9 +120,12 @@ struct HolderClaims {
                 select l.moved from account a
                 cross join lateral (select id, kind, moved from organisation_line where line_of = a.id and made_at >= \(start) offset 0) l
                 where a.school_id = \(school) and a.person_id is null and a.kind not in ('supplier', 'municipality', 'till')
-                    and case when a.kind = 'acquiring' and l.kind = 'return' then
-                        (select made_at >= \(start) from transfer where id = (select returns from transfer where id = l.id)) else true end
                     and (l.kind <> 'correction' or (select subject <> 'payment' or day >= \(day) from correction where id = l.id))
+                    and case when a.kind <> 'acquiring' then true else not exists (
+                        select from transfer paid where paid.made_at < \(start) and paid.id = (
+                            select returns from transfer where id = case when l.kind = 'return' then l.id
+                                else (select return_id from chargeback_reversal where transfer_id = l.id) end)
+                        offset 0) end
                 union all
                 select p.amount from statement_payment s
                 cross join lateral (select * from partner_payment where partner_id = s.partner_id and number = s.number offset 0) p
