@@ -8,7 +8,7 @@ from conftest import PHONE, fits, submit
 from playwright.sync_api import expect
 
 DETAILS = {
-    "Наименование": "ООО «Школьный обед»", "ИНН": "7707 083 893", "КПП": "770701001",
+    "Наименование": "ООО «Школьный обед»", "ИНН": "0001 000 010", "КПП": "770701001",
     "Расчётный или казначейский счёт": "40702.810.9.3800.0012345", "БИК": "044525225", "Банк": "ПАО Сбербанк", "Город банка": "г. Москва",
     "Корреспондентский счёт": "30101810400000000225"}
 
@@ -33,8 +33,8 @@ def test_the_accountant_goes_from_the_act_to_a_payment_order_and_reverses_the_pa
     page.goto(payments)
     page.locator("#pay").evaluate("fold => fold.open = true")
     number = str(random.randrange(1000, 9999))
-    page.get_by_label("Сумма").fill("1 200 руб")
-    page.get_by_label("Номер платёжного поручения").fill(f"№ {number}")
+    page.locator("#pay").get_by_label("Сумма").fill("1 200 руб")
+    page.locator("#pay").get_by_label("Номер платёжного поручения").fill(f"№ {number}")
     submit(page, "Записать платёж")
     with page.expect_download() as download:
         page.get_by_role("link", name="Скачать поручение для 1С").click()

@@ -88,6 +88,14 @@ def test_the_books_are_right(opened: StoredData) -> None:
     assert "The books are right" in opened.command("ledger", "verify")
 
 
+def test_every_stored_supplier_has_a_contract_with_his_payments(opened: StoredData) -> None:
+    database = services.connection(opened.layout, "ledger", "released")
+    assert not opened.run("psql", "-XAt", "-v", "ON_ERROR_STOP=1", database, given="""
+        select school_id from ledger.supply_party where side = 'supplier' and inn not in (select former_inn from ledger.supply_contract)
+        union all
+        select school_id from ledger.supplier_payment p where not exists (select from ledger.supply_contract where id = p.contract_id)""")
+
+
 def assert_copies_equal_their_owners(installation: Installation) -> None:
     """The services' own rounds publish now and then, so a copy may be behind for a moment."""
     with contextlib.suppress(servers.Failed):

@@ -11,14 +11,15 @@ import Testing
 
 @Suite("Two months of facts, on time and late") struct LateFactsTests {
     @Test(
-        "SM-3, SM-5, SM-10, SM-12, AC-12: whenever facts come, all end with the model's sums, and closed papers stay",
+        "SM-3, SM-5, SM-10, SM-12, AC-12, SC-08: whenever facts come, all end with the model's sums, and closed papers stay",
         arguments: Seeds.of(0..<8), [false, true])
     func history(seed: Int, isLate: Bool) async throws {
         let history = MealHistory(seed: seed)
         let model = MealModel(history)
-        try await PlayedHistory.play(history, as: isLate ? history.late(seed: seed) : history.onTime) { played in
+        let money = MoneyHistory(seed: seed, isLate: isLate)
+        try await PlayedHistory.play(history, as: isLate ? history.late(seed: seed) : history.onTime, with: money) { played in
             let sums: [String: Int64] = try await played.sums()
-            let expected: [String: Int64] = model.sums
+            let expected: [String: Int64] = model.sums(with: money)
             for name in Set(sums.keys).union(expected.keys).sorted() {
                 #expect(sums[name] == expected[name], "\(name)")
             }
@@ -38,13 +39,14 @@ private struct PlayedHistory: Sendable {
 
     private let canteens: TwoCanteens
     private let accountants: [AccountantAtWork]
+    private var treasurers: TwoTreasurers
     /// The papers of each month as they were on the day of its closing.
     private var signed: [Closing: [String]] = [:]
 
     private var ledger: Database { canteens.site.ledger.database }
 
     static func play(
-        _ history: MealHistory, as entries: [MealHistory.Entry],
+        _ history: MealHistory, as entries: [MealHistory.Entry], with money: MoneyHistory,
         then check: @escaping @Sendable (PlayedHistory) async throws -> Void
     ) async throws {
         try await TestDatabase.with(CanteenService.migrations) { canteen in
@@ -58,9 +60,17 @@ private struct PlayedHistory: Sendable {
                     let accountants: [AccountantAtWork] = MealHistory.schools.map {
                         AccountantAtWork(browser: browsers[$0], school: canteens.school($0), site: site)
                     }
-                    var played = PlayedHistory(canteens: canteens, accountants: accountants)
-                    for entry in entries { try await played.live(entry) }
+                    let treasurers = TwoTreasurers(money, canteens: canteens, accountants: accountants)
+                    var played = PlayedHistory(canteens: canteens, accountants: accountants, treasurers: treasurers)
+                    var waiting: ArraySlice<MealHistory.Entry> = entries[...]
+                    for (hour, fact) in money.entries {
+                        while let next = waiting.first, next.hour < hour { try await played.live(waiting.removeFirst()) }
+                        canteens.setClock(hour: hour)
+                        try await played.treasurers.enter(fact)
+                    }
+                    for entry in waiting { try await played.live(entry) }
                     try await played.finish()
+                    try await played.treasurers.payEverything()
                     try await check(played)
                 }
                 try await expect(ledger.database.read { try VerifyBooks.firstDifference(in: $0) } == nil)
@@ -106,22 +116,23 @@ private struct PlayedHistory: Sendable {
         }
     }
 
-    /// Ledger's job of every three minutes.
+    /// The jobs of every three minutes.
     private func sumUp() async throws {
         let parts: Parts = canteens.site.ledger
         _ = try await PublishMealMonths(context: JobContext(ledger, parts.outbox, logger: parts.logger))
             .round(at: canteens.site.now + 60)
+        _ = try await OwedCompensation(context: JobContext(canteens.site.canteen)).round(at: canteens.site.now)
         try await canteens.site.deliver()
     }
 
     /// The sums of balances, acts and lists of compensation, under the model's names.
     func sums() async throws -> [String: Int64] {
-        var sums: [String: Int64] = [:]
+        var sums: [String: Int64] = try await treasurers.contracts().merging(treasurers.sums) { $1 }
         for child in MealHistory.grades.indices {
             let account: Account? = try await ledger.read {
                 try $0.account(of: canteens.child(child), at: canteens.site.now)
             }
-            sums["family \(child)"] = try TwoCanteens.paidIn - #require(account).balance.kopecks
+            sums["family \(child)"] = try TwoCanteens.paidIn + MoneyHistory.added(to: child) - #require(account).balance.kopecks
         }
         for (school, accountant) in accountants.enumerated() {
             var all = Shares()
@@ -162,7 +173,7 @@ private struct PlayedHistory: Sendable {
     func recountedDays() async throws -> Set<MealModel.ChildDay> {
         let accounts: [UUID] = MealHistory.grades.indices.map { Account.id(of: canteens.child($0)) }
         let rows: [(UUID, Day)] = try await ledger.rows(
-            "select account_id, day from correction", as: UUID.self, Day.self)
+            "select account_id, day from correction where subject = 'meal'", as: UUID.self, Day.self)
         return Set(
             try rows.map { account, day in
                 MealModel.ChildDay(

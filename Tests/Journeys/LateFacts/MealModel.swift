@@ -48,6 +48,27 @@ struct MealModel: Sendable {
         return sums.filter { $0.value != 0 }
     }
 
+    /// The same once every debt is paid: a bank account has what its owner has cooked, and the balances that he holds in the end.
+    func sums(with money: MoneyHistory) -> [String: Int64] {
+        var all: [String: Int64] = sums
+        for (sale, kept) in sales {
+            let supplier: MoneyHistory.Organisation = money.supplier(of: sale.school, on: sale.day)
+            for name in ["contract", "bank"] { all["\(name) \(supplier)", default: 0] += kept.sum }
+        }
+        for child in MealHistory.grades.indices {
+            let isAtFirst: Bool = (MealHistory.firstSchool(of: child) == 0) == (moves[child] == nil)
+            let holder: MoneyHistory.Organisation = isAtFirst ? .newSupplier : .secondSchool
+            let balance: Int64 = TwoCanteens.paidIn + MoneyHistory.added(to: child) - all["family \(child)", default: 0]
+            all["bank \(holder)", default: 0] += balance
+        }
+        for school in MealHistory.schools {
+            for name in ["compensation", "federal budget", "regional budget", "municipal budget"] {
+                all["paid: \(name) \(school)"] = all["\(name) \(school)"]
+            }
+        }
+        return all.filter { $0.value != 0 }
+    }
+
     private mutating func learn(_ fact: MealHistory.Fact) {
         switch fact {
         case .entered(let document, let days): documents[document] = days

@@ -85,6 +85,25 @@ import Testing
         }
     }
 
+    @Test("SM-6: a class that eats for free gets no table of empty accounts, unless it was signed with one") func zeros() async throws {
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            try await canteen.serve()
+            try await canteen.category("Начальная школа", .grade, 1...4, [.lunch], roubles: 400)
+            try await canteen.sell([.lunch])
+            try await LedgerOfTests(canteen, [canteen.masha: Money(roubles: 500)]).answerAll()
+            let empty = MealMonthAccount(personID: canteen.masha, paidIn: .zero, balance: .zero, opening: .zero, transferred: .zero)
+            try await Self.hear(version: 1, isClosed: true, accounts: [empty], canteen)
+            let accountant: Browser = try await Self.accountant(at: counter)
+            let path: String = "/canteen/schools/\(canteen.school.text)/meal-sheet.json?month=2026-11&class=\(canteen.ownClass.text)"
+            for isSignedBefore in [false, true] {
+                if isSignedBefore { try await canteen.database.execute("update booked_month set titles = titles - 'omitsZeros'") }
+                let sheet: Sheet = try JSONDecoder().decode(Sheet.self, from: await accountant.bytes(path))
+                #expect((sheet.accounts != nil) == isSignedBefore)
+            }
+        }
+    }
+
     @Test("SM-10, D-05: a closing tells Ledger each family's sum once, and a reopening takes it back") func due()
         async throws
     {

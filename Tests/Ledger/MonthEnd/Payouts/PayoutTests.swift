@@ -20,11 +20,11 @@ import Testing
 
     /// Lets Ledger hear of Masha's compensation, and returns its page.
     private static func list(
-        _ kopecks: Int64, for month: Month, id: UUID = .v7(), version: Int64 = 1, at school: SchoolOfTests
+        _ kopecks: Int64, for month: Month, id: UUID = .v7(), version: Int64 = 1, owed: Int64? = nil, at school: SchoolOfTests
     ) async throws -> String {
         let due = CompensationChanged(
             compensationID: id, version: version, schoolID: school.school, personID: school.masha, month: month.first,
-            amount: Money(kopecks: kopecks))
+            amount: Money(kopecks: kopecks), owed: owed.map(Money.init(kopecks:)))
         try await school.database.transaction { try KnownCompensation.remember(due, version: version, in: $0) }
         return "/ledger/schools/\(school.school.text)/payouts/\(id.text)"
     }
@@ -89,6 +89,37 @@ import Testing
             try await expect(!accountant.get("/ledger/desk").body.contains("Компенсации к выплате"))
             try await expectEqual(accountant.post("\(path)/unmarking", [:]).status, .seeOther)
             try await expect(accountant.get("\(root)/payouts.json").body.contains(#""total":235256"#))
+        }
+    }
+
+    @Test("SM-10: a compensation is what is owed until it is ordered, and an excess that was never paid is not withheld")
+    func owed() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school: SchoolOfTests = cabinet.school
+            let accountant: Browser = try await cabinet.bookkeeper()
+            let september: Month = school.october.previous
+            func waiting() async throws -> [Payout] {
+                try await school.database.read { try $0.compensations(of: school.school) }.filter(\.isWaiting)
+            }
+            let waived: String = try await Self.list(50_000, for: september.previous, at: school)
+            _ = try await accountant.post("\(waived)/payment", ["waived": "1"])
+            _ = try await Self.list(50_000, for: september.previous, version: 2, owed: 0, at: school)
+            let path: String = try await Self.list(319_688, for: september, owed: 369_688, at: school)
+            try await expectEqual(waiting().map(\.amount.kopecks), [369_688])
+            _ = try await Self.list(319_688, for: september, version: 2, owed: 235_256, at: school)
+            try await expectEqual(accountant.post("\(path)/order", Self.order.merging(["kopecks": "369688"]) { $1 }).status.code, 422)
+            try await expectEqual(accountant.post("\(path)/order", Self.order).status, .seeOther)
+            // A day is put back after the order, and the child may be on no later list.
+            _ = try await Self.list(319_688, for: september, version: 3, owed: 252_060, at: school)
+            try await expectEqual(waiting().map(\.amount.kopecks).sorted(), [16_804, 235_256])
+            for payout in try await waiting() {
+                let marking: String = "/ledger/schools/\(school.school.text)/payouts/\(payout.id.text)/payment"
+                for _ in 1...2 { try await expectEqual(accountant.post(marking, ["paper": "12"]).status, .seeOther) }
+            }
+            _ = try await Self.list(319_688, for: september, version: 4, owed: 250_060, at: school)
+            try await expectEqual(waiting(), [])
+            _ = try await Self.list(30_372, for: school.october, owed: 100_000, at: school)
+            try await expectEqual(waiting().map(\.amount.kopecks), [98_000])
         }
     }
 

@@ -28,7 +28,7 @@ extension SchoolOfTests {
         try await feedTheExample()
     }
 
-    fileprivate func closeOctober() async throws {
+    func closeOctober() async throws {
         try await database.transaction { tx in
             try tx.execute(
                 """
