@@ -76,6 +76,7 @@ struct SettlementPage: Page {
     let cashText: String?
     /// Who has the parents' money at the month's end.
     let holder: String
+    let holdersPath: String
     /// What the month's meals took of the money that was paid in to the supplier himself; the text is nil for nothing.
     let setOff: Money
     let setOffText: String?
@@ -156,6 +157,7 @@ extension SettlementPage {
             cashShares: read.cashShares, cashSharesText: read.cashShares == .zero ? nil : visit.money(read.cashShares),
             cash: read.others.cash, cashText: read.others.cash == .zero ? nil : visit.money(read.others.cash),
             holder: visit.sentence(about: read.suppliers.terms.holder(on: min(month.next.first - 1, read.today))),
+            holdersPath: Routes.address("/ledger/schools/{school}/holders", read.school),
             setOff: setOff, setOffText: setOff == .zero ? nil : visit.money(setOff))
     }
 

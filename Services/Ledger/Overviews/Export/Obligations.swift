@@ -87,9 +87,17 @@ struct Obligations {
             .day("День", "paid_on"), .text("Поручение", "number"), .text("За месяц", "to_char(month, 'YYYY-MM')"),
             .text("Источник", "fund", words: funds),
             .money("Сумма", "case when target = 'supplier' then amount else -amount end"),
-            .text("Причина отмены", "reason"), .text("Получатель", "payee #>> '{details,name}'"), .text("Договор", "payee ->> 'contract'"),
+            .text("Причина отмены", "reason"), .text("Поставщик", "party.name"), .text("Договор", "party.contract"),
         ]
-        let source: SQL = "supplier_payment where school_id = \(school) order by paid_on, made_at, id"
+        let source: SQL = """
+            supplier_payment p left join lateral (
+                select s.name, s.contract from supply_party s
+                where s.school_id = p.school_id and s.side = 'supplier' and coalesce(
+                    s.contract_id = p.contract_id, s.inn = (select former_inn from supply_contract where id = p.contract_id))
+                order by s.changed_at > p.made_at, s.number desc limit 1
+            ) party on true
+            where school_id = \(school) order by paid_on, made_at, id
+            """
         let about = "платежи поставщику питания за все годы. У аванса нет месяца, отмена и возврат стоят с минусом."
         return try ExportTable("supplier-payments", about: about, columns, from: source, in: tx)
     }
