@@ -68,3 +68,20 @@ def test_an_accountant_settles_a_statement(visitor, demo, guardian, tmp_path):
     look_at_the_file()
     expect(page.get_by_role("button", name="Загрузить", exact=True)).to_have_count(0)
     assert balance() == before + 50_000
+
+    accountant.go("/ledger/desk/registers")
+    page.get_by_role("link", name="Найти и исправить платёж").click()
+    page.get_by_label("Счёт или ИДН").fill(child.account)
+    submit(page, "Найти")
+    page.get_by_role("link", name=str(first + 1)).click()
+    with page.expect_popup() as owner:
+        page.get_by_role("link", name="Показать имя").first.click()
+    expect(owner.value.get_by_text(child.account)).to_be_visible()
+    owner.value.close()
+    page.get_by_role("link", name="Перенести или разделить").click()
+    fits(page)
+    page.get_by_text("Платёж не надо было зачислять").click()
+    submit(page, "Снять со счетов")
+    page.get_by_label("Причина").fill("Платёж за ученика другой школы")
+    submit(page, "Исправить зачисление")
+    assert balance() == before + 30_000

@@ -83,13 +83,25 @@ struct ListedPayment: Sendable, Equatable {
         return Array(found.sorted { $0.day > $1.day }.prefix(limit))
     }
 
-    /// Returns the latest credited lines of a school, of one sum and one day where these are given.
+    /// Returns the latest credited payments of a school, of one sum and one day where these are given.
     static func credited(
         _ amount: Money?, on day: Day?, at school: UUID, limit: Int, in tx: borrowing Transaction
     ) throws -> [ListedPayment] {
         let ofSum: SQL = amount.map { "and l.amount = \($0)" } ?? ""
         let ofDay: SQL = day.map { "and l.day = \($0)" } ?? ""
-        return try all(at: school, "p.number is not null \(ofSum) \(ofDay) order by l.day desc, l.number limit \(limit)", in: tx)
+        let latest: SQL = "p.number is not null \(ofSum) \(ofDay) order by l.day desc, l.number limit \(limit)"
+        var found: [ListedPayment] = try all(at: school, latest, in: tx)
+        for source in [OrganisationAccount.terminal, .bankRegister] {
+            let sent: SQL = """
+                (l.partner_id, l.number) in (
+                    select l.partner_id, l.number from organisation_entry e cross join lateral (
+                        select partner_id, number, amount, partner_day as day from partner_payment where transfer_id = e.transfer_id offset 0
+                    ) l
+                    where e.account_id = \(source.id(of: school)) \(ofSum) \(ofDay) order by e.made_at desc limit \(limit))
+                """
+            found += try all(among: unlisted, at: school, "\(sent) and \(latest)", in: tx)
+        }
+        return Array(found.sorted { $0.day > $1.day }.prefix(limit))
     }
 
     /// Returns the latest other payments that were credited under this payer's name.

@@ -147,7 +147,9 @@ private struct BankDesk: Sendable {
                 try tx.keep(partner, at: school.now)
                 _ = try TakePartnerPayment(partner: partner, payment: pay).run(in: tx, school.outbox, at: school.now)
             }
-            try await expect(desk.browser.get("/ledger/desk/bank-payments?code=0270000001").body.contains(desk.address(5)))
+            for query in ["code=0270000001", "amount=50"] {
+                try await expect(desk.browser.get("/ledger/desk/bank-payments?\(query)").body.contains(desk.address(5)))
+            }
             let sure: [String: String]? = try await desk.confirmation(5, ["partner": partner.name, "account-1": "0270000002"])
             try await desk.send(5, try #require(sure))
             try await expectEqual(desk.roubles(), [0, 50, 0])
