@@ -65,6 +65,9 @@ CLASS_TEACHER = "S006"
 SUBJECT_TEACHER = "S017"
 #: Who is ill from the day of the loading on.
 ILL = "S036"
+#: The pupil who is taught at home, and his individual subjects with their weekdays, counted from 0.
+AT_HOME = "P0602"
+AT_HOME_SUBJECTS = {"Русский язык": (0, 2), "Биология": (1, 3)}
 
 
 def grade(school_class: str) -> int:

@@ -1,7 +1,7 @@
 """Who eats at the budget's cost: the accountant enters categories, and the deputy head documents."""
 import datetime
 
-from curriculum import LATE_GRADE
+from curriculum import AT_HOME, LATE_GRADE
 from opening import first_of_september
 from school import Demo, Stay
 
@@ -29,6 +29,8 @@ def give(demo: Demo) -> str:
                       " on c.id = p.class_id where not p.ended and p.roster_number not like '0-%' order by p.roster_number")
     family = [pupil for pupil in pupils if pupil[1] in demo.facts["family"]]
     others = [pupil[0] for pupil in pupils if int(pupil[3]) >= 5 and pupil[2] not in {child[2] for child in family}]
+    at_home = [pupil[0] for pupil in pupils if pupil[1] == AT_HOME]
+    others = [pupil for pupil in others if pupil not in at_home]
     clerk = demo.signed_in("deputyHead")
     clerk.add_handler(Stay())
     count, usual_end = 0, max(datetime.date(begin.year + 1, 8, 31), today + datetime.timedelta(days=60))
@@ -40,7 +42,7 @@ def give(demo: Demo) -> str:
             demo.send(clerk, page["ratesAddress"], {"rate": "114,40", "rate-from": datetime.date(begin.year + 1, 1, 1)})
             continue
         elder = [child[0] for child in family if int(child[3]) >= 5]
-        holders = others[every // 2::every] if every else others[-1:] if kind == "home" else elder
+        holders = others[every // 2::every] if every else at_home if kind == "home" else elder
         others = [pupil for pupil in others if pupil not in holders]
         for place, child in enumerate(holders):
             # In each long list one document is about to end, and one has come in the autumn.

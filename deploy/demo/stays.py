@@ -5,7 +5,7 @@ import random
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from curriculum import grade
+from curriculum import AT_HOME, grade
 from hours import ARRIVAL, BELLS, Clock, bells_of
 from opening import first_grade_holidays
 from past import passages
@@ -58,7 +58,7 @@ def of_today(demo: Demo, chance: random.Random) -> dict[str, Stay]:
     if today in first_grade_holidays(today):
         pupils = [line for line in pupils if grade(line["class"]) > 1]
     older = [line["pupil_number"] for line in pupils if grade(line["class"]) > 5]
-    away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS))
+    away = set(random.Random(str(today)).sample(older, len(pupils) // TRUANTS)) | {AT_HOME}
     lessons = {line["pupil_number"]: min(last.get(line["class"], USUAL), for_note.get(line["pupil_number"], max(BELLS)))
                for line in pupils}
     return {number: stay(number, line["class"], lessons[number], chance)

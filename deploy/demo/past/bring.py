@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import heard
-from curriculum import SUBJECT_TEACHER
+from curriculum import AT_HOME, SUBJECT_TEACHER
 from opening import MENU, first_grade_holidays, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
@@ -134,7 +134,7 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
     home: dict[object, str] = {pupil.number: pupil.school_class for pupil in everybody}
 
     def brought(lines: Iterable[list[object]]) -> list[list[object]]:
-        return [line for line in lines if (home[line[0]], line[1], line[2]) in hours]
+        return [line for line in lines if (home[line[0]], line[1], line[2]) in hours and line[0] != AT_HOME]
 
     write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(pupils.absences(everybody)))
     marks = list(pupils.marks(written, classes, half, chance, results.lessons_left(year)))
@@ -153,7 +153,8 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
         *results.of_running_period(marks, subjects, classes, year, today, random.Random(SEED), is_untouched)])
     write(folder / "remarks.csv", ["pupil_number", "date", "text", "for", "subject"],
           list(pupils.words(everybody, lessons, rows(LISTS / "remarks.csv"), chance)))
-    log, users = passages.log(everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or day >= start.day)
+    log, users = passages.log(
+        everybody, lessons, chance, lambda pupil, day: pupil.number in siblings or (day >= start.day and pupil.number != AT_HOME))
     (folder / "gate.dat").write_text(log)
     write(folder / "gate-users.csv", ["user", "person_number"], users)
 
