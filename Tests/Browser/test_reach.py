@@ -91,7 +91,7 @@ UNLINKED = [
     ("/identity/(consents|transfers)|/notifier/(arrivals|letters(/next)?)"
      "|/identity/schools/_/(alphabetical-book|book-lists|buildings|invitations|leavers|letterhead|orders(/new)?"
      "|study-certificates|waiting-lines)"
-     "|/journal/schools/_/(home-periods(/new)?|movement|new-year(/clubs)?|placement|substitution-hours|substitutions)"
+     "|/journal/schools/_/(curricula|home-periods(/new)?|movement|new-year(/clubs)?|placement|substitution-hours|substitutions)"
      "|/journal/groups/_/next-year",
      {"organiser"}, "of classes, which an organisation does not have"),
 ]

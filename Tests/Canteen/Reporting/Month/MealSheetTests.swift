@@ -104,6 +104,33 @@ import Testing
         }
     }
 
+    @Test("SM-9: the month's check names the school days on which compensation and teaching at home disagree") func atHome() async throws {
+        try await Counter.story(canteen) { counter in
+            struct Item: Decodable { let days: String }
+            struct Check: Decodable {
+                let kind: String
+                let items: [Item]
+            }
+            struct Checks: Decodable { let checks: [Check] }
+            let canteen: CanteenOfTests = counter.canteen
+            let monday: Day = try #require(Day("2026-11-16"))
+            let home: MealCategory = try await canteen.category("На дому", .home, 1...11, [], roubles: 168)
+            try await canteen.give(home, to: canteen.timur, from: monday + 1, until: monday + 3)
+            let days: SchoolDaysChanged = SchoolDaysChanged(
+                schoolID: canteen.school, version: 9, terms: [TermDays(first: monday - 14, last: monday + 30)],
+                homePeriods: [HomePeriod(id: .v7(), kind: .taughtAtHome, first: monday - 2, last: monday + 2, pupilID: canteen.timur)])
+            _ = try await canteen.database.transaction { try Directory.apply([Told(days)], in: $0) }
+            let page: Data = try await Self.accountant(at: counter)
+                .bytes("/canteen/schools/\(canteen.school.text)/month/checks.json?month=2026-11")
+            let found: [String] = try JSONDecoder().decode(Checks.self, from: page).checks.flatMap { check in
+                check.items.map { "\(check.kind) \($0.days)".replacing("\u{A0}", with: " ") }
+            }
+            #expect(found == ["notAtHome 19 ноября", "notCompensated 16 ноября"])
+            let text: String = String(decoding: page, as: UTF8.self)
+            #expect(text.contains("Тимур") && !text.contains(canteen.timur.text))
+        }
+    }
+
     @Test("SM-10, D-05: a closing tells Ledger each family's sum once, and a reopening takes it back") func due()
         async throws
     {

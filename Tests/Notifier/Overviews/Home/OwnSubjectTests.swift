@@ -1,0 +1,91 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+/// It is Friday, 20 November 2026. Маша is taught at home; she and Егор, her classmate, are in a course of algebra.
+@Suite("A pupil's own subjects", .database(NotifierService.migrations)) struct OwnSubjectTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private let course: UUID = .v7()
+    private var monday: Day { school.day + 3 }
+    private var now: Date { SchoolZone.moscow.date(school.day, TimeOfDay.midnight.adding(minutes: 18 * 60)) }
+
+    private func publishMonday(version: Int64, isCancelled: Bool = false) async throws {
+        func slot(_ number: Int, _ subject: String) -> LessonSlot {
+            let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: (number == 15 ? 15 : 8 + number) * 60)
+            return LessonSlot(
+                lessonID: .derived(from: course, subject), number: number, startsAt: starts, endsAt: starts.adding(minutes: 45),
+                subject: subject, isCancelled: isCancelled && number != 2, isClub: number == 15, groupID: number == 15 ? course : nil)
+        }
+        let lessons: [UUID: [LessonSlot]] = [school.schoolClass: [slot(1, "Алгебра"), slot(2, "Музыка")], course: [slot(15, "Профиль")]]
+        let days: [Received<ClassDayChanged>] = lessons.map {
+            Received(ClassDayChanged(classDayID: $0, classID: $0, schoolID: school.school, day: monday, version: version, lessons: $1))
+        }
+        try await school.database.transaction { [now] in try NotifierHearings.remember(days: days, at: now, in: $0) }
+    }
+
+    private func subjects(of kind: String, about pupil: UUID) async throws -> [String] {
+        try await school.database.rows(
+            "select facts ->> 'subject' from notice where kind = \(kind) and child_id = \(pupil)", as: String.self)
+    }
+
+    @Test("HM-7, HM-8: home and letters have his own lessons and homework, and only his marks in a course are the subject's")
+    func ownLessons() async throws {
+        try await school.open()
+        try await publishMonday(version: 1)
+        let pupils: [UUID] = [school.masha, school.egor]
+        let group: GroupChanged = GroupChanged(
+            groupID: course, schoolID: school.school, version: 1, kind: .course, title: "Профиль", subject: "Алгебра", classIDs: [],
+            members: pupils.map { GroupMember(personID: $0) })
+        let lessons: [LessonRecorded] = [(school.schoolClass, 1, "Для класса"), (course, 15, "Для курса")].map {
+            LessonRecorded(lessonID: .v7(), version: 1, classID: $0, day: school.day, number: $1, subject: "Алгебра", homework: $2)
+        }
+        let marks: [MarkChanged] = pupils.map {
+            MarkChanged(
+                markID: .v7(), version: 1, personID: $0, classID: course, lessonID: lessons[1].lessonID, day: school.day, lessonNumber: 15,
+                subject: "Алгебра", value: "5", weight: 1, by: "А. П. Ветрова", at: now)
+        }
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(group)], in: tx)
+            try NotifierHearings.remember(lessons: lessons.map { Received($0) }, in: tx)
+            try NotifierHearings.tell(marks: marks.map { Received($0) }, in: tx)
+        }
+        try await expectEqual(subjects(of: "mark", about: school.masha), ["Алгебра (курс)"])
+
+        let own: OwnSubject = OwnSubject(
+            pupilIDs: [school.masha], classID: school.schoolClass, subject: "Алгебра", way: .individually, groupID: course,
+            first: monday - 14, last: monday + 30)
+        let calendar: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: school.school, version: 9, terms: [TermDays(first: own.first, last: own.last)],
+            homePeriods: [HomePeriod(id: .v7(), kind: .taughtAtHome, first: own.first, last: own.last, pupilID: school.masha)],
+            ownSubjects: [own])
+        try await school.database.transaction { [now] tx in
+            try CourseMarks.follow(at: Directory.apply([Told(calendar)], in: tx), now: now, in: tx)
+        }
+        try await expectEqual(subjects(of: "mark", about: school.masha), ["Алгебра"])
+        try await expectEqual(subjects(of: "mark", about: school.egor), ["Алгебра (курс)"])
+        let seen: [[String?]] = try await school.database.read { [school, monday] tx in
+            let children: [ChildRecord] = try Directory.children(pupils, in: tx)
+            let day: LessonMaterial = try LessonMaterial(of: children, on: school.day, in: tx)
+            let week: WeekMaterial = try WeekMaterial(of: children, week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            return children.map { child -> [String?] in
+                let all: [LessonSlot] = day.lessons(of: child, on: monday) + day.clubs(of: child, on: monday)
+                #expect(week.lessons(of: child, on: monday) == all)
+                return all.map(\.subject) + [day.homework(in: "Алгебра", of: child, isTaughtToday: true)]
+            }
+        }
+        #expect(seen == [["Музыка", "Алгебра", "Для курса"], ["Алгебра", "Музыка", "Профиль", "Для класса"]])
+        let home: String = try await school.withClient(at: now) { [school] in try await school.get($0, "/notifier/home", school.mother).1 }
+        #expect(home.contains("Музыка 10:00, алгебра 15:00"))
+
+        try await publishMonday(version: 2, isCancelled: true)
+        try await expectEqual(subjects(of: "lesson", about: school.masha), ["Профиль"])
+    }
+}
