@@ -136,7 +136,7 @@ extension ClassGroupsPage {
             let chosen = form.reader?.sentText(of: input) ?? now
             let choices =
                 groups.map { (value: $0.id.text, title: $0.title) } + [(value: GroupInputs.Place.nowhere.text, title: visit.tr("no group"))]
-            let isLacking: Bool = places.isEmpty && division.isCompulsory
+            let isLacking: Bool = places.isEmpty && division.isCompulsory && !division.exempt.contains(pupil.id)
             let trouble = isLacking ? visit.tr("in no group") : places.count > 1 ? visit.tr("in two groups") : nil
             return Row(
                 number: number + 1, name: name, field: input.name, wasField: inputs.was.row(input.name).name, was: now,
@@ -144,7 +144,8 @@ extension ClassGroupsPage {
                 trouble: form.errors[input] ?? trouble)
         }
         func names(_ fits: ([UUID]) -> Bool) -> String {
-            read.pupils.filter { fits(division.places[$0.id] ?? []) }.map { $0.listedName }.joined(separator: ", ")
+            read.pupils.filter { !division.exempt.contains($0.id) && fits(division.places[$0.id] ?? []) }
+                .map { $0.listedName }.joined(separator: ", ")
         }
         let none = division.isCompulsory ? names { $0.isEmpty } : ""
         let two = names { $0.count > 1 }

@@ -100,6 +100,9 @@ struct AssignedQuiz: Sendable, Equatable {
             opens_at <= \(now) and (is_for_all and group_id = any(\(groups)) and not exists (
                     select from year_change y join study_group g on g.id = assigned_quiz.group_id and g.class_ids <> '{}'
                     where y.school_id = assigned_quiz.school_id and y.applied_on > assigned_quiz.opens_at::date offset 0)
+                and not exists (
+                    select from own_subject o where o.person_id = \(pupil) and o.subject = assigned_quiz.subject
+                        and \(day) between o.from_on and o.until_on and o.group_id is distinct from assigned_quiz.group_id offset 0)
                 or closes_at <= \(now) and id = any(array(select assigned_id from quiz_attempt where person_id = \(pupil)))
                 or id = any(array(select assigned_id from assigned_quiz_pupil where person_id = \(pupil))))
             """, in: transaction)
@@ -114,7 +117,9 @@ struct AssignedQuiz: Sendable, Equatable {
             """, as: UUID.self)
         // A test that has closed keeps the pupils of its last day.
         let last = min(day, try Directory.zone(of: schoolID, in: transaction).day(of: closes))
-        let members = try isForAll ? Directory.members(of: groupID, on: last, in: transaction) : []
+        let all: [ChildRecord] = try isForAll ? Directory.members(of: groupID, on: last, in: transaction) : []
+        let curricula: Curricula = try Curricula.of(all.map(\.id), in: transaction)
+        let members: [ChildRecord] = all.filter { !curricula.exempts($0.id, from: subject, in: groupID, on: last) }
         let others = try Directory.children(chosen.filter { id in !members.contains { $0.id == id } }, in: transaction)
         return (members + others).sortedByName { NameOrder($0.name, id: $0.id) }
     }

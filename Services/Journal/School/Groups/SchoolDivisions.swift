@@ -13,6 +13,8 @@ package struct SchoolDivisions: Sendable {
         package let groups: [GroupRecord]
         /// The groups of each pupil of the class: none and two are both wrong.
         package let places: [UUID: [UUID]]
+        /// The pupils who need no group, because their own curricula take them out of the subject.
+        package let exempt: Set<UUID>
 
         /// Whether a pupil must be in one of the groups; in an elective he need not.
         package var isCompulsory: Bool { CompulsorySubject.isCompulsory(subject, subgroups: groups.count) }
@@ -40,6 +42,9 @@ package struct SchoolDivisions: Sendable {
             sizes[group.id] =
                 group.kind.takesWholeClasses ? group.classIDs.map { classes[$0]?.count ?? 0 }.reduce(0, +) : members[group.id]?.count ?? 0
         }
+        let apart: [(pupil: UUID, subject: String)] = try transaction.rows(
+            "select person_id, subject from own_subject where school_id = \(school) and \(day) between from_on and until_on",
+            as: UUID.self, String.self)
         for (schoolClass, people) in classes {
             let dividing = groups.filter { $0.kind == .subgroup && $0.classIDs.contains(schoolClass) }
             divisions[schoolClass] = Dictionary(grouping: dividing, by: { $0.subject ?? "" }).map { subject, groups in
@@ -47,7 +52,7 @@ package struct SchoolDivisions: Sendable {
                     subject: subject, groups: groups,
                     places: Dictionary(
                         people.map { person in (person, groups.map(\.id).filter { members[$0]?.contains(person) == true }) },
-                        uniquingKeysWith: { $1 }))
+                        uniquingKeysWith: { $1 }), exempt: Set(apart.filter { $0.subject == subject }.map(\.pupil)))
             }.sorted { $0.subject < $1.subject }
         }
     }
@@ -57,7 +62,9 @@ package struct SchoolDivisions: Sendable {
         divisions.mapValues { divisions in
             let wrong: [UUID] = divisions.flatMap { division in
                 let isCompulsory: Bool = division.isCompulsory
-                return division.places.filter { $0.value.count > 1 || $0.value.isEmpty && isCompulsory }.keys
+                return division.places.filter {
+                    $0.value.count > 1 || $0.value.isEmpty && isCompulsory && !division.exempt.contains($0.key)
+                }.keys
             }
             return Set(wrong).count
         }.filter { $0.value > 0 }
