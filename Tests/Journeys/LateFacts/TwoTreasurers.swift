@@ -53,7 +53,9 @@ struct TwoTreasurers: Sendable {
             let form: [String: String] = ["id": card(child).text, "taken": "\(MoneyHistory.card / 100)", "notice": "№ 5"]
             try await post("card-payments/\(card(child).text)/chargebacks", at: 1, form)
         case .chargebackUndone(let child):
-            try await post("card-payments/\(card(child).text)/chargebacks/\(card(child).text)/reversal", at: 1, ["why": "Спор выигран"])
+            let ids: [UUID] = try await ledger.rows("select id from card_refund where payment_id = \(card(child))", as: UUID.self)
+            let id: UUID = try #require(ids.first)
+            try await post("card-payments/\(card(child).text)/chargebacks/\(id.text)/reversal", at: 1, ["why": "Спор выигран"])
         case .debtsPaid: try await payEverything()
         }
         try await canteens.site.deliver()

@@ -12,6 +12,8 @@ struct HolderClaim: Sendable, Equatable {
         case handover
         /// Families paid a month's services from money that the school does not hold, and the school pays their providers.
         case services
+        /// An agent has paid the supplier by the order of this number, and has turned out not to be the holder then.
+        case paidInstead(order: Int)
     }
 
     let debtor: MoneyHolder
@@ -56,7 +58,7 @@ struct HolderClaims {
                 (c.made_at at time zone (select time_zone from school_books where school_id = c.from_school_id))::date as day
             from school_crossing c where c.from_school_id = \(school) or c.to_school_id = \(school) order by c.number
             """, as: Crossing.self)
-        var claims: [HolderClaim] = try betweenSchools(crossings, in: tx)
+        var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx)
         if terms.hasOutsideHolder {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
             claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx)
@@ -78,6 +80,15 @@ struct HolderClaims {
             return HolderClaim(
                 debtor: from.holder(on: crossing.day), creditor: to.holder(on: crossing.day), day: crossing.day,
                 ground: .crossing(kind: crossing.kind, account: crossing.account), amount: crossing.amount)
+        }
+    }
+
+    private func paidInstead(in tx: borrowing Transaction) throws -> [HolderClaim] {
+        try SupplierAccount(acts: [], payments: tx.supplierPayments(under: terms)).standing.compactMap { payment in
+            guard let debtor = payment.dueFrom, let payer = payment.payer?.details else { return nil }
+            return HolderClaim(
+                debtor: debtor, creditor: MoneyHolder(school: school, kind: .agent, name: payer.name, details: payer),
+                day: payment.paidOn, ground: .paidInstead(order: payment.number), amount: payment.amount)
         }
     }
 

@@ -21,6 +21,8 @@ struct SupplierPayment: Sendable, Equatable {
     /// The order's two sides as they were when it was recorded; nil while a side is not entered.
     var payer: SupplyParty?
     var payee: SupplyParty?
+    /// Who should have paid what an agent has paid, by the holders as they are entered now; nil for the school's own payments.
+    var dueFrom: MoneyHolder?
 }
 
 /// All that a supplier has served and was paid under one contract.

@@ -70,13 +70,15 @@ extension Transaction {
             let ofItsTime: SupplyParty? = terms.suppliers.filter { $0.contract == nil || $0.contract == contract.id }.party(at: madeAt)
             var fund: Fund? = try row["fund", as: String?.self].flatMap(Fund.init(rawValue:))
             // An agent may be entered, or cancelled, after he has paid.
-            if fund == .agent, agents.isEmpty { fund = .accounts }
+            let agentSince: Day? = try terms.startOfAgent(in: Month(of: row["about"]))
+            let dueFrom: MoneyHolder? = fund == .agent ? agentSince.map { terms.holder(on: $0) } ?? terms.itself : nil
             if fund == .accounts, let payer, agents.contains(payer.details.inn) { fund = .agent }
+            if fund == .agent, agents.isEmpty || agentSince == nil { fund = .accounts }
             return try SupplierPayment(
                 id: row["id"], amount: row["amount"], paidOn: row["paid_on"], number: row["number"],
                 month: row["month", as: Day?.self].map(Month.init(of:)), reverses: row["reverses"], reason: row["reason"], fund: fund,
                 isReturn: row["is_return"], contract: contract.id, payer: payer,
-                payee: row["payee", as: JSON<SupplyParty>?.self]?.value ?? ofItsTime ?? contract.versions.first?.party)
+                payee: row["payee", as: JSON<SupplyParty>?.self]?.value ?? ofItsTime ?? contract.versions.first?.party, dueFrom: dueFrom)
         }
     }
 }
