@@ -33,7 +33,8 @@ struct DiaryClubs: Sendable {
             if meeting.isCancelled || days.isKept(from: meeting), cells[meeting.id]?.mark == nil {
                 return Row(title: meeting.group.title, detail: visit.tr("cancelled"), sign: nil, isNow: false, isOff: true)
             }
-            let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }, meeting.change?.remark]
+            let substitution: String? = meeting.change?.kind == .replaced ? visit.tr("substitution") : nil
+            let words = [meeting.hours, meeting.room.map { visit.tr("Room %@", $0) }, substitution, meeting.change?.remark]
             return row(meeting.group, lesson: meeting.id, words, isNow: meeting.isRunning(at: time, on: visit.today))
         }
         let groups: [ClubTimetable.Group] = own.groups.filter { own.belongs(to: $0.id, on: day) && !days.isSubject($0, on: day) }

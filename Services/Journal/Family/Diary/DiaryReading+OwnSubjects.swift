@@ -49,7 +49,8 @@ extension DiaryReading {
         let isOff: Bool = marks.isEmpty && meeting.map { $0.isCancelled || childDays.isKept(from: $0) } == true
         let hours: [String?] = [
             meeting?.hours, group.purpose == .individual ? visit.tr("takes it individually") : group.title,
-            meeting?.room.map { visit.tr("Room %@", $0) }, meeting?.change?.remark,
+            meeting?.room.map { visit.tr("Room %@", $0) }, meeting?.change?.kind == .replaced ? visit.tr("substitution") : nil,
+            meeting?.change?.remark,
         ]
         return DiaryPage.Row(
             number: key.number, subject: group.subject, homework: lesson?.homework ?? "",

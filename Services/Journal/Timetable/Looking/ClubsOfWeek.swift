@@ -8,13 +8,13 @@ import Postgres
 struct ClubsOfWeek: Sendable {
     private let timetable: ClubTimetable
     private let week: ClosedRange<Day>
-    private var teachers: [GroupPeople.Teacher]
+    private let teachers: [GroupPeople.Teacher]
     private(set) var meetings: [Day: [ClubTimetable.Meeting]] = [:]
 
     init(school: UUID, monday: Day, in transaction: borrowing Transaction) throws {
         timetable = try ClubTimetable.of(school: school, in: transaction)
         week = monday...(monday + 6)
-        teachers = try GroupPeople.teachers(of: timetable.groups.map(\.id), in: transaction)
+        teachers = timetable.groups.flatMap(\.teachers)
     }
 
     /// Whoever teaches, or has taught, one of the school's groups that has hours.
@@ -30,13 +30,10 @@ struct ClubsOfWeek: Sendable {
         case .child(let child):
             guard try Directory.decide(viewer, .seeDiary, about: .child(child), on: today, in: transaction) == .allowed else { return }
             let own = try OwnClubs.of(child, from: week.lowerBound, to: week.upperBound, in: transaction)
-            // His groups may be those of other organisations.
-            teachers = try GroupPeople.teachers(of: own.groups.map(\.id), in: transaction)
             for day in week { meetings[day] = own.meetings(on: day) }
         case .teacher(let teacher):
             for day in week {
-                let own = Set(teachers.filter { $0.personID == teacher && $0.isThere(on: day) }.map(\.groupID))
-                meetings[day] = timetable.meetings(on: day) { own.contains($0.id) }
+                meetings[day] = timetable.meetings(on: day) { !$0.isOver(on: day) }.filter { $0.teachers.contains(teacher) }
             }
         case .room(let room):
             for day in week { meetings[day] = timetable.meetings(on: day) { !$0.isClosed }.filter { $0.room == room } }
@@ -44,21 +41,18 @@ struct ClubsOfWeek: Sendable {
         }
     }
 
-    /// Whoever teaches, or has taught, one of the groups whose meetings are shown.
-    var shownTeachers: Set<UUID> {
-        let shown = Set(meetings.values.joined().map(\.group.id))
-        return Set(teachers.filter { shown.contains($0.groupID) }.map(\.personID))
-    }
+    /// Whoever holds one of the meetings that are shown, as its teacher or as a substitute.
+    var shownTeachers: Set<UUID> { Set(meetings.values.joined().flatMap(\.teachers)) }
 
     /// Leaves out the meetings of some days.
     mutating func clear(where isCleared: (Day) -> Bool) { meetings = meetings.filter { !isCleared($0.key) } }
 
     /// The teachers and the room of a meeting, without the one whose timetable this is.
     func detail(of meeting: ClubTimetable.Meeting, for choice: TimetableChoice, _ names: TeacherNames) -> String {
-        let teaching = teachers.filter { $0.groupID == meeting.group.id && $0.isThere(on: meeting.day) && choice != .teacher($0.personID) }
-            .filter { !names.hasLeft($0.personID, on: meeting.day, at: meeting.group.schoolID) }
+        let teaching = meeting.teachers.filter { choice != .teacher($0) }
+            .filter { !names.hasLeft($0, on: meeting.day, at: meeting.group.schoolID) }
         let room = meeting.room.flatMap { choice == .room($0) ? nil : $0 }
-        return [teaching.compactMap { names.byID[$0.personID] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
+        return [teaching.compactMap { names.byID[$0] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
             separator: " · ")
     }
 }

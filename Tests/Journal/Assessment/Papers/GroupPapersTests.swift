@@ -72,7 +72,9 @@ import Web
             let friday: String = try meeting(on: "2026-11-20")
             let away: String = "\(root)/absent-teachers"
             let other: String = try await head.post(away, ["teacher": school.biologist.text, "from": "2026-11-27"]).location ?? ""
-            try await check(head, other, has: ["Биология", "Громова"], lacks: ["Чужих"])
+            try await check(head, other, has: ["Биология"], lacks: ["Чужих"])
+            let free: String = try await head.post(away, ["teacher": school.biologist.text, "from": "2026-11-25"]).location ?? ""
+            try await check(head, free, has: ["Чужих"])
 
             let absence: [String: String] = ["teacher": school.stranger.text, "from": "2026-11-19", "until": "2026-11-20"]
             let page: String = try await head.post(away, absence).location ?? ""
@@ -83,6 +85,7 @@ import Web
             try await expectEqual(substitute.get("/journal/lessons/\(thursday)").status, .notFound)
             try await expectEqual(head.post(page, ["do-\(thursday)": chosen, "do-\(friday)": "cancelled"]).status, .seeOther)
             try await check(mother, school.diary, has: ["замена", "отменён"])
+            try await check(substitute, "/journal/timetable", has: ["Шахматы"])
             try await expectEqual(substitute.post("/journal/lessons/\(thursday)", ["topic": "Дебют"]).status, .seeOther)
             try await expectEqual(substitute.get("\(journal).pdf").status, .notFound)
             try await check(head, "\(root)/substitution-register.pdf", has: ["15:00–16:30, 2 ч", "Ветрова 2 0 2 0"])
@@ -160,7 +163,7 @@ import Web
             let made: EnteredPeriod.Signature = EnteredPeriod.Signature(person: school.director, moment: School.noon)
             try EnteredPeriod(
                 id: .v7(), kind: .taughtAtHome, first: SeededYear.day("2026-11-09"), last: SeededYear.day("2026-12-28"),
-                whom: EnteredPeriod.Whom(pupil: school.masha), reason: nil, order: "41-од", made: made, changed: made
+                whom: EnteredPeriod.Whom(pupil: school.masha), reason: nil, order: "417", made: made, changed: made
             ).save(at: school.school, in: tx)
             try tx.execute(
                 """
@@ -176,11 +179,11 @@ import Web
             _ = try await head.post("\(root)/substitutions/2026-11-12/\(meeting(on: "2026-11-12"))", ["teacher": school.biologist.text])
             let path: String = "\(home)/pupils/\(school.masha.text)/journal.pdf"
             try await expect(teacher.get("\(home)/papers").body.contains(path))
-            let wanted: [String] = ["приказ № 41-од", "Подпись родителя", "Тема-10 5 2", "Чужих Биология 4", "Ветрова Биология 1"]
+            let wanted: [String] = ["приказ № 417", "Подпись родителя", "Тема-10 5 2", "Чужих Биология 4", "Ветрова Биология 1"]
             try await check(teacher, path, has: wanted, lacks: ["Тема-24", "Тема-11"])
             try await check(school.reader(school.stranger, client), "\(journal).pdf", has: wanted)
             try await check(
-                teacher, "\(home)/register.pdf\(School.biology)", has: ["обучение на дому", "41-од"], lacks: [" н ", "Тема-10"])
+                teacher, "\(home)/register.pdf\(School.biology)", has: ["обучение на дому", "417"], lacks: [" н ", "Тема-10"])
             try await expectEqual(teacher.get("\(home)/pupils/\(school.egor.text)/journal.pdf").status, .notFound)
             try await expectEqual(school.reader(school.biologist, client).get(path).status, .notFound)
         }
