@@ -138,7 +138,8 @@ extension RegisterPage {
 
     private static func stay(of pupil: ChildRecord, _ read: Reading, _ visit: Visit) -> String? {
         let learners: Learners = read.learners
-        let first: Day = read.period.firstDay
+        // Those with whom a group began have not joined it late.
+        let first: Day = max(read.period.firstDay, learners.journal?.meetings.map(\.day).min() ?? read.period.firstDay)
         let moves: String? = learners.roll.words(about: pupil, from: first, to: read.lastDay, tellsMoves: true, visit)
         let exemptions: [String] = learners.timetable.exemptions(
             of: pupil.id, from: read.subject, in: learners.timetable.classes(of: learners.id), from: first, to: read.period.lastDay, visit)

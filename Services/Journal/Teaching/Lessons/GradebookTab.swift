@@ -24,7 +24,7 @@ enum GradebookTab: CaseIterable, Sendable {
                 case .results: TeacherAddress.results(schoolClass, group: group, query: query)
                 case .releases: TeacherAddress.releases(schoolClass, group: group, query: query)
                 }
-            return LinkRow.Link(tab.title(visit), address, isCurrent: tab == self)
+            return LinkRow.Link(tab.title(for: purpose, visit), address, isCurrent: tab == self)
         }
         return LinkRow(visit.tr("Gradebook"), links)
     }
@@ -39,14 +39,14 @@ enum GradebookTab: CaseIterable, Sendable {
         }
     }
 
-    private func title(_ visit: Visit) -> String {
+    private func title(for purpose: GroupPurpose?, _ visit: Visit) -> String {
         switch self {
         case .door: visit.tr("Today's list")
         case .lessons: visit.tr("Lessons")
         case .register: visit.tr("The whole period")
         case .plan: visit.tr("Lesson plan")
         case .controlWorks: visit.tr("Tests and exams")
-        case .results: visit.tr("Results")
+        case .results: purpose == .extracurricular ? visit.tr("Course results") : visit.tr("Results")
         case .releases: visit.tr("Releases")
         }
     }
