@@ -71,7 +71,7 @@ PAGES = {
     "tutor": ["/"],
     "nurse": ["/"],
     "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],
-    "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
+    "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/journal/schools/{school}/subjects", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
                  "/notifier/messages/log", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [
         "/journal/school", "/journal/schools/{school}/absent", "/journal/schools/{school}/teachers", "/journal/schools/{school}/search?q=7",
