@@ -11,9 +11,4 @@ extension Curricula {
             lessonID: meeting.lessonID, number: meeting.number, startsAt: meeting.startsAt, endsAt: meeting.endsAt, subject: own.subject,
             room: meeting.room, teacher: meeting.teacher, isCancelled: meeting.isCancelled, isClub: false, groupID: group)
     }
-
-    /// Whether a pupil takes a subject, on a day, in the class or group that has recorded a lesson under this number.
-    func isSubject(_ subject: String, of pupil: UUID, in place: UUID, number: Int, on day: Day) -> Bool {
-        LessonNumber.isOfMeeting(number) ? own(in: place, of: pupil, on: day) != nil : !exempts(pupil, from: subject, in: place, on: day)
-    }
 }

@@ -63,7 +63,7 @@ struct LessonMaterial: Sendable {
         let published = try PublishedDays(of: children, classes: classes, groups: Array(groupIDs), from: day, in: tx)
         self.published = published
         let others: [Itinerary.Place] = ids.flatMap { published.itinerary(of: $0).others }.filter { Self.isNear($0, day) }
-        let allClasses: [UUID] = classes + others.map(\.classID)
+        let allClasses: [UUID] = classes + others.map(\.classID) + published.ownCourses
         let allGroups: [UUID] = Array(groupIDs.union(others.flatMap { ($0.groups ?? [:]).keys }))
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
         let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
@@ -231,7 +231,7 @@ struct LessonMaterial: Sendable {
     /// The lessons of a child's class and groups that are written down, in their order.
     func taught(to child: ChildRecord) -> [TaughtLesson] {
         let written: [Written] = places(of: child, on: day).flatMap { place in
-            (taught[place] ?? []).filter { !published.curricula.exempts(child.id, from: $0.lesson.subject, in: place, on: $0.lesson.day) }
+            (taught[place] ?? []).filter { published.isSubject($0.lesson.subject, of: child.id, in: place, on: $0.lesson.day) }
         }
         return written.filter { !isAmong($0.offFor, child, on: day) }.map(\.lesson).sorted {
             ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
@@ -261,9 +261,7 @@ struct LessonMaterial: Sendable {
         let due: Day = nextSchoolDay(of: child) ?? day
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let set: [Written] = places.flatMap { place in
-            (homework[place]?[subject] ?? []).filter {
-                published.curricula.isSubject(subject, of: child.id, in: place, number: $0.lesson.number, on: due)
-            }
+            published.isSubject(subject, of: child.id, in: place, on: due) ? homework[place]?[subject] ?? [] : []
         }
         let had: [Written] = set.filter { !isAmong($0.offFor, child, on: due) }
         return had.filter { !isTaughtToday || $0.lesson.day == day }
@@ -275,7 +273,7 @@ struct LessonMaterial: Sendable {
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let isAtHome: Bool = itinerary(of: child).isAtHome(on: due)
         return tasks.filter { task in
-            if task.isForAll, published.curricula.exempts(child.id, from: task.subject, in: task.group, on: due) { return false }
+            if task.isForAll, !published.isSubject(task.subject, of: child.id, in: task.group, on: due) { return false }
             let isHis: Bool = (task.isForAll || task.pupils.contains(child.id)) && !isAmong(task.offFor, child, on: due)
             return task.due == due && isHis && (places.contains(task.group) || !task.isForAll && isAtHome)
         }

@@ -145,7 +145,7 @@ struct PublishedDays: Sendable {
                 asked[place.kind == .begun ? first.day - 1 : first.day, default: []].append((child, index))
             }
         }
-        var found: Set<UUID> = Set(curricula.all.compactMap(\.groupID))
+        var found: Set<UUID> = Set(ownCourses)
         for (day, places) in asked {
             let groups: [UUID: [UUID: String]] = try Directory.groups(beside: places.map(\.child).sorted(), on: day, in: tx)
             for (child, index) in places { itineraries[child]?.others[index].groups = groups[child] ?? [:] }
@@ -217,6 +217,15 @@ struct PublishedDays: Sendable {
         guard kind != .holidays, kind != .suspended else { return [] }
         return groups.flatMap { days[$0] ?? [] }.filter { $0.day == day }.flatMap(\.lessons)
             .compactMap { curricula.lesson(from: $0, of: child.id, on: day) }
+    }
+
+    /// The courses in which any of the children takes a subject. Their records name them in place of a class.
+    var ownCourses: [UUID] { curricula.all.compactMap(\.groupID) }
+
+    /// Whether a child takes a subject, on a day, in one of his classes, its parts or the ``ownCourses``.
+    func isSubject(_ subject: String, of child: UUID, in place: UUID?, on day: Day) -> Bool {
+        guard let own = curricula.own(subject, of: child, on: day) else { return !ownCourses.contains { $0 == place } }
+        return own.groupID != nil && own.groupID == place
     }
 
     /// Returns the groups in which a child takes subjects of his own on any of the days that are read.

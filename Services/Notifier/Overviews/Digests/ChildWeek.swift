@@ -186,7 +186,7 @@ struct ChildWeek: Sendable {
             let alike = held.filter { $0.subject == record.subject && LessonNumber.isOfMeeting($0.number) == isOfMeeting }
             let later = alike.filter { ($0.day, $0.number) > (record.day, record.number) }
             guard let due = record.due ?? later.map(\.day).min(), record.isCarried || itinerary.isAtHome(on: due) else { return nil }
-            guard isOfMeeting || material.isSubject(record, of: child, on: due) else { return nil }
+            guard material.isSubject(record, of: child, on: due) else { return nil }
             return Coming(day: due, subject: record.subject, text: text)
         }
         let works = planned.compactMap { lesson in

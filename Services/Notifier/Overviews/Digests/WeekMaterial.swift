@@ -81,7 +81,7 @@ struct WeekMaterial: Sendable {
         }
         let met = Set(groupIDs.filter { lessons[$0]?.keys.contains { first <= $0 && $0 < week.upperBound } == true })
         earlierGroups = try Directory.groups(beside: groups.filter { !met.isDisjoint(with: $0.value.keys) }.map(\.key), on: first, in: tx)
-        let allClasses: [UUID] = classes + coming.values.joined().map(\.classID)
+        let allClasses: [UUID] = classes + coming.values.joined().map(\.classID) + published.ownCourses
         let allGroups: [UUID] = groupIDs + coming.values.joined().flatMap { ($0.groups ?? [:]).keys }
         let isTheirs: SQL = "(class_id = any(\(allClasses)) and group_id is null or group_id = any(\(allGroups)))"
         let homes: [UUID: UUID] = children.reduce(into: [:]) { $0[$1.id] = $1.classID }
@@ -248,7 +248,7 @@ struct WeekMaterial: Sendable {
 
     /// Whether the child takes a record's subject, on a day, in the class or group that made the record.
     func isSubject(_ record: Record, of child: ChildRecord, on day: Day) -> Bool {
-        published.curricula.isSubject(record.subject, of: child.id, in: record.place ?? child.id, number: record.number, on: day)
+        published.isSubject(record.subject, of: child.id, in: record.place, on: day)
     }
 
     /// Returns the lesson records of the child's class and groups, in chronological order.
@@ -262,7 +262,7 @@ struct WeekMaterial: Sendable {
                 return record
             }
         }
-        return all.filter { !published.curricula.exempts(child.id, from: $0.subject, in: $0.place, on: $0.day) }
+        return all.filter { isSubject($0, of: child, on: $0.day) }
             .sorted { ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject) }
     }
 }

@@ -78,7 +78,9 @@ import Testing
             return children.map { child -> [String?] in
                 let all: [LessonSlot] = day.lessons(of: child, on: monday) + day.clubs(of: child, on: monday)
                 #expect(week.lessons(of: child, on: monday) == all)
-                return all.map(\.subject) + [day.homework(in: "Алгебра", of: child, isTaughtToday: true)]
+                let homework: String? = day.homework(in: "Алгебра", of: child, isTaughtToday: true)
+                #expect(week.records(of: child).map(\.homework) == [homework])
+                return all.map(\.subject) + [homework]
             }
         }
         #expect(seen == [["Музыка", "Алгебра", "Для курса"], ["Алгебра", "Музыка", "Профиль", "Для класса"]])
