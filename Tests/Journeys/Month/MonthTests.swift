@@ -139,7 +139,7 @@ import Testing
                 readers.director.monthPage(checks, as: MonthPages.Checks.self).lines,
                 [
                     "absent Орлова Анна: 1 октября", "absent Яшина Анна: 2 октября", "overclaimed Орлова Анна: 2 октября",
-                    "unclaimed Котова Анна: 2 октября", "unconfirmed 2 «А»: 1 октября",
+                    "unclaimed Котова Анна: 2 октября", "unconfirmed 2 «А»: 1 октября", "notAtHome Домова Анна: 1, 2 октября",
                 ])
 
             let own = "month=2026-10&class=\(school.junior.text)"

@@ -91,10 +91,11 @@ struct MonthChecksPage: Page {
         switch subject {
         case .pupil(let pupil) where findings.contains { $0.kind == .notAtHome || $0.kind == .notCompensated }:
             // The list of compensation has names for every reader, so an account's number here would tell whose it is.
-            let name: String = naming.roster.pupils[pupil]?.first?.name ?? ""
+            let compensation: String = Routes.address(
+                "/canteen/schools/{school}/compensation", booked.school, query: ["month": booked.month.iso])
             return Item(
-                who: name.isEmpty ? naming.visit.tr("Data erased") : name, schoolClass: naming.schoolClass(of: pupil, on: first),
-                days: list, amount: nil, address: nil)
+                who: naming.isNamed ? naming.pupil(pupil) : naming.visit.tr("Pupil"), schoolClass: naming.schoolClass(of: pupil, on: first),
+                days: list, amount: nil, address: findings.first?.kind == .notAtHome ? compensation : nil)
         case .pupil(let pupil):
             let lines = Routes.address(
                 "/canteen/schools/{school}/meal-sheet/lines", booked.school,

@@ -127,7 +127,7 @@ import Testing
             }
             #expect(found == ["notAtHome 19 ноября", "notCompensated 16 ноября"])
             let text: String = String(decoding: page, as: UTF8.self)
-            #expect(text.contains("Тимур") && !text.contains(canteen.timur.text))
+            #expect(text.contains("\"Ученик\"") && !text.contains(canteen.timur.text))
         }
     }
 
