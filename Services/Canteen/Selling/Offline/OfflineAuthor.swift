@@ -12,14 +12,16 @@ enum OfflineAuthor {
     static func accept(_ named: UUID?, of sale: UUID, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
         let sender: UUID = visit.viewer.personID
         guard let named, named != sender else { return sender }
-        let cashiers: [PersonRecord] = try Directory.staff(ofSchool: school, roles: Set(Permission.sellAtTill.roles.keys), in: tx)
-        if !cashiers.contains(where: { $0.id == named }) {
-            let lately: SQL = "school_id = \(school) and sold_by = \(named) and sold_at > \(visit.now - 31 * 86_400)"
-            let hasSold: Bool? = try tx.first(
-                "select exists (select from cash_sale where \(lately)) or exists (select from sale where \(lately) and class_id is null)",
-                as: Bool.self)
-            guard hasSold == true else { return sender }
-        }
+        let roles: [String] = Permission.sellAtTill.roles.keys.map(\.rawValue)
+        let lately: SQL = "school_id = \(school) and sold_by = \(named) and sold_at > \(visit.now - 31 * 86_400)"
+        let isCashier: Bool? = try tx.first(
+            """
+            select exists (
+                    select from \(Directory.rolesHeld) held
+                    where held.person_id = \(named) and held.school_id = \(school) and held.role = any(\(roles)))
+                or exists (select from cash_sale where \(lately)) or exists (select from sale where \(lately) and class_id is null)
+            """, as: Bool.self)
+        guard isCashier == true else { return sender }
         try tx.execute("insert into relayed_sale (sale_id, sent_by) values (\(sale), \(sender)) on conflict do nothing")
         return named
     }
