@@ -177,7 +177,7 @@ extension SettlementPage {
         let providers: [(String, Money)] = page.providers.map { (visit.tr("Due to %@", $0.name), $0.amount) }
         let others: [(String, Money)] = [
             (visit.tr("Of it, purchases of staff"), page.staff),
-            (visit.tr("Of it, received in cash as families' shares"), page.cashShares),
+            (visit.tr("Families' shares that the supplier took in cash"), page.cashShares),
             (visit.tr("Cash that the supplier took at the till"), page.cash),
             (visit.tr("Set off against money paid in to the supplier"), page.setOff),
         ].filter { $0.1 != .zero }

@@ -19,6 +19,9 @@ private struct BankDesk: Sendable {
 
     init(_ cabinet: Cabinet) async throws {
         school = cabinet.school
+        let told = SchoolChanged(
+            schoolID: cabinet.school.school, version: 1, name: "Школа", timeZone: "Europe/Moscow", modules: [], contacts: [])
+        try await cabinet.school.database.transaction { try Directory.apply([Told(told)], in: $0) }
         browser = try await cabinet.accountant()
     }
 
