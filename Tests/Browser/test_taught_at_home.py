@@ -1,4 +1,4 @@
-"""A teacher of a pupil at home, on a telephone: from her first lesson to his quarter mark on the class's sheet."""
+"""A teacher of a pupil at home, on a telephone: from the first lesson to his quarter mark on the class's sheet."""
 
 import datetime
 import re
@@ -8,7 +8,7 @@ from conftest import PASSWORD, PHONE, fits, give_login, sign_in, submit
 from playwright.sync_api import expect
 
 SUBJECT = "География"
-#: She teaches geography to the sixth grade, and no other test signs in as her.
+#: The sixth grade's teacher of geography, as whom no other test signs in.
 TEACHER = "S014"
 
 
@@ -34,7 +34,7 @@ def test_from_the_first_lesson_at_home_to_the_sheet_of_the_class(visitor: Any, d
     deputy.get_by_role("link", name=SUBJECT).click()
     deputy.get_by_label("Как изучает").select_option(label="индивидуально")
     deputy.get_by_label("Учитель").select_option(teacher)
-    deputy.get_by_label("Уроки в неделю").fill(", ".join(f"{day} 17.30-18.10" for day in ("пн", "вт", "ср", "чт", "пт")))
+    deputy.locator("[name=times]").fill(", ".join(f"{day} 17.30-18.10" for day in ("пн", "вт", "ср", "чт", "пт")))
     deputy.locator("[name=from]").fill(first)
     fits(deputy)
     submit(deputy, "Сохранить")
@@ -58,7 +58,7 @@ def test_from_the_first_lesson_at_home_to_the_sheet_of_the_class(visitor: Any, d
     submit(page, "Сохранить", within="#plan")
 
     page.goto(f"{book}?day={first}")
-    page.get_by_role("link", name="Итоги", exact=True).click()
+    page.locator(".book-tabs a[href*='/results']").click()
     page.locator(f"[name='cell-{child}']").fill("5 по работам на дому")
     fits(page)
     with page.expect_navigation():
@@ -68,7 +68,7 @@ def test_from_the_first_lesson_at_home_to_the_sheet_of_the_class(visitor: Any, d
     deputy.goto(f"/journal/classes/{school_class}/gradebook?subject={SUBJECT}")
     expect(deputy.locator("main input[data-cell]").first).to_be_attached()
     expect(deputy.locator(f"[name='cell-{child}']")).to_have_count(0)
-    deputy.goto(f"/journal/schools/{school}/reports/view?kind=sheet&class={school_class}&year={year}&part={part}")
+    deputy.goto(f"/journal/classes/{school_class}/reports/view?kind=sheet&year={year}&part={part}")
     row = deputy.locator("main tbody tr", has_text=surname).first
     cells = row.evaluate("row => [...row.cells].map((cell, at) => [row.closest('table').rows[0].cells[at].textContent, cell.textContent])")
     assert [mark.strip() for heading, mark in cells if SUBJECT in heading] == ["5"]
