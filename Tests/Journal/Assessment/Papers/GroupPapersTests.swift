@@ -128,7 +128,7 @@ import Web
             try await record("Роботы", on: "2026-11-10", "4", at: palace.id)
             try await expectEqual(round.round { autumn }, 1, "a correction makes an edition")
             let newest: Substring = try await head.get("\(own)/archive").body.firstMatch(of: /archive\/volumes\/[0-9a-f-]+/)?.output ?? ""
-            try await check(head, "\(own)/\(newest)", has: ["редакция 2", "Белова Маша", "Тема-10"], lacks: ["приказ"])
+            try await check(head, "\(own)/\(newest)", has: ["редакция 2", "Белова Маша", "Тема-10"], lacks: ["приказ", "прибыла"])
             try await expectEqual(head.get("\(own)/archive/year.zip").status, .ok)
             try await expectEqual(head.get("\(own)/groups/\(group.text)/journal.xlsx?period=2026").status, .ok)
         }

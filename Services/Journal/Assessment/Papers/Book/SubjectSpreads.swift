@@ -101,7 +101,10 @@ struct SubjectSpreads {
     }
 
     private func name(of pupil: ChildRecord, in term: StudyPeriods.Period, _ rolls: [Roll]) -> String {
-        let (first, last) = shown.moves(in: term)
+        let (begin, last) = shown.moves(in: term)
+        // Whoever joined a group before its first meeting has missed nothing, and needs no note.
+        let opening: Day = shown.club == nil ? begin : max(begin, subject.written.first?.day ?? begin)
+        let first: Day = entries.classRoll.hasGone(pupil.id, by: opening) ? begin : opening
         guard let moves = rolls.lazy.compactMap({ $0.words(about: pupil, from: first, to: last, visit) }).first else {
             return pupil.listedName
         }
