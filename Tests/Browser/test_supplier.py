@@ -19,7 +19,7 @@ def test_the_accountant_goes_from_the_act_to_a_payment_order_and_reverses_the_pa
     due = page.locator(".sums a").first
     roubles = re.sub(r"\D", "", due.inner_text().split(",")[0])
     due.click()
-    assert re.sub(r"\D", "", page.locator(".sums a").first.inner_text().split(",")[0]) == roubles
+    assert re.sub(r"\D", "", page.locator(".sums b").last.inner_text().split(",")[0]) == roubles
     page.get_by_role("link", name="Оплата поставщику").click()
     payments = page.url
     page.get_by_role("link", name="Реквизиты").click()
