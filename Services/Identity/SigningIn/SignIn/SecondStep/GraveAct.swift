@@ -7,12 +7,13 @@ enum GraveAct {
         // What follows /{service}/schools/{school}.
         let parts = address.prefix { $0 != "?" && $0 != "#" }.split(separator: "/").dropFirst(3).map(String.init)
         return switch (parts.first, parts.last) {
-        case ("supplier", "details"): "Save the bank details"
+        case ("supplier", "details"), ("supplier", "contracts"): "Save the bank details"
         case ("supplier", "payments"): "Record the payment to the supplier"
         case ("certificate-registers", "details"): "Save the bank details"
         case ("paying-in", "details"): "Save the bank details"
         case ("paying-in", "shop"), ("paying-in", "removal"): "Change where online payments go"
-        case ("payouts", "order"), ("providers", "orders"): "Save the payment order"
+        case ("holders", "holders"): "Save who receives the parents' money"
+        case ("payouts", "order"), ("providers", "orders"), ("holders", "orders"): "Save the payment order"
         case ("payouts", "payment"), ("certificate-registers", "payments"): "Record the payment"
         case ("cash-outs", "payment"): "Pay out the cash"
         case ("card-payments", "refunds"): "Refund to the bank card"
