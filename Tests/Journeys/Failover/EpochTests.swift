@@ -31,6 +31,8 @@ import Testing
         "ledger.certificate-claims identity.certificate.printed.v1": "keeps every number",
         "ledger.cash-sales canteen.cash-sale.changed.v1": "books a sale and its undoing once each",
         "ledger.cash-sales canteen.cash-share.changed.v1": "books the cash and its return once each",
+        "ledger.charges ledger.charge.v1": "decides a charge and books the cash in it once",
+        "notifier.pickups journal.pickup-permission.changed.v1": "tells of a permission and of its withdrawal once each",
         "ledger.erasures identity.person.erased.v1": "deletes",
         "access.erasures identity.person.erased.v1": "deletes",
         "canteen.erasures identity.person.erased.v1": "deletes",
@@ -117,6 +119,7 @@ import Testing
                                 """)
                         }
                         if hearing.queue == "journal.funding" { try Self.makeContract(of: FundingChanged.example, in: tx) }
+                        if ["ledger.charges", "ledger.cash-sales"].contains(hearing.queue) { try Self.openAccount(parts, in: tx) }
                         var snapshots = [try Snapshot(without: ["outbox"], in: tx)]
                         for body in bodies {
                             try subscription.deliver(body, in: tx, parts.outbox)
@@ -137,6 +140,17 @@ import Testing
             }
         }
         #expect(withoutVersion.sorted() == Self.keepNoVersion.keys.filter { $0.hasPrefix(S.name + ".") }.sorted())
+    }
+
+    /// Ledger books cash only for a pupil of whom it has heard.
+    private static func openAccount(_ parts: Parts, in tx: borrowing Transaction) throws {
+        let types: [any Event.Type] = [SchoolChanged.self, ClassChanged.self, PupilChanged.self]
+        for type in types {
+            guard let body = try message(type, for: "", epoch: 1, version: 1) else { continue }
+            for subscription in LedgerService.hearings(parts).flatMap(\.subscriptions) where subscription.name == type.name {
+                try subscription.deliver(body, in: tx, parts.outbox)
+            }
+        }
     }
 
     /// Journal keeps Ledger's answers only about contracts that it has.
