@@ -12,7 +12,7 @@ struct DrawerForm {
         let handedIn: Input<Money> = Input.sum(
             "handed-in", .tr("Of it, handed in"), in: Self.sums, hint: .tr("The rest stays in the drawer as the next shift's change.")
         ).or(.zero)
-        /// The shift that is corrected, or a new id for the one that is closed. It counts only among the sender's shifts of today.
+        /// The sender's shift of today that is corrected, or a token from which the shift that is closed gets its id.
         let shift: Input<UUID?> = Input.identifier("shift").optional
 
         private static let sums: ClosedRange<Money> = Money.zero...Money(roubles: 1_000_000)
@@ -32,8 +32,11 @@ struct DrawerForm {
             let day: Day = school.zone.day(of: visit.now)
             try tx.execute("select pg_advisory_xact_lock(hashtextextended(\("drawer of " + cashier.text), 0))")
             let shifts: [Drawer] = try Drawer.own(of: cashier, at: school.id, on: day, in: tx)
+            let meant: UUID? = named.map { id in
+                shifts.contains { $0.count?.shift == id } ? id : .derived(from: cashier, "shift of form \(id.text)")
+            }
             // A form that names no shift corrects the last one, unless a sale has opened another.
-            let shift: UUID = named ?? shifts.last?.count?.shift ?? .v7(at: visit.now)
+            let shift: UUID = meant ?? shifts.last?.count?.shift ?? .v7(at: visit.now)
             let known: ShiftCount? = shifts.compactMap(\.count).first { $0.shift == shift }
             if let known, (known.float, known.counted, known.handedIn) == (float, counted, handedIn) { return }
             try ShiftCount(shift: shift, cashier: cashier, float: float, counted: counted, handedIn: handedIn, countedAt: visit.now)
