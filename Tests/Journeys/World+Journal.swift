@@ -231,7 +231,7 @@ extension World {
                     "offer": offer, "copy": copy, "list": list, "achievement": achievement, "remark": remark, "task": task,
                     "person": world.child, "work": work, "note": note, "link": link, "volume": volume, "pupil": world.child,
                     "lesson": lesson, "absence": absence, "line": line, "handover": handover, "release": release,
-                    "file": attached, "result": debt, "period": homePeriod,
+                    "file": attached, "result": debt, "period": homePeriod, "child": world.child,
                 ]
             }
         }
