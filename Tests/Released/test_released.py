@@ -81,7 +81,8 @@ def test_clubs_open_in_the_gradebook_with_their_marks(installation: Installation
         book, former = page(f"{group}/gradebook?day={day}&number={number}"), page(f"{group}/journal?day={day}")
         row = next(row for row in book["rows"] if row["field"] == f"cell-{pupil}")
         assert (row["value"], row["average"]) == (value, "")
-        assert row in former["rows"] and former["topic"]["value"] == topic
+        assert [other["value"] for other in former["rows"] if other["field"] == row["field"]] == [value]
+        assert former["topic"]["value"] == topic
 
 
 def test_the_books_are_right(opened: StoredData) -> None:

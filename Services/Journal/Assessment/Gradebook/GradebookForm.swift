@@ -36,7 +36,7 @@ package struct GradebookForm: Sendable {
     ///   - next: where a saved form leads; nil for the lesson's page.
     ///   - shown: makes the page on which a refused form comes back.
     func save(
-        _ visit: Visit, at given: (day: Day, number: Int)?, leadingTo next: String?, shown: (GradebookPage) throws -> some Page
+        _ visit: Visit, at given: (day: Day, number: Int)?, leadingTo next: String?, shown: (GradebookPage) async throws -> some Page
     ) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
         let (place, outcome) = try await database.transaction { tx -> ((day: Day, number: Int), Outcome) in
@@ -49,10 +49,10 @@ package struct GradebookForm: Sendable {
         case .saved(let address): return .seeOther(next ?? address)
         case .refused(let errors):
             let page: GradebookPage = try await GradebookPage(for: visit, database, at: place, typed: reader.form, errors: errors)
-            return .page(try shown(page), .unprocessableContent)
+            return .page(try await shown(page), .unprocessableContent)
         case .undecided(let fields):
             let page: GradebookPage = try await GradebookPage(for: visit, database, at: place, typed: reader.form, undecided: fields)
-            return .page(try shown(page), .conflict)
+            return .page(try await shown(page), .conflict)
         }
     }
 

@@ -36,7 +36,7 @@ package struct GradebookPage: Page {
         let number: Int
         let name: String
         let field: String
-        let cells: [Cell]
+        var cells: [Cell]
         /// Of the lessons after the open one.
         var laterCells: [Cell] = []
         /// What the cell said when the page was made: only what was changed since is saved.

@@ -9,17 +9,19 @@ import Web
 package enum ClubRoutes {
     package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
         let group = RouteSubject.group(parameter: "group")
-        book.page("/journal/groups/{group}/journal", .enterLessons, about: group, inputs: OpenMeeting.otherDay.and(Input.saved)) { visit in
+        let query: any Inputs = OpenMeeting.otherDay.and(ClubJournalPage.chosenDay).and(Input.saved)
+        book.page("/journal/groups/{group}/journal", .enterLessons, about: group, inputs: query) { visit in
             // A program that names no day means today, and a teacher her nearest meeting.
-            let day: Day? = visit.query(OpenMeeting.otherDay) ?? (visit.wantsJSON ? visit.today : nil)
-            return try ClubJournalPage(await GradebookPage(for: visit, database, on: day), visit)
+            let named: Day? = visit.query(OpenMeeting.otherDay) ?? visit.query(ClubJournalPage.chosenDay)
+            let day: Day? = named ?? (visit.wantsJSON ? visit.today : nil)
+            return try await ClubJournalPage(GradebookPage(for: visit, database, on: day), visit, database)
         }
         let lesson = GradebookForm.inputs.and(LessonLock.correction)
         book.post("/journal/groups/{group}/journal/{day}", .enterLessons, about: group, inputs: lesson) { visit in
             guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
             let saved: String = Routes.address("/journal/groups/{group}/journal", try visit.uuid("group"), query: ["day": day, "saved": 1])
             return try await GradebookForm(database: database, outbox: outbox)
-                .save(visit, at: (day, ClubLessons.number), leadingTo: saved) { try ClubJournalPage($0, visit) }
+                .save(visit, at: (day, ClubLessons.number), leadingTo: saved) { try await ClubJournalPage($0, visit, database) }
         }
         book.page("/journal/children/{child}/clubs", .seeMarks, about: .child(parameter: "child")) {
             try await ClubsOfChildPage(for: $0, database)
