@@ -57,7 +57,7 @@ extension JournalService {
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
             mark_sum stale_mark_sum school_letterhead
-            gate_card gate_silence exit_alarm home_reason
+            gate_card gate_silence exit_alarm home_reason meeting_number
             """,
         ])
 }

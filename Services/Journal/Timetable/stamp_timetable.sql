@@ -1,4 +1,4 @@
--- revision 6
+-- revision 7
 -- Gives a school's timetable a new stamp whenever a table that `TimetableSnapshot` reads changes, in the transaction of the change.
 --
 -- A stamp is random, so neither a rollback nor a restore brings an old one back with other data. Writers never wait for each other here:
@@ -47,6 +47,8 @@ create or replace trigger stamps_timetable after insert or update or delete on l
 create or replace trigger stamps_timetable after insert or update or delete on home_period for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on own_subject for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on club_hours for each row execute function stamp_timetable();
+create or replace trigger stamps_timetable after insert or update or delete on meeting_number
+    for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_offer for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on course_period for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on programme_group for each row execute function stamp_timetable();

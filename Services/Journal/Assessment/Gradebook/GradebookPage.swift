@@ -163,7 +163,9 @@ extension GradebookPage {
             var learners = try Learners(visit, in: tx)
             // A group without hours, or without a meeting in sight, opens today's.
             if learners.journal != nil, learners.only == nil, named != nil || !learners.timetable.clubs.meets(learners.id, near: day) {
-                learners.open(asked ?? ClubLessons.number, on: day)
+                // The first number is free on a day whose first hour was removed. Only the address `…/journal` always writes under it.
+                let isPlanned: Bool = asked == nil && near == nil && !learners.timetable.plan(of: learners.id, on: day).isEmpty
+                if !isPlanned { learners.open(asked ?? ClubLessons.number, on: day) }
             }
             let timetable = learners.timetable
             guard day == visit.today || timetable.calendar.notBeforeHorizon(day) == day else { throw Learners.ofEarlierYear }

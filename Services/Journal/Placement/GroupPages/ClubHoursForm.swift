@@ -37,6 +37,7 @@ struct ClubHoursForm {
             guard try ClubTimetable.hasOwnHours(group, in: tx) else { throw Self.hoursAreElsewhere }
             let (times, room, from) = try reader.read(inputs.times, inputs.room, inputs.from)
             try StudyGroups.lock(group.schoolID, in: tx)
+            try MeetingNumbers.keep(of: id, at: group.schoolID, from: from, in: tx)
             try ClubTimetable.set(times, room: room, of: id, from: from, in: tx)
             let clashes: [String] = try GroupHour.clashes(of: group, from: from, visit, in: tx)
             guard clashes.isEmpty else { throw FieldErrors(inputs.times, clashes.joined(separator: " ")) }

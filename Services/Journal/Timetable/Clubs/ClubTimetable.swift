@@ -35,6 +35,8 @@ package struct ClubTimetable: Sendable, Equatable {
         var teachers: [GroupPeople.Teacher] = []
         /// For a group of one, the days on which a period at home takes its lessons away.
         var closedDays: Set<Day>?
+        /// The numbers of the days that had entries when its hours changed.
+        var keptNumbers: [Day: MeetingNumbers] = [:]
 
         /// The title with the subject, unless the title names it already.
         package var heading: String { title.folded.contains(subject.folded) ? title : "\(title) · \(subject)" }
@@ -49,14 +51,13 @@ package struct ClubTimetable: Sendable, Equatable {
         package let group: Group
         package let source: Source
         let day: Day
-        /// 0 for the group's first meeting of the day.
-        let index: Int
+        /// One of `ClubLessons.numbers`, as ``MeetingNumbers`` gives them out.
+        let number: Int
         package let time: WeeklyTime
         var room: String?
         /// What is otherwise on this day than in the weekly hours.
         var change: LessonChange?
 
-        var number: Int { ClubLessons.number + index }
         var key: LessonKey { LessonKey(classID: group.id, day: day, number: number) }
         /// The identifier of its lesson in the journal. It stays the same when the hour or the room changes.
         var id: UUID { key.lessonID }
@@ -111,6 +112,8 @@ package struct ClubTimetable: Sendable, Equatable {
         for place in groups.indices where groups[place].purpose == .individual {
             groups[place].closedDays = schoolDays.closedDays(ofIndividual: groups[place].id, closedDays)
         }
+        let kept: [UUID: [Day: MeetingNumbers]] = groups.isEmpty ? [:] : try MeetingNumbers.read(school: school, in: transaction)
+        for place in groups.indices { groups[place].keptNumbers = kept[groups[place].id] ?? [:] }
         let hours = groups.isEmpty ? [:] : try Self.hours(of: groups.map(\.id), in: transaction)
         return ClubTimetable(
             groups: groups, hours: hours, calendars: [school: calendar], closedDays: [school: closedDays],
@@ -198,8 +201,9 @@ package struct ClubTimetable: Sendable, Equatable {
             let followed = weekday(followedOn: day, by: group, hours.source)
             return hours.times.filter { $0.weekday == followed }.map { (time: $0, hours: hours) }
         }
-        return held.enumerated().map { index, one in
-            Meeting(group: group, source: one.hours.source, day: day, index: index, time: one.time, room: one.hours.room)
+        let numbers: [Int] = (group.keptNumbers[day] ?? MeetingNumbers()).numbers(startingAt: held.map(\.time.starts.minutes))
+        return zip(numbers, held).map { number, one in
+            Meeting(group: group, source: one.hours.source, day: day, number: number, time: one.time, room: one.hours.room)
         }
     }
 

@@ -66,6 +66,7 @@ struct GroupOfOne {
             "select from_on, times, room from club_hours where group_id = \(id)", as: Day.self, JSON<[WeeklyTime]>.self, String?.self
         ).reduce(into: [:]) { $0[$1.0] = Hours(times: $1.1.value, room: $1.2) }
         guard stored != wanted else { return false }
+        try MeetingNumbers.keep(of: id, at: school, in: tx)
         try tx.execute("delete from club_hours where group_id = \(id)")
         for (day, hours) in wanted.sorted(by: { $0.key < $1.key }) {
             try ClubTimetable.set(hours.times, room: hours.room, of: id, from: day, in: tx)

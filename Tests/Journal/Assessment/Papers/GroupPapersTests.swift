@@ -98,6 +98,27 @@ import Web
         }
     }
 
+    @Test("AF-3: a recorded or substituted meeting keeps its hour when others are added, moved or removed") func numbers() async throws {
+        #expect(MeetingNumbers(starts: [15: 900, 16: 950]).numbers(startingAt: [930, 980]) == [15, 16])
+        #expect(MeetingNumbers(starts: [15: 900]).numbers(startingAt: [800, 910]) == [16, 15])
+        try await found(.club, "Шахматы", "чт 17:00–17:45")
+        try await record("Шахматы", on: "2026-11-12", "5")
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            _ = try await head.post("\(root)/substitutions/2026-11-26/\(meeting(on: "2026-11-26"))", ["teacher": school.biologist.text])
+            let steps: [(times: String, numbers: [Int])] = [
+                ("чт 16:00–16:45, чт 17:00–17:45", [16, 15]), ("чт 16:00–16:45, чт 18:00–18:45", [16, 15]), ("чт 16:00–16:45", [16]),
+                ("чт 15:00–15:45, чт 16:00–16:45, чт 18:00–18:45", [17, 16, 15]),
+            ]
+            for (times, numbers) in steps {
+                _ = try await head.post("/journal/groups/\(group.text)/hours", ["times": times, "from": "2026-11-09"])
+                let clubs: ClubTimetable = try await school.database.read { try ClubTimetable.of(school: school.school, in: $0) }
+                for day in [School.today - 8, School.today + 6] { expectEqual(clubs.plan(on: day) { _ in true }.map(\.number), numbers) }
+            }
+            try await check(head, "\(root)/substitutions?day=2026-11-26", has: ["18:00 Шахматы А. П. Ветрова"])
+        }
+    }
+
     @Test("AF-2: an organisation without classes, terms or bells cancels a meeting, finds the gaps and archives a closed group")
     func organisation() async throws {
         try await found(.club, "Роботы", "вт 16:00–17:30, чт 16:00–17:30", at: palace.id)

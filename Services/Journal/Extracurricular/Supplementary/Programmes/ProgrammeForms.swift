@@ -100,6 +100,7 @@ struct ProgrammeForms {
                 : ProgrammeGroup.named(visit, of: programme, in: tx).id
             let group = try Self.read(reader, id, of: programme, visit)
             try StudyGroups.lock(programme.organisationID, in: tx)
+            if !isNew { try MeetingNumbers.keep(of: id, at: programme.organisationID, in: tx) }
             try group.save(in: tx)
             let title = "\(programme.title): \(group.title)"
             if try StudyGroups.found(id, .supplementary, title, programme.title, classes: [], school: programme.organisationID, in: tx) {
