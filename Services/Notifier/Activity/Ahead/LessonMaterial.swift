@@ -217,10 +217,15 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter atSchool: whether those of his own school are meant or those elsewhere; nil for all.
     func clubs(of child: ChildRecord, on day: Day, atSchool: Bool? = nil) -> [LessonSlot] {
+        plannedClubs(of: child, on: day, atSchool: atSchool).filter { !$0.isCancelled }
+    }
+
+    /// The same with those that are cancelled.
+    func plannedClubs(of child: ChildRecord, on day: Day, atSchool: Bool? = nil) -> [LessonSlot] {
         let school: UUID = itinerary(of: child).school(of: child, on: day)
         return groups(of: child.id, on: day).keys.sorted().flatMap { published.days(ofClub: $0, on: day, for: child, in: homes[child.id]) }
             .filter { one in atSchool.map { $0 == (one.school == school) } ?? true }
-            .flatMap(\.lessons).filter { !$0.isCancelled }
+            .flatMap(\.lessons)
     }
 
     /// Changed bells from the day itself on, holidays and the first day back.

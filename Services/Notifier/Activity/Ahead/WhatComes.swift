@@ -40,6 +40,7 @@ struct WhatComes: Sendable {
         let number: Int
         let subject: String
         let kind: Kind
+        var isOfClub: Bool = false
     }
 
     /// How many days ahead unusual days are told.
@@ -75,9 +76,15 @@ extension WhatComes {
         let changed: [LessonMaterial.ClassDay] = material.days(of: child).filter {
             today < $0.day && $0.day <= last && material.learningDay($0.day, of: child)?.isWithoutClassLessons != true
         }
+        let meetings: [Change] = (1...Self.reach).map { today + $0 }.filter { $0 <= last }.flatMap { day in
+            material.plannedClubs(of: child, on: day).filter(\.isCancelled).map {
+                Change(lessonID: $0.lessonID, day: day, number: $0.number, subject: $0.subject, kind: .cancelled, isOfClub: true)
+            }
+        }
         self.init(
             today: today, nextDay: next,
-            changes: sharing.diary ? changed.flatMap { Self.changes(on: $0, of: child, material) } : [],
+            changes: sharing.diary
+                ? (changed.flatMap { Self.changes(on: $0, of: child, material) } + meetings).sorted { $0.day < $1.day } : [],
             unusual: material.unusualDays(of: child).filter { $0.bellsDay != today }, homeDays: material.homeDays(of: child))
     }
 

@@ -32,8 +32,10 @@ extension Words {
         return days.flatMap { day -> [String] in
             let own: [WhatComes.Change] = comes.changes.filter { $0.day == day }
             guard day != comes.nextDay?.day else { return own.map { change($0) } }
-            // Before the next school day nothing is held.
-            return [tr("%@: no lessons, all are cancelled or moved", format.longDate(day))]
+            let meetings: [String] = own.filter(\.isOfClub).map { cancelled($0.number, $0.subject, on: day) }
+            guard meetings.count < own.count else { return meetings }
+            // Before the next school day no lesson is held.
+            return [tr("%@: no lessons, all are cancelled or moved", format.longDate(day))] + meetings
         }
     }
 

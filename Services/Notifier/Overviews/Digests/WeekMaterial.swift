@@ -221,7 +221,7 @@ struct WeekMaterial: Sendable {
     }
 
     func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        planned(for: child, on: day).filter { $0.isCancelled && !$0.isClub }
+        planned(for: child, on: day).filter(\.isCancelled)
     }
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.

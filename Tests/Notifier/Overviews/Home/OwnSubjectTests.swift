@@ -90,4 +90,26 @@ import Testing
         try await publishMonday(version: 2, isCancelled: true)
         try await expectEqual(subjects(of: "lesson", about: school.masha), ["Профиль"])
     }
+
+    @Test("AF-2: a cancelled meeting of a group is told to its members alone, in a notice and among the plans of letters")
+    func cancelledMeeting() async throws {
+        try await school.open()
+        let group: GroupChanged = GroupChanged(
+            groupID: course, schoolID: school.school, version: 1, kind: .club, title: "Профиль", subject: "Профиль", classIDs: [],
+            members: [GroupMember(personID: school.masha)])
+        try await school.database.transaction { try Directory.apply([Told(group)], in: $0) }
+        for version: Int64 in [1, 2, 2] { try await publishMonday(version: version, isCancelled: version == 2) }
+        try await expectEqual(subjects(of: "lesson", about: school.masha).sorted(), ["Алгебра", "Профиль"])
+        try await expectEqual(subjects(of: "lesson", about: school.egor), ["Алгебра"])
+        let cancelled: [String] = try await school.database.read { [school, monday] tx in
+            let children: [ChildRecord] = try Directory.children([school.masha], in: tx)
+            let week: WeekMaterial = try WeekMaterial(of: children, week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            return children.flatMap { week.cancelled(of: $0, on: monday) }.map(\.subject)
+        }
+        #expect(cancelled == ["Алгебра", "Профиль"])
+        let home: String = try await school.withClient(at: now) { [school] in try await school.get($0, "/notifier/home", school.mother).1 }
+        #expect(home.contains("Отменено занятие: Профиль"))
+        try await publishMonday(version: 3)
+        try await expectEqual(subjects(of: "lesson", about: school.masha).count { $0 == "Профиль" }, 2, "it is held after all")
+    }
 }

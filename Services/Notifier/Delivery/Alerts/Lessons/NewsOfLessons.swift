@@ -76,8 +76,13 @@ struct NewsOfLessons {
         let calendar: SchoolDays = try Directory.schoolDays(of: changes.event.schoolID, in: tx)
         // The day of a course concerns those whose own subject it is.
         let own: [OwnSubject] = calendar.curricula.all.filter { $0.groupID == changes.event.classID && $0.holds(on: changes.event.day) }
-        let pupils: [UUID] =
-            try Itinerary.pupils(in: changes.event.classID, on: max(changes.event.day, today), in: tx) + own.flatMap(\.pupilIDs)
+        let day: Day = max(changes.event.day, today)
+        let learners: [UUID] = try Itinerary.pupils(in: changes.event.classID, on: day, in: tx) + own.flatMap(\.pupilIDs)
+        // For the group's other members it is a club, perhaps at another school than their own.
+        let isOfGroup: Bool = (changes.added + changes.removed).contains { LessonNumber.isOfMeeting($0.home.number) }
+        let members: [ChildRecord] =
+            isOfGroup ? try Directory.members(of: changes.event.classID, on: day, in: tx).filter { !learners.contains($0.id) } : []
+        let pupils: [UUID] = learners + members.map(\.id)
         let earlier = try Notice.of(pupils, kind: .lesson, since: today - Self.memory, in: tx)
         let latest = Dictionary(earlier.compactMap { notice in Self.key(of: notice).map { ($0, notice) } }) { $1 }
         let fresh = changes.added + changes.restored
@@ -95,6 +100,12 @@ struct NewsOfLessons {
                     notices.append(last.ended(isOld: !changes.isNews))
                 }
                 guard changes.isNews, change.groupID.map({ groups[child]?[$0] != nil }) ?? true else { continue }
+                if let member = members.first(where: { $0.id == child }) {
+                    let home: UUID? = member.schoolID == changes.event.schoolID ? member.classID : nil
+                    let isKeptAway: Bool = home.map { calendar.learningDay(change.home.day, of: $0, pupil: child).keepsFromClubs } ?? false
+                    if !isKeptAway, let told = notice(of: change, for: child, after: last) { notices.append(told) }
+                    continue
+                }
                 guard !calendar.curricula.exempts(child, from: change.subject, in: change.groupID, on: change.home.day) else { continue }
                 // A period at home has its own alert.
                 let days: [LearningDay] = change.hours.map { calendar.learningDay($0.day, of: changes.event.classID, pupil: child) }
