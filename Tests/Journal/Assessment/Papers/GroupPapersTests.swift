@@ -163,7 +163,12 @@ import Web
             let sheet: String = "\(home)/reports/view?kind=extracurricular"
             try await check(teacher, sheet, has: ["Егор 0 Без курсов", "Маша 10 10"], lacks: ["10 Больше"])
             _ = try await school.database.execute("update timetable_line set subject = 'Разговоры о важном' where number = 4")
-            try await check(teacher, sheet, has: ["Егор 1 1", "Маша 1 10 11 Больше 10 часов"])
+            try await check(teacher, sheet, has: ["Егор 1 1", "Маша 1 10 11 Больше 10 ч"])
+            let rules: [String: String] = [
+                "five": "4,5", "four": "3,5", "three": "2,5", "fewestMarks": "3", "mostMissed": "50", "extracurricularHours": "11",
+            ]
+            _ = try await school.reader(school.director, client).post("\(root)/assessment-rules", rules)
+            try await check(teacher, sheet, has: ["Больше 11 ч"], lacks: ["10 11 Больше"])
             try await record("Разговоры о важном", on: "2026-11-13", "н", number: 4)
             try await record("Биология", on: "2026-11-18", "5", number: 2)
             try await check(teacher, "\(home)/book.pdf", has: ["Тема-18"], lacks: ["Тема-13"])

@@ -121,9 +121,9 @@ struct PeriodForms {
         let school = try visit.uuid("school")
         let reader = try await visit.formReader()
         let inputs = Self.rules
-        let (five, four, three, fewestMarks, mostMissed, lessonDays, before, after) = try reader.read(
+        let (five, four, three, fewestMarks, mostMissed, lessonDays, before, after, hours) = try reader.read(
             inputs.five, inputs.four, inputs.three, inputs.fewestMarks, inputs.mostMissed, inputs.lessonDays, inputs.resultsBefore,
-            inputs.resultsAfter)
+            inputs.resultsAfter, inputs.extracurricularHours)
         guard three < four, four < five else { throw FieldErrors(inputs.four, visit.tr("A 4 begins above a 3 and below a 5.")) }
         try await database.transaction { tx in
             // What a form does not ask about stays.
@@ -136,6 +136,7 @@ struct PeriodForms {
             if reader.has(inputs.lessonDays) { rules.lessonDays = lessonDays }
             if reader.has(inputs.resultsBefore) { rules.resultsBefore = before }
             if reader.has(inputs.resultsAfter) { rules.resultsAfter = after }
+            if reader.has(inputs.extracurricularHours) { rules.extracurricularHours = hours }
             try rules.save(school: school, in: tx)
         }
         return .seeOther(Routes.address("/journal/periods", query: ["school": school, "saved": 1]))

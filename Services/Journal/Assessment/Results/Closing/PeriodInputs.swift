@@ -52,6 +52,10 @@ struct AssessmentRuleInputs: Inputs {
     let resultsAfter = Input.whole(
         "resultsAfter", .tr("and until so many days after it"), in: 0...90, hint: .tr("Empty: until it is closed.")
     ).optional
+    let extracurricularHours: Input<Int> = Input.whole(
+        "extracurricularHours", .tr("Most extracurricular hours a week"), in: 1...40,
+        hint: .tr("The report «Extracurricular load» names the pupils who have more.")
+    ).or(AssessmentRules().extracurricularHours)
 
     /// - Parameter language: in which averages are shown; both a comma and a point are read.
     init(_ language: Language = .russian) {

@@ -212,7 +212,7 @@ extension PeriodsPage {
             form.field(inputs.retakes, rules.retakes), form.field(inputs.behaviour, rules.behaviour),
             form.field(inputs.countsOwed, rules.countsOwed), form.field(inputs.givesOnes, rules.givesOnes),
             form.field(inputs.lessonDays, rules.lessonDays), form.field(inputs.resultsBefore, rules.resultsBefore),
-            form.field(inputs.resultsAfter, rules.resultsAfter),
+            form.field(inputs.resultsAfter, rules.resultsAfter), form.field(inputs.extracurricularHours, rules.extracurricularHours),
         ]
     }
 }

@@ -25,6 +25,8 @@ package struct AssessmentRules: Sendable, Equatable {
     var resultsAfter: Int?
     /// Whether there is a mark below 2.
     package var givesOnes = false
+    /// Above how many weekly hours of extracurricular courses a pupil is overloaded (AF-4).
+    var extracurricularHours: Int = 10
 
     /// Which of several attempts counts; all of them stay visible (MK-6).
     enum Retakes: String, CaseIterable, Sendable {
@@ -42,7 +44,7 @@ package struct AssessmentRules: Sendable, Equatable {
         try transaction.record(
             """
             select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,
-                gives_ones
+                gives_ones, extracurricular_hours
             from assessment_rule where school_id = \(school)
             """
         ) { row in
@@ -50,7 +52,8 @@ package struct AssessmentRules: Sendable, Equatable {
                 five: row["five"], four: row["four"], three: row["three"], fewestMarks: row["fewest_marks"], mostMissed: row["most_missed"],
                 retakes: Retakes(rawValue: row["retakes"]) ?? .newer, countsOwed: row["counts_owed"],
                 behaviour: Behaviour(rawValue: row["behaviour"]) ?? .pass, lessonDays: row["lesson_days"],
-                resultsBefore: row["results_before"], resultsAfter: row["results_after"], givesOnes: row["gives_ones"])
+                resultsBefore: row["results_before"], resultsAfter: row["results_after"], givesOnes: row["gives_ones"],
+                extracurricularHours: row["extracurricular_hours"])
         } ?? AssessmentRules()
     }
 
@@ -58,14 +61,14 @@ package struct AssessmentRules: Sendable, Equatable {
         try transaction.execute(
             """
             insert into assessment_rule (school_id, five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour,
-                lesson_days, results_before, results_after, gives_ones)
+                lesson_days, results_before, results_after, gives_ones, extracurricular_hours)
             values (\(school), \(five), \(four), \(three), \(fewestMarks), \(mostMissed), \(retakes.rawValue), \(countsOwed),
-                \(behaviour.rawValue), \(lessonDays), \(resultsBefore), \(resultsAfter), \(givesOnes))
+                \(behaviour.rawValue), \(lessonDays), \(resultsBefore), \(resultsAfter), \(givesOnes), \(extracurricularHours))
             on conflict (school_id) do update set five = excluded.five, four = excluded.four, three = excluded.three,
                 fewest_marks = excluded.fewest_marks, most_missed = excluded.most_missed, retakes = excluded.retakes,
                 counts_owed = excluded.counts_owed, behaviour = excluded.behaviour, lesson_days = excluded.lesson_days,
                 results_before = excluded.results_before, results_after = excluded.results_after,
-                gives_ones = excluded.gives_ones
+                gives_ones = excluded.gives_ones, extracurricular_hours = excluded.extracurricular_hours
             """)
     }
 }

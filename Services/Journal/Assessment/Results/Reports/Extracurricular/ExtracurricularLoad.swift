@@ -12,16 +12,15 @@ struct ExtracurricularLoad {
         let hours: [UUID: Int]
     }
 
-    /// The most hours a week that the sanitary rules allow a pupil.
-    static let mostHours: Int = 10
-
+    /// The most hours a week that the school allows a pupil.
+    let mostHours: Int
     let pupils: [UUID]
     let courses: [Course]
 
     var idle: [UUID] { pupils.filter { pupil in courses.allSatisfy { $0.hours[pupil] == nil } } }
-    var overloaded: [UUID] { pupils.filter { total(of: $0) > Self.mostHours * 100 } }
+    var overloaded: [UUID] { pupils.filter { total(of: $0) > mostHours * 100 } }
 
-    init(_ one: ReportClass, on day: Day, _ groups: OwnGroups, _ settings: SubjectSettings) {
+    init(_ one: ReportClass, on day: Day, _ groups: OwnGroups, _ settings: SubjectSettings, mostHours: Int) {
         let timetable: SchoolTimetable = one.plan.timetable
         func isExtracurricular(_ subject: String) -> Bool { settings.kind(of: subject, grade: one.name.grade, on: day).isExtracurricular }
         var members: [UUID: [UUID]] = [:]
@@ -52,6 +51,7 @@ struct ExtracurricularLoad {
             }
             if !hours.isEmpty { chosen.append(Course(title: group.title, hours: hours)) }
         }
+        self.mostHours = mostHours
         pupils = one.pupils
         courses = subjects.sorted { $0.key < $1.key }.map { Course(title: $0.key, hours: $0.value) } + chosen
     }

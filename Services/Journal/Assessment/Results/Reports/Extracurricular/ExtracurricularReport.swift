@@ -22,8 +22,9 @@ package enum ExtracurricularReport: SchoolReport {
         let pupils: [UUID] = scope.classes.flatMap(\.pupils)
         let groups: OwnGroups = try OwnGroups.of(pupils, in: tx)
         let settings: SubjectSettings = try SubjectSettings.of(school: scope.school.id, in: tx)
+        let most: Int = try AssessmentRules.of(school: scope.school.id, in: tx).extracurricularHours
         let loads: [UUID: ExtracurricularLoad] = Dictionary(
-            scope.classes.map { ($0.id, ExtracurricularLoad($0, on: day, groups, settings)) }, uniquingKeysWith: { $1 })
+            scope.classes.map { ($0.id, ExtracurricularLoad($0, on: day, groups, settings, mostHours: most)) }, uniquingKeysWith: { $1 })
         let isClass: Bool = scope.level.kind == .schoolClass
         let notes: [String] = [
             visit.tr("Hours of 45 minutes a week, as of %@. «+» is a course whose hours are not entered.", visit.format.date(day)),
@@ -32,7 +33,7 @@ package enum ExtracurricularReport: SchoolReport {
         var parts: [ReportPart] = []
         if !isClass {
             let tables: [ReportTable] =
-                [byClass(loads, scope, visit)] + (scope.level == .school ? [try journals(scope, visit, in: tx)] : [])
+                [byClass(loads, most: most, scope, visit)] + (scope.level == .school ? [try journals(scope, visit, in: tx)] : [])
             parts.append(ReportPart(tables: tables.filter { !$0.rows.isEmpty }, notes: loads.isEmpty ? [] : [notes[1]]))
         }
         if isClass || scope.isWhole {
@@ -40,7 +41,7 @@ package enum ExtracurricularReport: SchoolReport {
             let signers: ReportSigners = try ReportSigners(scope, visit, in: tx)
             for one in scope.classes {
                 guard let load = loads[one.id], isClass || !load.pupils.isEmpty else { continue }
-                let figures: [ReportFigure] = zip(warnings(visit), counts(of: [load])).map { ReportFigure($0, $1) }
+                let figures: [ReportFigure] = zip(warnings(most, visit), counts(of: [load])).map { ReportFigure($0, $1) }
                 parts.append(
                     ReportPart(
                         isClass ? "" : one.name.text, figures: figures, tables: [sheet(load, of: one.id, list, visit)], notes: notes,
@@ -50,8 +51,8 @@ package enum ExtracurricularReport: SchoolReport {
         return ReportBody(notices: loads.isEmpty ? [] : scope.whereSheetsAre(visit), parts: parts)
     }
 
-    private static func warnings(_ visit: Visit) -> [String] {
-        [visit.tr("Without a course"), visit.tr("More than %@ hours", ExtracurricularLoad.mostHours)]
+    private static func warnings(_ mostHours: Int, _ visit: Visit) -> [String] {
+        [visit.tr("Without a course"), visit.tr("More than %@ hours", mostHours)]
     }
 
     private static func counts(of loads: [ExtracurricularLoad]) -> [ReportCell] {
@@ -61,7 +62,7 @@ package enum ExtracurricularReport: SchoolReport {
     private static func cell(_ hours: Int) -> ReportCell { hours.isMultiple(of: 100) ? .number(hours / 100) : .hundredths(hours) }
 
     private static func sheet(_ load: ExtracurricularLoad, of schoolClass: UUID, _ list: ReportPupils, _ visit: Visit) -> ReportTable {
-        let warned: [(words: String, pupils: [UUID])] = zip(warnings(visit), [load.idle, load.overloaded]).map { ($0, $1) }
+        let warned: [(words: String, pupils: [UUID])] = Array(zip(warnings(load.mostHours, visit), [load.idle, load.overloaded]))
         let rows: [ReportRow] = list.sorted(load.pupils) { ($0, schoolClass) }.map { pupil in
             let hours: [ReportCell] = load.courses.map { course in course.hours[pupil].map { $0 == 0 ? .text("+") : cell($0) } ?? .empty }
             let warning: String? = warned.first { $0.pupils.contains(pupil) }?.words
@@ -76,9 +77,10 @@ package enum ExtracurricularReport: SchoolReport {
             rows: rows, isNumbered: true)
     }
 
-    private static func byClass(_ loads: [UUID: ExtracurricularLoad], _ scope: ReportScope, _ visit: Visit) -> ReportTable {
+    private static func byClass(_ loads: [UUID: ExtracurricularLoad], most: Int, _ scope: ReportScope, _ visit: Visit) -> ReportTable {
         ReportTable(
-            columns: [TableColumn(visit.tr("Class"))] + ([visit.tr("Pupils in all")] + warnings(visit)).map { TableColumn($0, .figure) },
+            columns: [TableColumn(visit.tr("Class"))]
+                + ([visit.tr("Pupils in all")] + warnings(most, visit)).map { TableColumn($0, .figure) },
             rows: ClassRows(scope, visit).rows(of: Self.self) { row in
                 let own: [ExtracurricularLoad] = row.classes.compactMap { loads[$0.id] }
                 return [.number(own.flatMap(\.pupils).count)] + counts(of: own)
