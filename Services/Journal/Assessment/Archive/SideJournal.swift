@@ -10,19 +10,21 @@ import Web
 enum SideJournal: Sendable {
     /// The extracurricular subjects of a class's timetable.
     case extracurricular(ClassRecord)
-    case group(ClubTimetable.Group)
+    case group(ClubTimetable.Group, heading: String)
 
     var id: UUID {
         switch self {
         case .extracurricular(let record): .derived(from: record.id, "extracurricular journal")
-        case .group(let group): group.id
+        case .group(let group, _): group.id
         }
     }
 
     /// Returns every such journal that a school can have had, those of classes first.
     static func all(of school: UUID, in tx: borrowing Transaction) throws -> [SideJournal] {
-        try ClassOfYear.records(of: school, in: tx).map(SideJournal.extracurricular)
-            + ClubTimetable.of(school: school, in: tx).groups.map(SideJournal.group)
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: tx)
+        let headings: GroupHeadings = try GroupHeadings(timetable, in: tx) { _ in true }
+        return try ClassOfYear.records(of: school, in: tx).map(SideJournal.extracurricular)
+            + timetable.clubs.groups.map { SideJournal.group($0, heading: headings.heading(of: $0)) }
     }
 
     /// Returns the journals that have a lesson in a year.
@@ -40,7 +42,7 @@ enum SideJournal: Sendable {
     /// Returns the journal's whole year; nil if the school's terms leave that year out.
     func year(_ year: Int, _ timetable: SchoolTimetable, today: Day) -> (any JournalPeriod)? {
         switch self {
-        case .group(let group): return GroupPeriod(group, timetable, year: year, today: today)
+        case .group(let group, _): return GroupPeriod(group, timetable, year: year, today: today)
         case .extracurricular(let record):
             let shown: ClassPeriod = ClassPeriod(ClassPlan(record, timetable, today: today), key: "\(year)", today: today)
             return shown.period.key == "\(year)" ? shown : nil
@@ -50,7 +52,7 @@ enum SideJournal: Sendable {
     func title(_ visit: Visit) -> String {
         switch self {
         case .extracurricular(let record): ClassBook.extracurricularTitle(of: record.name.text, visit)
-        case .group(let group): group.heading
+        case .group(_, let heading): heading
         }
     }
 

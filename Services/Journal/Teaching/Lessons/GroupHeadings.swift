@@ -6,7 +6,8 @@ import Postgres
 
 /// The headings of groups' gradebooks. That of an individual group names its pupil, and so is only for those who write in it.
 struct GroupHeadings: Sendable {
-    private var pupils: [UUID: String] = [:]
+    /// The names of the pupils, by their individual groups.
+    private(set) var pupils: [UUID: String] = [:]
 
     /// - Parameter isOpen: whether the reader may see a group's pupil.
     init(_ timetable: SchoolTimetable, in tx: borrowing Transaction, isOpen: (UUID) -> Bool) throws {
@@ -20,6 +21,15 @@ struct GroupHeadings: Sendable {
     }
 
     func heading(of group: ClubTimetable.Group) -> String { pupils[group.id].map { "\($0) · \(group.subject)" } ?? group.heading }
+}
+
+extension Planner {
+    /// Returns a planner that calls individual groups by their pupils, for the pages of substitutions.
+    static func namingPupils(_ school: UUID, in tx: borrowing Transaction) throws -> Planner {
+        var planner: Planner = try Planner(school, in: tx)
+        planner.pupils = try GroupHeadings(planner.timetable, in: tx) { _ in true }.pupils
+        return planner
+    }
 }
 
 extension SchoolTimetable {

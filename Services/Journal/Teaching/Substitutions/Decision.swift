@@ -70,7 +70,7 @@ enum AbsentTeacherReading {
         _ id: UUID, _ school: UUID, in transaction: borrowing Transaction
     ) throws -> (planner: Planner, absence: AbsentTeacher, days: [SchoolDay]) {
         guard let absence = try AbsentTeacher.find(id, school: school, in: transaction) else { throw Problem.notFound }
-        let planner = try Planner(school, in: transaction)
+        let planner = try Planner.namingPupils(school, in: transaction)
         return (planner, absence, try planner.days(absence.from...min(absence.until, absence.from + longest), in: transaction))
     }
 }

@@ -38,7 +38,7 @@ extension LessonChangePage {
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
         let form = try await FormRenderer(for: visit, errors: errors)
         let (planner, present) = try await database.read { tx in
-            let planner = try Planner(school, in: tx)
+            let planner = try Planner.namingPupils(school, in: tx)
             return (planner, try planner.day(day, in: tx))
         }
         guard let meeting = present.meeting(lesson) else { throw Problem.notFound }

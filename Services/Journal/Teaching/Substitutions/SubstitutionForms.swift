@@ -137,7 +137,7 @@ struct SubstitutionForms {
         _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> (planner: Planner, day: SchoolDay, meeting: SchoolTimetable.Meeting) {
         guard let day = Day(try visit.parameter("day")) else { throw Problem.notFound }
-        let planner = try Planner(try visit.uuid("school"), in: transaction)
+        let planner = try Planner.namingPupils(try visit.uuid("school"), in: transaction)
         let present = try planner.day(day, in: transaction)
         guard let meeting = present.meeting(try visit.uuid("lesson")) else { throw Problem.notFound }
         return (planner, present, meeting)

@@ -29,7 +29,7 @@ struct SubstitutionMonth: Sendable {
         let first = day - (day.day - 1)
         let next = first + 31 - ((first + 31).day - 1)
         (self.first, self.next) = (first, next)
-        let planner = try Planner(school, in: transaction)
+        let planner = try Planner.namingPupils(school, in: transaction)
         // A lesson counts in the month in which it was to be.
         let all: [LessonChange] = try LessonChange.of(school: school, from: first, to: next - 1, in: transaction)
             .filter { (first..<next).contains($0.home?.day ?? $0.held.day) }
@@ -69,7 +69,7 @@ struct SubstitutionMonth: Sendable {
     func names(ofGroups groups: [UUID]) -> String {
         let homes: [ClassName] = Set(groups.flatMap(planner.timetable.classes).compactMap { classes[$0] }).sorted()
         let parts: Set<String> = Set(groups.compactMap(planner.timetable.part).filter { !$0.isWhole }.map(\.title))
-        let clubs: [String] = groups.compactMap { planner.timetable.clubs.group($0)?.title }
+        let clubs: [String] = groups.compactMap(planner.title(ofClub:))
         return (homes.map(\.text) + parts.union(clubs).sorted()).joined(separator: ", ")
     }
 

@@ -102,7 +102,7 @@ extension SubstitutionsPage {
         init(school: UUID, day: Day, today: Day, in tx: borrowing Transaction) throws {
             self.school = school
             self.day = day
-            planner = try Planner(school, in: tx)
+            planner = try Planner.namingPupils(school, in: tx)
             absences = try AbsentTeacher.of(school: school, from: day, to: day, in: tx)
             present = try planner.day(day, in: tx)
             unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)

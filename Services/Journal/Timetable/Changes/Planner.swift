@@ -15,6 +15,8 @@ package struct Planner: Sendable {
     /// The teachers in the timetable who still work at the school.
     private let named: Set<UUID>
     private let names: [UUID: String]
+    /// The names of pupils by their individual groups; empty unless the page asks for them.
+    var pupils: [UUID: String] = [:]
 
     package init(_ school: UUID, in transaction: borrowing Transaction) throws {
         self.school = school
@@ -50,9 +52,14 @@ package struct Planner: Sendable {
 
     func name(_ teacher: UUID) -> String { names[teacher] ?? "…" }
 
+    /// Returns the title of a group with a journal of its own: `Шахматы`; `Белова Маша · Алгебра, индивидуально (7Б)`.
+    func title(ofClub id: UUID) -> String? { timetable.clubs.group(id).map { withPupil($0.title, of: id) } }
+
+    private func withPupil(_ title: String, of group: UUID) -> String { pupils[group].map { "\($0) · \(title)" } ?? title }
+
     /// Returns the classes and group of a lesson as text: `7 «Б», 1 группа`; `10 «А», 10 «Б»`.
     func who(_ meeting: SchoolTimetable.Meeting) -> String {
-        if meeting.isOfClub { return meeting.classes.compactMap { timetable.clubs.group($0)?.title }.joined(separator: ", ") }
+        if meeting.isOfClub { return meeting.classes.compactMap(title(ofClub:)).joined(separator: ", ") }
         let homes = classes.filter { meeting.classes.contains($0.id) }.map(\.name.text).joined(separator: ", ")
         return [homes, meeting.slot.part.flatMap { $0.isWhole ? nil : $0.title }].compactMap(\.self).joined(separator: ", ")
     }
@@ -60,7 +67,7 @@ package struct Planner: Sendable {
     /// Returns who learns what: `7 «Б» Алгебра`; `Шахматы`.
     func heading(_ meeting: SchoolTimetable.Meeting) -> String {
         guard meeting.isOfClub else { return "\(who(meeting)) \(meeting.slot.subject)" }
-        return meeting.classes.compactMap { timetable.clubs.group($0)?.heading }.joined(separator: ", ")
+        return meeting.classes.compactMap(timetable.clubs.group).map { withPupil($0.heading, of: $0.id) }.joined(separator: ", ")
     }
 
     /// Returns what stands before a lesson in a list: its number as `3.`, or the time at which a group's meeting begins.

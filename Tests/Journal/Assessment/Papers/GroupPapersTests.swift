@@ -56,6 +56,27 @@ import Web
         #expect(wrong.isEmpty, "\(path): \(text)")
     }
 
+    /// Closes and stores the year, and checks the volume that follows a title in the archive's index.
+    private func checkArchived(_ title: String, has wanted: [String], lacks unwanted: [String]) async throws {
+        let autumn: Date = School.noon.addingTimeInterval(350 * 86_400)
+        _ = try await school.database.transaction { [school] in
+            try ClosedYears.close(through: 2_026, school: school.school, change: nil, at: autumn, in: $0)
+        }
+        let pages: Pages = try await JournalService.parts(database: school.database).pages
+        let round: ArchiveRound = ArchiveRound(context: JobContext(school.database, school.outbox), pages: pages, quietSeconds: 0)
+        try await school.serve(at: autumn) { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await round.round { autumn }
+            _ = try await head.post("\(root)/archive/storing?year=2026")
+            try await round.round { autumn }
+            let index: String = try await head.get("\(root)/archive").body
+            let after: [String] = Array(index.components(separatedBy: title).dropFirst())
+            let volumes: [Substring] = after.compactMap { $0.firstMatch(of: /archive\/volumes\/[0-9a-f-]+/)?.output }
+            let volume: Substring = try #require(volumes.last, "\(index)")
+            try await check(head, "\(root)/\(volume)", has: wanted, lacks: unwanted)
+        }
+    }
+
     @Test("a meeting counts in hours of 45 minutes, and an extended day in clock hours") func hours() {
         #expect([0, 30, 60, 80, 100, 135].map(GroupPurpose.club.hours(ofMinutes:)) == [1, 1, 1, 2, 2, 3])
         #expect([20, 200, 300].map(GroupPurpose.extendedDay.hours(ofMinutes:)) == [1, 3, 5])
@@ -173,12 +194,8 @@ import Web
             try await record("Биология", on: "2026-11-18", "5", number: 2)
             try await check(teacher, "\(home)/book.pdf", has: ["Тема-18"], lacks: ["Тема-13"])
             try await check(teacher, "\(home)/extracurricular.pdf", has: ["Тема-13", "Маша н"], lacks: ["Тема-18"])
-            let autumn: Day = try SeededYear.day("2027-11-05")
-            let archived: Int = try await school.database.read {
-                try SideJournal.kept(at: school.school, year: 2_026, today: autumn, in: $0).count
-            }
-            #expect(archived == 1)
         }
+        try await checkArchived("внеурочной", has: ["Тема-13", "Маша н"], lacks: ["Тема-18"])
     }
 
     @Test("HM-8, HM-9: a pupil at home has his own printed journal with the month's hours, and the class's names the order")
@@ -203,6 +220,7 @@ import Web
             let head: Browser = try await school.reader(school.director, client)
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             _ = try await head.post("\(root)/substitutions/2026-11-12/\(meeting(on: "2026-11-12"))", ["teacher": school.biologist.text])
+            try await check(head, "\(root)/substitutions?day=2026-11-12", has: ["10:00 Белова Маша · Биология"])
             let path: String = "\(home)/pupils/\(school.masha.text)/journal.pdf"
             try await expect(teacher.get("\(home)/papers").body.contains(path))
             let wanted: [String] = ["приказ № 417", "Подпись родителя", "Тема-10 5 2", "Чужих Биология 4", "Ветрова Биология 1"]
@@ -213,5 +231,6 @@ import Web
             try await expectEqual(teacher.get("\(home)/pupils/\(school.egor.text)/journal.pdf").status, .notFound)
             try await expectEqual(school.reader(school.biologist, client).get(path).status, .notFound)
         }
+        try await checkArchived("Белова Маша · Биология", has: ["Тема-10"], lacks: ["Тема-11"])
     }
 }
