@@ -9,6 +9,7 @@ import Web
 
 @testable import Directory
 @testable import Journal
+@testable import JournalCore
 @testable import JournalQuizzes
 
 /// Tests on their way from the teacher to a pupil and back. It is Friday, 20 November 2026, 12:47; biology is the third lesson.
@@ -262,6 +263,31 @@ import Web
             let works = try await school.database.rows("select title || ' ' || tenths from further_work", as: String.self)
             #expect(works == ["Домашняя работа: Листья 10"])
             try await expect(page(after: [mark: "4"]).contains(notThere))
+        }
+    }
+
+    @Test("TS-05, HM-7: marks go into the journal of a pupil's own subject, by that subject's grading") func ownSubject() async throws {
+        try await school.story { [self] client in
+            let entry: [String: String] = [
+                "subject": "Биология", "way": "individually", "teacher": school.biologist.text, "times": "чт 16:00–16:45",
+                "from": "2026-11-09", "last": "2026-12-28", "anyway": "1",
+            ]
+            let curriculum: String = "/journal/schools/\(school.school.text)/curricula/\(school.masha.text)/subject"
+            try await expectEqual(school.reader(school.director, client).post(curriculum, entry).status, .seeOther)
+            let group: UUID = GroupOfOne.id(of: school.masha, learning: "Биология", at: school.school, inYearWith: School.today)
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let results: String = "/journal/quiz-results/\(try await give(make(teacher), teacher, ["group": group.text]).text)"
+            try await expect(teacher.get(results).body.contains("четверг, 16:00–16:45"))
+            func send(_ mark: String) async throws -> HTTPResponse.Status {
+                let form: [String: String] = ["mark-\(school.masha.text)": mark, "to": "gradebook", "lesson": "2026-11-19/15"]
+                return try await teacher.post("\(results)/marks", form).status
+            }
+            for mark in ["5", "4"] { try await expectEqual(send(mark), .seeOther) }
+            let book: String = "/journal/groups/\(group.text)/gradebook"
+            try await expect(teacher.get(results).body.contains(book))
+            try await expect(teacher.get(book).body.contains("4,00"))
+            try await school.database.execute("insert into subject_setting values (\(school.school), 'Биология', 7, 2026, 'pass', false)")
+            try await expectEqual(send("3"), .unprocessableContent)
         }
     }
 

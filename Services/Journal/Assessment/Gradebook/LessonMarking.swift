@@ -6,15 +6,15 @@ import Postgres
 import Web
 
 /// Which marks each pupil of a lesson may get, by his grade on its day and by what the school says about the subject.
-struct LessonMarking: Sendable {
+package struct LessonMarking: Sendable {
     /// Why a pupil gets no marks from 1 to 5.
-    enum Limit: Sendable {
+    package enum Limit: Sendable {
         case firstGrade, pass, ungraded
 
         func allows(_ mark: String) -> Bool { self != .ungraded && MarkValue(mark)?.scale != .five }
 
         /// Says what a cell takes, and where words about a pupil are written.
-        func words(_ visit: Visit) -> String {
+        package func words(_ visit: Visit) -> String {
             switch self {
             case .firstGrade: visit.tr("The first grade has no marks. Words for the family are written under «Remarks».")
             case .pass: visit.tr("This subject has «зач» and «незач» in place of marks.")
@@ -29,7 +29,7 @@ struct LessonMarking: Sendable {
     let common: Limit?
 
     /// - Parameter learners: listing the lesson's pupils.
-    init(_ learners: Learners, _ subject: String, on day: Day, in tx: borrowing Transaction) throws {
+    package init(_ learners: Learners, _ subject: String, on day: Day, in tx: borrowing Transaction) throws {
         let ids: [UUID] = learners.pupils.map(\.id)
         let placed: [ChildRecord] = learners.isOfOneClass ? [] : try Directory.children(ids, on: day, in: tx)
         var limits: [UUID: Limit] = [:]
@@ -48,7 +48,7 @@ struct LessonMarking: Sendable {
     }
 
     /// Returns the limit that a new entry breaks. What the cell holds already may stay.
-    func limit(brokenBy entry: CellEntry, of pupil: UUID, replacing now: CellEntry) -> Limit? {
+    package func limit(brokenBy entry: CellEntry, of pupil: UUID, replacing now: CellEntry) -> Limit? {
         guard let limit = limits[pupil] else { return nil }
         let givesMark: Bool = entry.mark != now.mark && entry.marks?.parts.joined().allSatisfy(limit.allows) == false
         let awaitsMark: Bool = limit != .pass && entry.owed != now.owed && entry.owed.map { $0.homework == nil } == true

@@ -47,13 +47,14 @@ struct GiveMarks {
             try Self.save(reader, assigned, results.lines.map(\.pupil), visit, in: tx)
             guard let places = try LessonForMarks(assigned, visit, in: tx) else {
                 throw FieldErrors(
-                    Self.inputs.lesson, visit.tr("This group has no gradebook of a class: write the marks into its own journal."))
+                    Self.inputs.lesson, visit.tr("There is no lesson to put them into: write them into the journal yourself."))
             }
-            guard places.home.name.grade != 1 else {
+            guard places.learners.purpose != nil || places.learners.grade != 1 else {
                 throw FieldErrors(Self.inputs.lesson, visit.tr("The first grade has no marks."))
             }
             let key = try Self.lesson(reader, assigned, places, visit, in: tx)
-            let lock = try LessonLock(visit, places.home, places.calendar, key.day, in: tx)
+            let learners: Learners = try Learners(of: assigned.groupID, on: key.day, visit, in: tx)
+            let lock = try LessonLock(visit, learners, key.day, in: tx)
             if let errors = lock.refusal(reader.form, visit) { throw errors }
             try key.lock(in: tx)
             let written = try WrittenLesson.find(key.lessonID, in: tx)
@@ -68,6 +69,13 @@ struct GiveMarks {
                     ? CellEntry.empty : CellEntry(mark: mark.value, comment: line.best?.text, attendance: .present, lateMinutes: nil)
             }
             guard !cells.isEmpty else { return assigned.id }
+            let marking: LessonMarking = try LessonMarking(learners.listing(Set(cells.keys), in: tx), assigned.subject, on: key.day, in: tx)
+            var errors: FieldErrors = FieldErrors()
+            for (pupil, cell) in cells {
+                guard let limit = marking.limit(brokenBy: cell, of: pupil, replacing: .empty) else { continue }
+                errors[Self.inputs.mark.row(pupil.text)] = limit.words(visit)
+            }
+            try errors.throwIfAny()
             // A name or weight that was changed in the gradebook since stays.
             let kind = try reader.read(Self.inputs.kind)
             let work =
@@ -138,7 +146,7 @@ struct GiveMarks {
         _ reader: FormReader, _ assigned: AssignedQuiz, _ places: LessonForMarks, _ visit: Visit, in transaction: borrowing Transaction
     ) throws -> LessonKey {
         if let id = assigned.lessonID, let written = try WrittenLesson.find(id, in: transaction) {
-            var key = LessonKey(classID: places.home.id, day: written.day, number: written.number, groupID: written.groupID)
+            var key = LessonKey(classID: places.learners.classID, day: written.day, number: written.number, groupID: written.groupID)
             if key.lessonID != id { key.ownID = id }
             return key
         }

@@ -8,10 +8,8 @@ import Web
 
 /// The lessons in which a test may have been taken; the teacher puts its marks into one of them (TS-05).
 struct LessonForMarks: Sendable {
-    let group: GroupRecord
-    /// The class whose gradebook has the lessons.
-    let home: ClassRecord
-    let calendar: SchoolCalendar
+    /// The class or group whose gradebook has the lessons.
+    let learners: Learners
     /// The lessons to choose from, newest first.
     let lessons: [LessonKey]
 
@@ -19,24 +17,31 @@ struct LessonForMarks: Sendable {
     private static let daysBefore = 14
     private static let maximumLessons = 12
 
-    /// Finds the lessons; nil for a group without a class's gradebook, such as a club.
+    /// Finds the lessons; nil for a group or class that is gone.
     init?(_ assigned: AssignedQuiz, _ visit: Visit, in tx: borrowing Transaction) throws {
-        guard let group = try Directory.group(assigned.groupID, in: tx), let first = group.classIDs.first,
-            let home = try Directory.schoolClass(first, in: tx), !ClubLessons.kinds.contains(group.kind)
+        guard let group = try Directory.group(assigned.groupID, in: tx),
+            try ClubLessons.kinds.contains(group.kind) || Directory.schoolClass(group.classIDs.first ?? group.id, in: tx) != nil
         else { return nil }
-        let timetable = try SchoolTimetable.of(school: assigned.schoolID, only: home.id, in: tx).ofGradebooks
-        let part = group.kind == .wholeClass ? nil : group.id
+        let learners: Learners = try Learners(of: group.id, on: visit.today, visit, in: tx)
         let begin = max(visit.zone.day(of: assigned.opens), visit.today - 120) - Self.daysBefore
         var lessons: [LessonKey] = []
         var day = visit.today
         while day >= begin, lessons.count < Self.maximumLessons {
-            lessons += timetable.slots(of: home.id, on: day).filter { $0.subject == assigned.subject && $0.part?.id == part }
-                .map { $0.key(in: home.id, on: day) }.reversed()
+            lessons += learners.timetable.slots(of: learners.classID, on: day)
+                .filter { $0.subject == assigned.subject && $0.part?.id == learners.part }
+                .map { $0.key(in: learners.classID, on: day) }.reversed()
             day = day - 1
         }
-        self.group = group
-        self.home = home
-        calendar = timetable.calendar
+        self.learners = learners
         self.lessons = lessons
+    }
+
+    /// Returns `20 ноября, пятница, урок 3`. A group's meeting has its hours in place of a number.
+    func title(of key: LessonKey, _ visit: Visit) -> String {
+        let hour: String =
+            learners.purpose == nil
+            ? "\(visit.tr("lesson")) \(key.number)"
+            : key.meetingHours(learners.timetable.bell(key.number, of: learners.classID, on: key.day), visit)
+        return "\(visit.format.date(key.day)), \(visit.format.weekday(key.day)), \(hour)"
     }
 }

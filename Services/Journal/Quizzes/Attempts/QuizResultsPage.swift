@@ -117,15 +117,15 @@ extension QuizResultsPage {
             ? nil : visit.trn(results.unread, "%d answer waits for you to read it", "%d answers wait for you to read them")
         reading = Routes.address("/journal/quiz-results/{assigned}/answers", assigned.id)
         scale = assigned.quiz.steps.text(visit)
-        let choices = (places?.lessons ?? []).map { key in
-            (key.dayAndNumber, "\(visit.format.date(key.day)), \(visit.format.weekday(key.day)), \(visit.tr("lesson")) \(key.number)")
-        }
+        let choices = places.map { places in places.lessons.map { ($0.dayAndNumber, places.title(of: $0, visit)) } } ?? []
         reasonField = form.errors[inputs.reason] == nil ? nil : form.field(inputs.reason)
         lessonField = assigned.lessonID != nil || choices.isEmpty ? nil : form.field(inputs.lesson, among: choices)
         mayWrite = assigned.lessonID != nil || !choices.isEmpty
         written = lesson.map { visit.tr("The marks stand in the gradebook on %@.", visit.format.date($0.day)) }
         gradebook = lesson.flatMap { lesson in
-            places.map { TeacherAddress.gradebook($0.home.id, lesson.subject, lesson.day, lesson.number, group: lesson.groupID) }
+            places.map(\.learners).map {
+                TeacherAddress.gradebook($0.classID, lesson.subject, lesson.day, lesson.number, group: $0.addressedGroup)
+            }
         }
         let kinds = WorkKind.allCases.map { ($0, visit.tr("%@, weight %@", $0.title, LessonWork(tenths: $0.tenths).weightText)) }
         kindField =
@@ -156,7 +156,7 @@ extension QuizResultsPage {
         let way =
             mayWrite
             ? visit.tr("For the diary and the average press «Into the gradebook».")
-            : visit.tr("There is no lesson of a class to put them into: write them into the journal yourself.")
+            : visit.tr("There is no lesson to put them into: write them into the journal yourself.")
         return "\(place) \(way)"
     }
 

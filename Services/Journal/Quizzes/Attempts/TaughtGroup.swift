@@ -31,9 +31,11 @@ struct TaughtGroup: Sendable, Equatable {
                     }
                 }
             }
+            let headings: GroupHeadings = try GroupHeadings(timetable, in: tx) { powers.may(.enterLessons, $0) }
             for group in try Directory.groups(ofSchool: school, in: tx)
             where ClubLessons.kinds.contains(group.kind) && powers.may(.enterLessons, group.id) {
-                found.append(TaughtGroup(id: group.id, schoolID: school, subject: group.subject ?? group.title, title: group.title))
+                let title: String = headings.pupils[group.id] ?? group.title
+                found.append(TaughtGroup(id: group.id, schoolID: school, subject: group.subject ?? group.title, title: title))
             }
         }
         return found

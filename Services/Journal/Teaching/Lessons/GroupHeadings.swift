@@ -5,12 +5,12 @@ import Kernel
 import Postgres
 
 /// The headings of groups' gradebooks. That of an individual group names its pupil, and so is only for those who write in it.
-struct GroupHeadings: Sendable {
+package struct GroupHeadings: Sendable {
     /// The names of the pupils, by their individual groups.
-    private(set) var pupils: [UUID: String] = [:]
+    package private(set) var pupils: [UUID: String] = [:]
 
     /// - Parameter isOpen: whether the reader may see a group's pupil.
-    init(_ timetable: SchoolTimetable, in tx: borrowing Transaction, isOpen: (UUID) -> Bool) throws {
+    package init(_ timetable: SchoolTimetable, in tx: borrowing Transaction, isOpen: (UUID) -> Bool) throws {
         var owners: [UUID: UUID] = [:]
         for own in timetable.curricula.all where own.way == .individually {
             if let group = own.groupID, isOpen(group) { owners[group] = own.pupilIDs.first }

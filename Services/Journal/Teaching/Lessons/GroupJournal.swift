@@ -55,7 +55,7 @@ extension LessonKey {
     }
 
     /// Returns `15:00–15:45`, or without hours the meeting's place in its day.
-    func meetingHours(_ bell: SchoolTimetable.Bell?, _ visit: Visit) -> String {
+    package func meetingHours(_ bell: SchoolTimetable.Bell?, _ visit: Visit) -> String {
         bell.map { "\($0.starts.text)–\($0.ends.text)" } ?? visit.tr("meeting %@", number - ClubLessons.number + 1)
     }
 }

@@ -14,14 +14,14 @@ package struct Learners: Sendable {
     /// The class whose periods and closings hold; nil for a club or course that is no pupil's own subject.
     let home: ClassRecord?
     /// The class, club or course in whose journal the lessons stand.
-    let classID: UUID
+    package let classID: UUID
     /// Nil for a class and its parts.
     private(set) var journal: GroupJournal?
     /// Their timetable, as far back as the reader may look.
-    private(set) var timetable: SchoolTimetable
+    package private(set) var timetable: SchoolTimetable
     let subjects: SubjectSettings
     /// The ID of the subgroup or merged group; nil for a whole class, a club or a course.
-    let part: UUID?
+    package let part: UUID?
     /// The display name: `7 «Б»`; `7 «Б», 1 группа`; `10А + 10Б`.
     let title: String
     /// Who ever learned there, and when.
@@ -36,18 +36,28 @@ package struct Learners: Sendable {
     private let group: GroupRecord
     private let today: Day
 
-    var grade: Int? { home?.name.grade }
-    var purpose: GroupPurpose? { journal?.group.purpose }
+    package var grade: Int? { home?.name.grade }
+    package var purpose: GroupPurpose? { journal?.group.purpose }
     var isOfOneClass: Bool { journal == nil && group.classIDs.count <= 1 }
     /// The group that the addresses of their pages name; nil for a whole class.
-    var addressedGroup: UUID? { journal == nil ? part : id }
+    package var addressedGroup: UUID? { journal == nil ? part : id }
     /// Whether the user writes to the families: a substitute does not, nor does anybody about another school's children.
     var hasRemarks: Bool { only == nil && (group.kind != .supplementary || pupils.allSatisfy { $0.schoolID == school }) }
 
     /// Reads the class or group that the path names by `{class}` or `{group}`, or by a substitute's `{lesson}`.
     init(_ visit: Visit, in transaction: borrowing Transaction) throws {
-        only = try (try? visit.uuid("lesson")).flatMap { try Self.single($0, visit, in: transaction) }
+        let only: LessonChange? = try (try? visit.uuid("lesson")).flatMap { try Self.single($0, visit, in: transaction) }
         let id = try only?.group ?? (try? visit.uuid("class")) ?? visit.uuid("group")
+        let day: Day = only?.held.day ?? (try? visit.parameter("day")).flatMap { Day($0) } ?? visit.today
+        try self.init(of: id, on: day, only: only, visit, in: transaction)
+        if only == nil, let named = try? place(visit) { open(named.number, on: named.day) }
+    }
+
+    /// Reads a class or group that the caller has checked the user's rights to.
+    ///
+    /// - Parameter day: the day by which a course finds its ``home``.
+    package init(of id: UUID, on day: Day, only: LessonChange? = nil, _ visit: Visit, in transaction: borrowing Transaction) throws {
+        self.only = only
         guard let group = try Directory.group(id, in: transaction) else { throw Problem.notFound }
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: group.schoolID, in: transaction)
         let may: MayWrite = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
@@ -59,7 +69,6 @@ package struct Learners: Sendable {
         subjects = snapshot.subjects
         if let club = snapshot.clubs.group(id) {
             let own: GroupJournal = try GroupJournal(club, snapshot.timetable(only: id), in: transaction)
-            let day: Day = only?.held.day ?? (try? visit.parameter("day")).flatMap { Day($0) } ?? visit.today
             home = try own.homeClass(on: day).flatMap { try Directory.schoolClass($0, in: transaction) }
             classID = id
             part = nil
@@ -76,7 +85,6 @@ package struct Learners: Sendable {
         }
         roll = try Roll(of: group, today: visit.today, in: transaction)
         pupils = try Directory.childrenBySurname(Array(roll.pupils(from: visit.today, to: visit.today)), in: transaction)
-        if only == nil, let named = try? place(visit) { open(named.number, on: named.day) }
     }
 
     /// Lets a club or course meet outside its hours. It changes nothing for a class.
@@ -112,7 +120,7 @@ package struct Learners: Sendable {
     static let ofEarlierYear = Problem(.notFound, "The class had other pupils then: the deputy head opens the journals of past years")
 
     /// The same class or group with other pupils listed.
-    func listing(_ people: Set<UUID>, in transaction: borrowing Transaction) throws -> Learners {
+    package func listing(_ people: Set<UUID>, in transaction: borrowing Transaction) throws -> Learners {
         guard people != Set(pupils.map(\.id)) else { return self }
         var other = self
         other.pupils = try Directory.childrenBySurname(Array(people), in: transaction)

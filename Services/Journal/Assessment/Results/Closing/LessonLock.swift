@@ -31,7 +31,7 @@ package struct LessonLock: Sendable {
     }
 
     /// Creates the lock of a gradebook. Periods are closed for classes, so a club's meeting closes only while it is a pupil's subject.
-    init(_ visit: Visit, _ learners: Learners, _ day: Day, in tx: borrowing Transaction) throws {
+    package init(_ visit: Visit, _ learners: Learners, _ day: Day, in tx: borrowing Transaction) throws {
         if let home = learners.home, learners.journal?.ownSubjects.contains(where: { $0.holds(on: day) }) ?? true {
             try self.init(visit, home, learners.timetable.calendar, day, in: tx)
         } else {
