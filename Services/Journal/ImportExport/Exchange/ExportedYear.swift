@@ -44,6 +44,7 @@ struct ExportedYear {
         let classIDs: [UUID]
         let pupils: [Span]
         let teachers: [Span]
+        let purpose: GroupPurpose?
 
         var id: UUID { kind == .wholeClass ? .derived(from: place, "subject \(subject)") : place }
     }
@@ -90,7 +91,7 @@ struct ExportedYear {
         schoolDays = calendar.firstDay(ofYearWith: july)...june
 
         let stored = try tx.records(
-            "select id, kind, title, subject, class_ids, ended from study_group where school_id = \(id) order by title, id",
+            "select id, kind, purpose, title, subject, class_ids, ended from study_group where school_id = \(id) order by title, id",
             as: StoredPlace.self)
         let classIDs = Set(try stored.filter { $0.kind == .wholeClass }.map(\.id) + Directory.classes(ofSchool: id, in: tx).map(\.id))
         for record in try Directory.classes(classIDs.sorted(), in: tx) { classNames[record.id] = record.name }
@@ -113,6 +114,7 @@ struct ExportedYear {
     private struct StoredPlace: Record {
         let id: UUID
         let kind: GroupKind?
+        let purpose: String?
         let title: String
         let subject: String?
         let classIDs: [UUID]
@@ -121,6 +123,7 @@ struct ExportedYear {
         init(row: DatabaseRow) throws {
             id = try row["id"]
             kind = GroupKind(rawValue: try row["kind"])
+            purpose = try row["purpose"]
             title = try row["title"]
             subject = try row["subject"]
             classIDs = try row["class_ids"]
@@ -179,7 +182,8 @@ struct ExportedYear {
                 groups.append(
                     Group(
                         place: place.id, kind: kind, title: place.title, subject: subject, classIDs: place.classIDs, pupils: pupils,
-                        teachers: appointed.filter { place.subject != nil || $0.0 == subject }.map(\.1)))
+                        teachers: appointed.filter { place.subject != nil || $0.0 == subject }.map(\.1),
+                        purpose: GroupPurpose(stored: place.purpose, kind: kind)))
             }
         }
     }

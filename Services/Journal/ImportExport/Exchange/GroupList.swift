@@ -10,6 +10,8 @@ import Tables
 enum GroupList {
     static let teacher = "teacher"
     static let pupil = "pupil"
+    /// The column of OneRoster's `classes.csv` that holds a `GroupPurpose`.
+    static let purposeColumn: String = "metadata.zvonok.purpose"
 
     static let kind = TableKind(
         "groups",
@@ -19,6 +21,7 @@ enum GroupList {
             .init(
                 "kind", "Вид группы",
                 value: .word(GroupKind.allCases.map { (word: $0.rawValue, written: spellings($0)) })),
+            .init("purpose", "Назначение", value: .word(GroupPurpose.allCases.map { (word: $0.rawValue, written: spellings($0)) })),
             .init("role", "Кто", "роль", value: .word([(pupil, ["ученик", "ученица", "student"]), (teacher, ["учитель", "teacher"])])),
             .init("number", "Номер", "номер в списках", "личный номер", "табельный номер", value: .line, isRequired: true),
             .init("name", "ФИО", "фамилия и имя", value: .line), .init("from", "Начало", value: .day), .init("until", "Конец", value: .day),
@@ -40,6 +43,19 @@ enum GroupList {
         }
     }
 
+    private static func spellings(_ purpose: GroupPurpose) -> [String] {
+        ([purpose.rawValue.lowercased()] + names(of: purpose).flatMap { [$0, $0.folded] }).map { $0.filter(\.isLetter) }
+    }
+
+    private static func names(of purpose: GroupPurpose) -> [String] {
+        switch purpose {
+        case .extracurricular: ["внеурочная деятельность", "внеурочная", "внеурочка", "курс"]
+        case .club: ["кружок", "секция"]
+        case .extendedDay: ["группа продлённого дня", "гпд", "продлёнка"]
+        case .individual: ["индивидуально"]
+        }
+    }
+
     /// Converts a OneRoster ZIP to a table: its enrollments under their row numbers, then the groups without members.
     static func table(of zip: OneRoster) throws -> TableFile {
         var account = zip.account
@@ -49,7 +65,8 @@ enum GroupList {
             let subject = zip.row(group["courseSourcedId"], of: .courses)?["title"] ?? group.list("subjects").first ?? group["title"]
             let title = group[OneRosterFile.Extra.group].isEmpty ? group["title"] : group[OneRosterFile.Extra.group]
             let kind = GroupKind(rawValue: group[OneRosterFile.Extra.kind]).map(written) ?? ""
-            return [subject, title, group[OneRosterFile.Extra.classes], kind]
+            let purpose: String = GroupPurpose(rawValue: group[purposeColumn]).flatMap { names(of: $0).first } ?? ""
+            return [subject, title, group[OneRosterFile.Extra.classes], kind, purpose]
         }
         var rows: [Sheet.Row] = []
         var filled: Set<String> = []

@@ -45,6 +45,7 @@ struct ImportGroups {
                 matched.append(Matched(id: schoolClass, kind: .wholeClass, subject: group.subject, group: group))
             } else if try StudyGroups.found(id, group.kind, group.title, group.subject, classes: group.classIDs, school: school, in: tx) {
                 matched.append(Matched(id: id, kind: group.kind, subject: group.subject, group: group))
+                try group.purpose?.set(for: id, in: tx)
                 founded.insert(id)
             } else {
                 listed.refuse(group.lines, Sentence("This group was loaded before and has been closed here since."))

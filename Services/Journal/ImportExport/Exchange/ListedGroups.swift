@@ -24,6 +24,8 @@ struct ListedGroups {
         let subject: String
         let title: String
         let kind: GroupKind
+        /// Nil for the default of its kind.
+        let purpose: GroupPurpose?
         let classIDs: [UUID]
         let pupils: [Entry]
         let teachers: [Entry]
@@ -76,11 +78,16 @@ struct ListedGroups {
         guard let first = rows.first else { return }
         let subject = first["subject"]
         let lines = rows.map(\.line)
-        if let why = first.refusal(of: "kind") { return refuse(lines, why) }
+        if let why = first.refusal(of: "kind") ?? first.refusal(of: "purpose") { return refuse(lines, why) }
         guard (1...80).contains(subject.count), first["group"].count <= 80 else {
             return refuse(lines, Sentence("A group needs a subject; a subject and a title have at most 80 characters."))
         }
-        let said = GroupKind(rawValue: first["kind"])
+        let purpose: GroupPurpose? = GroupPurpose(rawValue: first["purpose"])
+        guard purpose != .individual else {
+            let why = Sentence("Individual lessons are entered in the pupil's own curriculum.")
+            return account.skip(row: first.line, cells: [subject, first["group"]], why: why)
+        }
+        let said = GroupKind(rawValue: first["kind"]) ?? purpose.map { $0 == .extracurricular ? .course : .club }
         guard said != .supplementary else {
             let why = Sentence("Groups of supplementary education come with their programmes and contracts.")
             return account.skip(row: first.line, cells: [subject, first["group"]], why: why)
@@ -131,7 +138,7 @@ struct ListedGroups {
         groups.append(
             Group(
                 code: code, subject: subject, title: first["group"].isEmpty ? subject : first["group"], kind: kind,
-                classIDs: classIDs.sorted(),
+                purpose: ClubLessons.kinds.contains(kind) ? purpose : nil, classIDs: classIDs.sorted(),
                 pupils: learners, teachers: teachers, lines: (learners + teachers).map(\.line).sorted()))
     }
 

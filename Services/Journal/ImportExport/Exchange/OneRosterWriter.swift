@@ -21,17 +21,21 @@ struct OneRosterWriter {
 
         /// Appends rows, each keyed by column name, to a file; columns that a row omits stay empty.
         mutating func add(_ rows: [[String: String]], to file: OneRosterFile) throws {
-            let columns = file.columns
+            let columns = Self.columns(of: file)
             try add(cells: rows.map { row in columns.map { row[$0] ?? "" } }, to: file)
         }
 
         mutating func add(cells rows: [[String]], to file: OneRosterFile) throws {
             guard !rows.isEmpty else { return }
-            var csv = CSV(.plain, columns: file.columns)
+            var csv = CSV(.plain, columns: Self.columns(of: file))
             let header = csv.take()
             if written.insert(file).inserted { try zip.add(file.name, header) }
             for row in rows { csv.add(row.map(Self.oneLine)) }
             try zip.append(csv.take(), to: file.name)
+        }
+
+        private static func columns(of file: OneRosterFile) -> [String] {
+            file.columns + (file == .classes ? [GroupList.purposeColumn] : [])
         }
 
         /// The standard allows no line break within a field.
@@ -131,6 +135,7 @@ struct OneRosterWriter {
             "grades": Set(classes.map(Self.grade)).sorted().joined(separator: ","), "courseSourcedId": id("course \(group.subject)"),
             "classType": "scheduled", "schoolSourcedId": schoolID, "termSourcedIds": yearID, Extra.kind: group.kind.rawValue,
             Extra.group: group.title, Extra.classes: classes.map(\.compact).joined(separator: ","),
+            GroupList.purposeColumn: group.purpose?.rawValue ?? "",
         ]
     }
 

@@ -11,6 +11,7 @@ import Tables
 import Testing
 
 @testable import Journal
+@testable import JournalCore
 
 @Suite("The school's data out and in", .serialized, .database(JournalService.migrations)) struct SchoolExportTests {
     private let school = School()
@@ -20,6 +21,33 @@ import Testing
 
     private func text(_ name: String, in zip: Data) throws -> String {
         String(decoding: try #require(try Archive(zip)?.content(of: name), "\(name)"), as: UTF8.self)
+    }
+
+    @Test("AF-1: an exported group is loaded with its purpose, and an individual one is left to the curriculum")
+    func purposes() async throws {
+        try await school.story { client in
+            let groups: [GroupPurpose: UUID] = [.extendedDay: .v7(), .individual: .v7()]
+            try await school.database.transaction { tx in
+                for (purpose, id) in groups {
+                    _ = try StudyGroups.found(id, .course, purpose.rawValue, "Чтение", classes: [], school: school.school, in: tx)
+                    try purpose.set(for: id, in: tx)
+                    _ = try GroupPeople.join(school.masha, id, from: School.today, in: tx)
+                    try GroupStates.changed([id], in: tx)
+                }
+            }
+            let head: Browser = try await school.reader(school.director, client)
+            _ = try await head.post(page, ["year": "2026", "marks": "yes"])
+            try await expectEqual(round.round(at: School.noon), 1)
+            let zip: Data = try await head.bytes(page + "/oneroster.zip")
+            try await school.database.transaction { tx in
+                for id in groups.values { try StudyGroups.close(id, on: School.today, in: tx) }
+            }
+            let door: String = "/journal/schools/\(school.school.text)/group-lists"
+            let preview: String = try #require(try await head.post(door, [:], file: "file", named: "school.zip", zip).location)
+            try await expectEqual(head.post(preview).status, .seeOther)
+            let loaded: SQL = "select coalesce(purpose, '') from study_group where kind = 'course' and not ended"
+            try await expectEqual(school.database.rows(loaded, as: String.self), ["extendedDay"])
+        }
     }
 
     @Test("EX-3: the head asks, a process that died is taken over, every download is logged, and the files go after three days")
