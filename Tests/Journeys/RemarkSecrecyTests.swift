@@ -78,6 +78,30 @@ import Testing
             })
     }
 
+    /// Founds a group of the child, whose teacher records today's meeting and writes to the parents from it. Returns the group.
+    private func writeInMeeting(_ seed: Int, _ world: World, in database: Database) async throws -> UUID {
+        let group: UUID = .v7()
+        let today: Day = SchoolZone.moscow.day(of: Date())
+        let purposes: [GroupPurpose] = [.extracurricular, .club, .extendedDay]
+        try await database.transaction { tx in
+            _ = try StudyGroups.found(group, .course, "Шахматы", "Шахматы", classes: [], school: world.school, in: tx)
+            try purposes[abs(seed % purposes.count)].set(for: group, in: tx)
+            _ = try GroupPeople.appoint(world.colleague, group, teaching: "Шахматы", from: today - 1, in: tx)
+            _ = try GroupPeople.join(world.child, group, from: today - 1, in: tx)
+            try GroupStates.changed([group], in: tx)
+        }
+        let token: String = try await world.token(world.colleague)
+        try await Application(router: JournalService.router(JournalService.parts(database: database))).test(.router) { client in
+            let teacher: Browser = Browser(client, cookies: [SessionToken.cookie: token])
+            let lesson: [String: String] = ["topic": "Дебют", "homework": "Этюд", "cell-\(world.child.text)": "5"]
+            try await expectEqual(teacher.post("/journal/groups/\(group.text)/lessons/\(today)/15", lesson).status, .seeOther)
+            let remark: [String: String] = ["text": "\(Self.secret) о занятии", "lesson": "\(today)/15/\(group.text)"]
+            try await expectEqual(teacher.post("/journal/children/\(world.child.text)/remarks", remark).status, .seeOther)
+        }
+        try await expectEqual(database.rows("select count(*) from remark where subject = 'Шахматы'", as: Int.self), [1])
+        return group
+    }
+
     // MARK: - Walking
 
     @Test("Journal: every page, export and file", .database(JournalService.migrations), arguments: Seeds.of(0..<3))
@@ -87,7 +111,8 @@ import Testing
         try await world.settle(in: database)
         let things = try await World.OfJournal.settle(world, in: database)
         _ = try await write(seed, world, in: database)
-        try await expect(walk(JournalService.self, world, things) >= 10, "his own pages open")
+        let club: UUID = try await writeInMeeting(seed, world, in: database)
+        try await expect(walk(JournalService.self, world, things, club: club) >= 10, "his own pages open")
         let told = try await database.rows(
             "select type from outbox where convert_from(body, 'UTF8') like \("%\(Self.secret)%")", as: String.self)
         #expect(Set(told) == [RemarkChanged.name], "no other event has it")
@@ -156,7 +181,9 @@ import Testing
     /// Opens everything as the pupil, and as his mother, who must find it somewhere.
     ///
     /// - Returns: how many addresses were opened to the pupil.
-    private func walk<S: SchoolService>(_ service: S.Type, _ world: World, _ things: @escaping StrangerTests.Things) async throws -> Int {
+    private func walk<S: SchoolService>(
+        _ service: S.Type, _ world: World, _ things: @escaping StrangerTests.Things, club: UUID? = nil
+    ) async throws -> Int {
         let parts = try await S.parts(database: TestDatabase.current.database)
         let book = S.routes(parts)
         let pupil = try await world.token(world.child, isPupil: true)
@@ -171,7 +198,8 @@ import Testing
                     ["child": world.child, "class": world.ownClass, "group": world.ownGroup, "school": world.school]
                 ) { $1 }
                 let path = PathParameters.filled(route.path, day: SchoolZone.moscow.day(of: Date()).iso) { known[$0] }
-                for accept in ["text/html", "application/json"] {
+                let paths: Set<String> = [path, path.replacing(world.ownGroup.text, with: (club ?? world.ownGroup).text)]
+                for (path, accept) in paths.flatMap({ [($0, "text/html"), ($0, "application/json")] }) {
                     let his = try await Self.read(client, path, pupil, accept)
                     #expect(!his.text.contains(secret), "\(path) as \(accept)")
                     #expect(his.status.code < 500, "\(path): \(his.status)")
