@@ -35,6 +35,7 @@ enum LedgerLists {
     static let statementDayKey = "statement_dated"
     static let statementPayerKey = "statement_payer"
     static let statementPurposeKey = "statement_purpose"
+    static let statementPayeeKey: String = "statement_payee"
     /// A register of payments. Its days come with times, which ``PartnerRegister`` reads itself.
     static let register = TableKind(
         "register",
@@ -47,6 +48,7 @@ enum LedgerLists {
             .init(statementDayKey, "составлен по выписке", value: .line),
             .init(statementPayerKey, "кто платил по выписке", value: .line),
             .init(statementPurposeKey, "за что по выписке", value: .line),
+            .init(statementPayeeKey, "кому по выписке", value: .line),
         ])
 }
 

@@ -10,6 +10,8 @@ struct HolderClaim: Sendable, Equatable {
         case crossing(kind: String, account: String)
         /// The school's holder has changed, with all its balances.
         case handover
+        /// A day's transfers have reached the debtor's bank account while the creditor was the holder.
+        case strayTransfers
         /// Families paid a month's services from money that the school does not hold, and the school pays their providers.
         case services
         /// An agent has paid the supplier by the order of this number, and has turned out not to be the holder then.
@@ -61,7 +63,7 @@ struct HolderClaims {
         var claims: [HolderClaim] = try betweenSchools(crossings, in: tx) + paidInstead(in: tx)
         if terms.hasOutsideHolder {
             let zone: SchoolZone = try Directory.zone(of: school, in: tx)
-            claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx)
+            claims += try handovers(crossings, zone, in: tx) + services(zone, in: tx) + StrayTransfers(terms: terms).claims(in: tx)
         }
         return claims.filter { $0.amount != .zero && $0.debtor.organisation != $0.creditor.organisation }
     }

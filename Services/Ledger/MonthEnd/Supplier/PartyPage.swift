@@ -14,6 +14,8 @@ struct PartyPage: Page {
     let sides: LinkRow
     let fields: [Field]
     let saved: String?
+    /// The warning that the families' QR code names somebody else than the holder of their money.
+    let warning: String?
     /// The notice shown while the fields hold proposed, unsaved details.
     let proposed: String?
     let isNew: Bool
@@ -73,6 +75,7 @@ extension PartyPage {
         let start: [Field] = asksStart ? [form.field(inputs.startsOn, edited?.startsOn ?? visit.today)] : []
         fields = start + common + (chosen == .supplier ? ofSupplier : ofPayer)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+        warning = terms.warningAboutCode(visit)
         proposed = proposal == nil ? nil : visit.tr("Not saved yet: these are the details of the account into which parents pay.")
     }
 }

@@ -61,6 +61,9 @@ struct AccountantsQueues {
         return [
             WaitingLine(title: visit.tr("Say who receives the parents' money"), count: isAsked ? 1 : 0, address: address),
             WaitingLine(
+                title: visit.tr("The families' QR code names another organisation"), count: terms.warningAboutCode(visit) == nil ? 0 : 1,
+                address: "/ledger/desk/paying-in"),
+            WaitingLine(
                 title: visit.tr("Parents' money to be passed on"), count: debts.count { $0.debtor.school == school && $0.unpaid > .zero },
                 address: address),
         ]

@@ -20,8 +20,9 @@ struct AddStatement {
             from unnest(\(keys.map(\.partnerID)), \(keys.map(\.number)), \(lines.map(\.day)),
                 \(lines.map { $0.dated ?? $0.day }), \(lines.map(\.account)), \(lines.map(\.amount)),
                 \(lines.map(\.words.payer)), \(lines.map(\.words.purpose)), \(lines.map(\.words.payerDigest)),
-                \(lines.map(\.words.purposeDigest)))
-                as new(partner_id, number, day, dated, account, amount, payer, purpose, payer_digest, purpose_digest)
+                \(lines.map(\.words.purposeDigest)), \(lines.map(\.payee.account)), \(lines.map(\.payee.inn)))
+                as new(partner_id, number, day, dated, account, amount, payer, purpose, payer_digest, purpose_digest,
+                    payee_account, payee_inn)
             left join unnest(\(owners.map(\.key)), \(owners.map(\.value))) as own(number, school_id)
                 on own.number = new.account
             left join partner_payment p on p.partner_id = new.partner_id and p.number = new.number
@@ -54,10 +55,10 @@ struct AddStatement {
         let added: [(UUID, String)] = try tx.rows(
             """
             insert into statement_payment (partner_id, number, document, day, dated, account_number, amount, school_id,
-                person_id, payer_digest, purpose_digest, brought_at)
+                person_id, payer_digest, purpose_digest, brought_at, payee_account, payee_inn)
             select b.partner_id, b.number, right('000000' || b.number, 6), b.day, b.dated, b.account, b.amount,
                 b.school_id, (select m.person_id from meals_account m where m.id = b.paid_id), b.payer_digest,
-                b.purpose_digest, \(now)
+                b.purpose_digest, \(now), b.payee_account, b.payee_inn
             from (\(brought)) b
             on conflict do nothing
             returning partner_id, number

@@ -20,7 +20,7 @@ struct BankStatement {
 
     private static let read: Set = [
         "Номер", "Дата", "Сумма", "ДатаПоступило", "ДатаСписано", "НазначениеПлатежа", "Плательщик", "Плательщик1",
-        "РасчСчет", totalKey,
+        "РасчСчет", "Получатель", "ПолучательИНН", "ПолучательСчет", "ПолучательРасчСчет", totalKey,
     ]
     private static let totalKey = "ВсегоПоступило"
 
@@ -50,10 +50,10 @@ struct BankStatement {
         statement.account.skip(
             Sentence("Fields %@", statement.otherKeys.sorted().prefix(60).joined(separator: ", ")),
             cells: statement.otherKeys.isEmpty ? [] : ["…"],
-            why: Sentence("Of a payment only the number, day, sum, payer and purpose are read."))
+            why: Sentence("Of a payment only the number, day, sum, payer, payee and purpose are read."))
         let titles: [String] = [
             "Номер документа в выписке", "Дата", "Лицевой счёт", "Сумма", "Составлен по выписке",
-            "Кто платил по выписке", "За что по выписке",
+            "Кто платил по выписке", "За что по выписке", "Кому по выписке",
         ]
         let header = Sheet.Row(number: 1, cells: titles)
         return TableFile(file, rows: [header] + rows, leftOut: statement.account)
@@ -144,8 +144,14 @@ struct BankStatement {
         }
         let digits = String(number.filter { $0.isASCII && $0.isNumber }.suffix(20))
         let dated = String(document["Дата"].filter { $0.isASCII && ($0.isNumber || $0 == ".") }.prefix(10))
-        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose)]
+        let words: [String] = [dated, PayerWords.cell(name), PayerWords.cell(purpose), receiver(of: document).cell]
         return Sheet.Row(number: document.line, cells: [digits.isEmpty ? "0" : digits, day, named ?? "", sum] + words)
+    }
+
+    /// A document that does not name its payee's account has reached the statement's, if that has only one.
+    private func receiver(of document: Document) -> StatementPayee {
+        let named: [String] = ["ПолучательСчет", "ПолучательРасчСчет", "ПолучательИНН", "Получатель"].map { document[$0] }
+        return StatementPayee(in: (named + (own.count == 1 ? Array(own) : [])).map { $0.prefix(200) }.joined(separator: " "))
     }
 
     /// The one account number in the purpose of a payment: ten digits that are not called a tax number, a phone or a contract.

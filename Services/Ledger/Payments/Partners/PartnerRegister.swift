@@ -14,6 +14,7 @@ struct PartnerRegister: Equatable, Sendable {
         /// The day of the payer's document, and what it says; only a bank's statement has them.
         var dated: Day?
         var words = PayerWords()
+        var payee: StatementPayee = StatementPayee()
     }
 
     /// What cannot be read; 0 is the register as a whole.
@@ -121,6 +122,7 @@ struct PartnerRegister: Equatable, Sendable {
             var line = Line(number: number, day: day, account: LostZeros.account(row["account"]), amount: amount)
             if isStatement {
                 line.dated = Self.day(row[LedgerLists.statementDayKey])
+                line.payee = StatementPayee(in: row[LedgerLists.statementPayeeKey])
                 line.words = PayerWords(
                     payer: PayerWords.text(ofCell: row[LedgerLists.statementPayerKey]),
                     purpose: PayerWords.text(ofCell: row[LedgerLists.statementPurposeKey]))

@@ -105,6 +105,34 @@ private struct BankDesk: Sendable {
         }
     }
 
+    @Test("SC-08: a transfer to the former holder is his debt while it is credited, and the desk warns of his QR code")
+    func formerHolder() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            let agent: [String: String] = SupplierPaymentTests.payer
+            let forms: [(String, [String: String])] = [
+                ("supplier/details", SupplierPaymentTests.supplier), ("paying-in/details", agent),
+                ("holders", agent.merging(["kind": "agent"]) { $1 }), ("holders", ["kind": "supplier", "starts": "10.11.2026"]),
+            ]
+            for (path, form) in forms {
+                try await expectEqual(desk.browser.post("/ledger/schools/\(school.school.text)/\(path)", form).status, .seeOther, "\(path)")
+            }
+            try await expect(desk.browser.get("/ledger/desk").body.contains("указана другая организация"))
+            func debts() async throws -> [String] {
+                try await school.database.read {
+                    try HolderDebt.all(under: SupplyTerms(of: school.school, in: $0), on: school.today, in: $0)
+                }.map { "\($0.debtor.kind) \($0.unpaid)" }
+            }
+            let payees: [String] = ["ПолучательСчет=40802810500000000777", "Получатель=ИНН 500100732259 ИП", "ПолучательИНН=7707083893"]
+            for (number, payee) in zip(1..., payees) { try await desk.load(BankDesk.statement(number, purpose: "За питание\n\(payee)")) }
+            try await expectEqual(debts(), [])
+            for number in 1...3 { try await desk.send(number, ["account": "027000000\(number)"], to: "assignment") }
+            try await expectEqual(debts(), ["agent 1400.00"])
+            try await desk.send(1, #require(try await desk.confirmation(1, [AllocationForm.inputs.off.name: "yes"])))
+            try await expectEqual(debts(), ["agent 700.00"])
+        }
+    }
+
     @Test("EX-9: money moves once, whichever forms are sent twice, at once or long after", arguments: Seeds.of(UInt64(1)...8))
     func once(_ seed: UInt64) async throws {
         try await Cabinet.story(school) { cabinet in

@@ -78,6 +78,7 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         for read in [table, try Table(try TableFile(text: table.bare), as: [LedgerLists.register])] {
             let register = PartnerRegister(read)
             #expect(register.faults.isEmpty && register.lines.map(\.number.last) == ["1", "2"])
+            #expect(register.lines.map(\.payee.account) == [ours, ours])
         }
     }
 

@@ -1,0 +1,17 @@
+/// Whose bank account a payment of a statement has reached. A number that the statement lacks is empty.
+struct StatementPayee: Hashable, Sendable {
+    var account: String = ""
+    var inn: String = ""
+
+    /// Both numbers as one cell of a table.
+    var cell: String { PayerWords.cell("\(account) \(inn)") }
+}
+
+extension StatementPayee {
+    /// Finds both numbers in a text by their lengths.
+    init(in text: String) {
+        let numbers: [Substring] = text.split { !$0.isASCII || !$0.isNumber }
+        account = String(numbers.first { $0.count == 20 } ?? "")
+        inn = String(numbers.first { $0.count == 10 || $0.count == 12 } ?? "")
+    }
+}
