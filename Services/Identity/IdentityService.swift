@@ -24,7 +24,7 @@ import Web
 
     static let settings = PortalSettings.keys + [
         SecretBox.setting, SecretBox.previousSetting, SecondStepRule.setting,
-        Setting("contract.agent", "Name of the payment agent in printed contracts (SC-08)", default: Cabinet.standardAgent)
+        Setting("contract.agent", "Payee in printed contracts until a school names its own (SC-08)", default: Cabinet.standardAgent)
     ]
 
     static func checks(_ parts: Parts) -> [ReadinessCheck] { [ConfiguredPortal.check(parts), OverwrittenPeople.check(parts.database)] }

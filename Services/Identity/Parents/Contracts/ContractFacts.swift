@@ -23,6 +23,7 @@ struct ContractFacts: Sendable, Equatable {
     let accent: String
     let classID: UUID?
     let className: ClassName?
+    let schoolID: UUID
     let schoolName: String
     let accountNumber: String
     let pupilCode: String
@@ -55,7 +56,7 @@ struct ContractFacts: Sendable, Equatable {
         return try transaction.record(
             """
             select p.surname, p.given_name, p.patronymic, p.accent, u.class_id, k.grade, k.letter, s.name as school_name, u.account_number,
-                u.pupil_code, n.set_at
+                u.pupil_code, u.school_id, n.set_at
             from pupil u join person p on p.id = u.person_id join school s on s.id = u.school_id
             left join class k on k.id = u.class_id left join pin n on n.child_id = u.person_id
             where u.person_id = \(child) and not u.ended
@@ -63,8 +64,8 @@ struct ContractFacts: Sendable, Equatable {
         ) { row in
             try ContractFacts(
                 childID: child, childName: row.name(), accent: row["accent"], classID: row["class_id"], className: row.optionalClassName(),
-                schoolName: row["school_name"], accountNumber: row["account_number"], pupilCode: row["pupil_code"], guardians: guardians,
-                signed: signed, pinSetAt: row["set_at"])
+                schoolID: row["school_id"], schoolName: row["school_name"], accountNumber: row["account_number"],
+                pupilCode: row["pupil_code"], guardians: guardians, signed: signed, pinSetAt: row["set_at"])
         }
     }
 

@@ -46,7 +46,7 @@ struct ContractPage: Page {
     }
 }
 
-/// The contract on paper: payer and payment agent, the child and the class (ID-32).
+/// The contract on paper: the payer and the holder of his money, the child and the class (ID-32).
 struct ContractPrintPage: Page {
     static let template = "contracts/print"
     let title: String
@@ -54,6 +54,10 @@ struct ContractPrintPage: Page {
     let child: UUID
     let payer: String
     let agent: String
+    /// The URL of Ledger's fragment that names the holder.
+    let holderAddress: String
+    /// The agent whom the operator has named; he is printed unless Ledger names a holder.
+    let presumedHolder: String?
     let supplier: String
     let pupil: String
     let className: String
@@ -66,6 +70,8 @@ struct ContractPrintPage: Page {
         child = facts.childID
         payer = guardian.name.full
         self.agent = agent
+        holderAddress = Routes.address("/ledger/schools/{school}/holders/name", facts.schoolID)
+        presumedHolder = agent == Cabinet.standardAgent ? nil : agent
         supplier = facts.schoolName
         pupil = facts.childName.full
         className = facts.className?.description ?? ""

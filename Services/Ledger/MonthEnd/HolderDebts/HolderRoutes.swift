@@ -20,6 +20,7 @@ struct HolderRoutes {
             holders, .closeMealMonth, about: school, inputs: HolderForm.inputs,
             again: { try await HoldersPage(for: $0, database, errors: $1) }
         ) { [outbox] in try await HolderForm.save($0, database, outbox) }
+        book.page("\(holders)/name", .keepContracts, about: school) { try await HolderNamePage(for: $0, database) }
         book.post("\(holders)/cancellation", .closeMealMonth, about: school, inputs: HolderForm.entry) {
             try await HolderForm.cancel($0, database)
         }

@@ -88,8 +88,11 @@ import Web
             for text in ["не подписан", "Ветрова Ольга Игоревна", "Отметить подписание"] { #expect(page.body.contains(text), "\(text)") }
             let mother = try await school.id("G2")
             let paper = try await curator.get("\(path)/print?guardian=\(mother.text)")
-            // ID-32: the parent's name, the child's name, the class; payer and payment agent.
-            for text in ["Ветров Михаил", "Ветрова Анна Михайловна", "7\u{a0}«Б»", "Платёжный агент", "Плательщик"] { #expect(paper.body.contains(text), "\(text)") }
+            // ID-32: the parent's name, the child's name, the class; the payer, and the holder whom Ledger names.
+            for text in ["Ветров Михаил", "Ветрова Анна Михайловна", "7\u{a0}«Б»", "/holders/name", "Плательщик"] {
+                #expect(paper.body.contains(text), "\(text)")
+            }
+            #expect(!paper.body.contains("агент"))
             let wrong = try await curator.post(path, ["guardian": UUID.v7().text, "signed": "2020-01-01"])
             #expect(wrong.status == .unprocessableContent && wrong.body.contains("Выберите, кто подписал."))
             let future = try await curator.post(path, ["guardian": mother.text, "signed": "2099-01-01"])
