@@ -65,7 +65,7 @@ import Testing
             try await Self.recount(school, readers.accountant)
             try await expectEqual(Self.sheets(first, school), october)
             try await expectEqual(Self.sheets(School.november(1), school), MealSums(budget: Money(roubles: 16)))
-            try await expect(readers.accountant.get(school.ledger("act?month=2026-11")).body.contains("пересчитаны 2"))
+            try await expect(readers.accountant.get(school.ledger("act?month=2026-11")).body.contains(">перерасчёт: 2</td>"))
             let lines: String = school.canteen("meal-sheet/lines?month=2026-11&class=\(school.senior.text)")
             try await expect(readers.director.get(lines).body.contains("перерасчёт"))
         }

@@ -16,6 +16,8 @@ struct ActPage: Page {
         let title: String
         let count: Int
         let hasPortions: Bool
+        /// Stands in the place of `count` where portions have passed to another payer.
+        let recounted: String?
         let price: String?
         let sum: Figure
         let shares: [Figure]
@@ -77,8 +79,8 @@ extension ActPage {
         unfinished = read.unfinished(visit)
         rows = read.act.rows.map { row in
             Row(
-                title: read.title(of: row, visit), count: row.count, hasPortions: read.hasPortions(row),
-                price: row.key.subject.price.map { visit.plain($0) },
+                title: visit.words(row.key), count: row.count, hasPortions: read.hasPortions(row),
+                recounted: read.recountedQuantity(of: row, visit), price: row.key.subject.price.map { visit.plain($0) },
                 sum: figure(row.shares, of: row.key, by: nil),
                 shares: payers.map { figure(row.shares, of: row.key, by: $0) },
                 parts: columns.map { figure(row.shares, of: row.key, by: $0) })

@@ -45,11 +45,20 @@ struct ActPaper: Sendable {
         row.count != 0 || row.shares.amount != .zero || !contract.isBySource
     }
 
-    /// Returns a row's title. A correction says how many portions have passed to another payer, which adds none to the act.
-    func title(of row: SupplierAct.Row, _ visit: Visit) -> String {
-        let title: String = visit.words(row.key)
-        guard row.recounted > 0, row.key.corrected != nil, !contract.isOneAct else { return title }
-        return "\(title) (\(visit.trn(row.recounted, "%d portion recounted", "%d portions recounted")))"
+    /// Returns the quantity of a correction whose portions have passed to another payer. It is in words, as they add none to the act.
+    func recountedQuantity(of row: SupplierAct.Row, _ visit: Visit) -> String? {
+        guard row.recounted > 0, row.key.corrected != nil, !contract.isOneAct else { return nil }
+        let recounted: String = visit.tr("%@ recounted", row.recounted)
+        return row.count == 0 ? recounted : "\(row.count); \(recounted)"
+    }
+
+    /// Returns the month, or those of its days that the contract has if another has the rest.
+    private func period(_ visit: Visit) -> String {
+        let month: Month = act.month
+        let first: Day = max(month.first, contract.chosen.startsOn ?? month.first)
+        let end: Day = min(month.next.first, contract.chosen.replacedOn ?? month.next.first)
+        guard !contract.isOneAct, first < end, first > month.first || end < month.next.first else { return visit.monthWithYear(month) }
+        return "\(first.dotted) – \((end - 1).dotted)"
     }
 
     /// Returns a row for each ration, then the total.
@@ -58,8 +67,9 @@ struct ActPaper: Sendable {
         func sums(_ shares: Shares) -> [TableCell] { [.money(shares.amount)] + payers.map { .money(shares[$0]) } }
         let rows = act.rows.enumerated().map { place, row -> TableRow in
             let price: TableCell = row.key.subject.price.map { .money($0) } ?? .empty
-            let portions: [TableCell] = [hasPortions(row) ? .number(row.count) : .empty, price]
-            let ration: [TableCell] = [.number(place + 1), .text(title(of: row, visit))] + portions
+            let served: TableCell = hasPortions(row) ? .number(row.count) : .empty
+            let quantity: TableCell = recountedQuantity(of: row, visit).map { .text($0) } ?? served
+            let ration: [TableCell] = [.number(place + 1), .text(visit.words(row.key)), quantity, price]
             return TableRow(ration + sums(row.shares))
         }
         let total: [TableCell] = [.empty, .text(visit.tr("Altogether")), .empty, .empty] + sums(act.shares)
@@ -119,7 +129,7 @@ struct ActPaper: Sendable {
             orientation: columns.count > 3 ? .landscape : .portrait, blocks: blocks,
             signatures: contract.signatures(visit, customer: contract.signers.head))
         return Paper(
-            title: visit.tr("Act of meals served"), school: contract.schoolName, period: visit.monthWithYear(act.month),
+            title: visit.tr("Act of meals served"), school: contract.schoolName, period: period(visit),
             asOf: contract.closedOn ?? visit.today, parts: [part])
     }
 }
