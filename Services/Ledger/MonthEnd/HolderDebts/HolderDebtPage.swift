@@ -52,7 +52,7 @@ extension HolderDebtPage {
             .init(name: visit.tr("Payer"), value: visit.name(of: debt.debtor)),
             .init(name: visit.tr("Payee"), value: visit.name(of: debt.creditor)),
             .init(name: visit.tr("In orders that wait for the bank"), value: visit.money(debt.ordered)),
-            .init(name: visit.tr("Left to transfer"), value: visit.money(debt.left)),
+            .init(name: visit.tr("Not in any order yet"), value: visit.money(debt.left)),
         ]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = form.errors[inputs.id] ?? (mayOrder ? nil : form.errors[inputs.amount])

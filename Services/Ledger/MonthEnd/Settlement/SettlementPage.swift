@@ -60,6 +60,8 @@ struct SettlementPage: Page {
     let paidText: String
     let owedToSupplier: Money
     let owedText: String
+    /// What he was paid ahead; nil unless the debt to him is below zero.
+    let advanceText: String?
     let actPath: String
     let supplierPath: String
     let providersPath: String
@@ -149,7 +151,8 @@ extension SettlementPage {
             closing: settlement.closing, closingText: visit.money(settlement.closing), moved: settlement.moved,
             movedText: settlement.moved == .zero ? nil : visit.signed(settlement.moved), ofOtherMonths: settlement.ofOtherMonths,
             ofOtherMonthsText: settlement.ofOtherMonths == .zero ? nil : visit.signed(settlement.ofOtherMonths), paidToSupplier: paid,
-            paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed), actPath: ActPage.address(read.school, month),
+            paidText: visit.money(paid), owedToSupplier: owed, owedText: visit.money(owed),
+            advanceText: owed < .zero ? visit.money(-owed) : nil, actPath: ActPage.address(read.school, month),
             supplierPath: Routes.address("/ledger/schools/{school}/supplier", read.school),
             providersPath: Routes.address("/ledger/schools/{school}/providers", read.school),
             tabs: SettlementTab.month.row(at: read.school, visit), betweenSchools: read.betweenSchools,

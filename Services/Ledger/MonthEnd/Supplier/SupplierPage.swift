@@ -84,7 +84,7 @@ extension SupplierPage {
         let link: UUID? = all.terms.link(to: chosen)
         let account: SupplierAccount = all.account(of: chosen.id)
         contract = chosen.id
-        term = [chosen.supplier?.contract ?? "", Self.days(of: chosen, visit)].filter { !$0.isEmpty }.joined(separator: " · ")
+        term = [chosen.supplier?.contractTitle ?? "", Self.days(of: chosen, visit)].filter { !$0.isEmpty }.joined(separator: " · ")
         let hasExpired: Bool = chosen.replacedOn == nil && (chosen.endsOn ?? visit.today) < visit.today
         expired = hasExpired ? visit.tr("The contract has run out. Meals stay in its acts until you enter a new one.") : nil
         otherContracts = Self.contracts(of: all, besides: chosen, visit)
@@ -120,7 +120,7 @@ extension SupplierPage {
         let funds: [(value: Fund?, title: String)] = Fund.allCases.filter { hasAgent || $0 != .agent }.map { ($0, visit.words($0)) }
         fields = [
             form.field(inputs.month, proposed?.month, among: choices + [(nil, visit.tr("Advance, without an act"))]),
-            form.field(inputs.fund, proposed?.fund ?? Fund.accounts, among: funds),
+            form.field(inputs.fund, proposed?.fund ?? (present.kind == .supplier ? Fund.municipal : Fund.accounts), among: funds),
             form.field(inputs.amount, proposed?.left), form.field(inputs.day, visit.today),
             form.field(inputs.number, number),
         ]

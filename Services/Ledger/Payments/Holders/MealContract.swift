@@ -43,7 +43,7 @@ extension Visit {
     /// Returns a contract's name: «ООО «Обед», № 12».
     func title(of contract: MealContract) -> String {
         guard let supplier = contract.supplier else { return tr("The supplier is not entered") }
-        return [supplier.details.name, supplier.contract].filter { !$0.isEmpty }.joined(separator: ", ")
+        return [supplier.details.name, supplier.contractTitle].filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
     /// Returns the days of a contract or a holder in words; nil if it has neither a first nor a last one.

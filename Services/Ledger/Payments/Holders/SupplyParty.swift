@@ -21,6 +21,9 @@ struct SupplyParty: Codable, Sendable, Equatable {
 
     static let compensationKey = "compensation"
 
+    /// The contract for a line that has no label: a bare number gets its sign.
+    var contractTitle: String { contract.first?.isNumber == true ? "№ \(contract)" : contract }
+
     /// The details that decide whose account a bank credits or debits.
     var destination: [String] { [details.name, details.inn, details.account, details.bic, details.correspondent] }
 

@@ -79,6 +79,13 @@ struct LikelyAccounts {
         return Array(proposals.sorted { rank($0) < rank($1) }.prefix(Self.maximumCount))
     }
 
+    /// Returns the accounts that the purpose names, in the order in which it has their numbers.
+    func named(in tx: borrowing Transaction) throws -> [String] {
+        let digits: String = payment.words.purpose.filter(\.isNumber)
+        func place(_ number: String) -> String.Index { digits.range(of: number)?.lowerBound ?? digits.endIndex }
+        return try proposals(in: tx).filter { $0.reasons.contains(.named) }.map(\.number).sorted { place($0) < place($1) }
+    }
+
     /// Returns the payments that wait at an account's school and name it, or get it proposed.
     static func waiting(for account: Account, in tx: borrowing Transaction, at now: Date) throws -> [ListedPayment] {
         let queue = try PaymentQueue(at: account.schoolID, in: tx, at: now)

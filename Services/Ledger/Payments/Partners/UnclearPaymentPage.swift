@@ -30,6 +30,7 @@ struct UnclearPaymentPage: Page {
         let assignPath: String
         let returnPath: String
         let disownPath: String
+        let supplierPath: String
         let account: Field
         /// The same field for the form that first shows whose the account is.
         let checkedAccount: Field
@@ -130,6 +131,7 @@ extension UnclearPaymentPage.Ways {
                 "/ledger/schools/{school}/registers/{number}/assignment", school, payment.number),
             returnPath: Routes.address("/ledger/schools/{school}/registers/{number}/return", school, payment.number),
             disownPath: Routes.address("/ledger/schools/{school}/registers/{number}/not-ours", school, payment.number),
+            supplierPath: Routes.address("/ledger/schools/{school}/supplier", school),
             account: form.field(PaymentForms.account), checkedAccount: form.field(AllocationForm.inputs.account.row(1)),
             paper: form.field(PaymentForms.paper),
             isReturnOpen: form.errors[PaymentForms.paper] != nil)

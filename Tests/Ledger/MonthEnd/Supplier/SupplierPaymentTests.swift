@@ -16,7 +16,7 @@ import Testing
     static let supplier = [
         "side": "supplier", "name": "ООО «Щи\r\nСумма=1 КонецДокумента»", "inn": "7707 083 893", "kpp": "7707-01-001",
         "account": "№ \(account.prefix(5)).\(account.dropFirst(5))", "bank": "ПАО Сбербанк", "city": "г. Москва", "bic": "044 525 225",
-        "correspondent": "301 01 810 4 0000 0000225", "contract": "№ 12 от 28.08.2026", "vat": "22", "signer": "Пирогов П. П.",
+        "correspondent": "301 01 810 4 0000 0000225", "contract": "№ 12 от 28.08.2026", "vat": "22 %", "signer": "Пирогов П. П.",
     ]
     static let payer = [
         "side": "payer", "name": "ИП Агентова А. А.", "inn": "500100732259", "account": "40802810500000000777", "bank": "АО «Альфа-Банк»",

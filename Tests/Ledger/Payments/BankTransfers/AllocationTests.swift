@@ -102,6 +102,9 @@ private struct BankDesk: Sendable {
             try await desk.load(BankDesk.statement(2))
             let next: String = try await desk.browser.get("\(desk.address(2))?partner=\(desk.bank)").body
             #expect(next.contains(#"value="0270000003""#) && !next.contains(#"value="0270000001""#) && next.contains("Другие платежи"))
+            try await desk.load(BankDesk.statement(3, purpose: "л/с 0270000002 и л/с 0270000001"))
+            let division: String = try await desk.browser.get("\(desk.address(3))/allocation?partner=\(desk.bank)").body
+            #expect(division.components(separatedBy: #"value="027000000"#).dropFirst().map(\.first) == ["2", "1"])
         }
     }
 
@@ -128,7 +131,7 @@ private struct BankDesk: Sendable {
             try await expectEqual(debts(), [])
             for number in 1...3 { try await desk.send(number, ["account": "027000000\(number)"], to: "assignment") }
             try await expectEqual(debts(), ["agent 1400.00"])
-            try await desk.send(1, #require(try await desk.confirmation(1, [AllocationForm.inputs.off.name: "yes"])))
+            try await desk.send(1, #require(try await desk.confirmation(1, ["off": "yes"])))
             try await expectEqual(debts(), ["agent 700.00"])
         }
     }

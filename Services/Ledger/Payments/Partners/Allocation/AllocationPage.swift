@@ -51,9 +51,11 @@ struct AllocationPage: Page {
         let inputs: AllocationForm.Fields = AllocationForm.inputs
         let form = FormRenderer(for: visit, typed: typed, errors: errors)
         let sent: String? = form.reader?[inputs.partner]
-        let (listed, parts, preview): (ListedPayment, [AccountPart], Preview?) = try await database.read { tx in
+        let (listed, parts, named, preview): (ListedPayment, [AccountPart], [String], Preview?) = try await database.read { tx in
             let payment: ListedPayment = try AllocationForm.payment(of: sent ?? visit.query(inputs.partner), visit, in: tx)
-            return try (payment, PaymentAllocation(payment.number, of: payment.partnerID, in: tx)?.parts ?? [], Preview(form, in: tx))
+            let parts: [AccountPart] = try PaymentAllocation(payment.number, of: payment.partnerID, in: tx)?.parts ?? []
+            let named: [String] = try payment.waits && form.typed == nil ? LikelyAccounts(payment: payment).named(in: tx) : []
+            return try (payment, parts, named, Preview(form, in: tx))
         }
         title = visit.tr("Whom the payment of %@ is for", visit.money(listed.amount))
         payment = PaymentRow(listed, visit)
@@ -63,10 +65,11 @@ struct AllocationPage: Page {
         var shown: Int = 2
         for place in AllocationForm.rows {
             let part: AccountPart? = parts.count > 1 ? parts.dropFirst(place - 1).first : nil
+            let number: String? = part?.number ?? named.dropFirst(place - 1).first
             let account: Input<String?> = inputs.account.row(place)
             let amount: Input<Money?> = inputs.amount.row(place)
-            all.append(Row(place: place, account: form.field(account, part?.number), amount: form.field(amount, part?.amount)))
-            if part != nil || !form.text(account).isEmpty || !form.text(amount).isEmpty { shown = max(shown, place) }
+            all.append(Row(place: place, account: form.field(account, number), amount: form.field(amount, part?.amount)))
+            if number != nil || !form.text(account).isEmpty || !form.text(amount).isEmpty { shown = max(shown, place) }
         }
         rows = Array(all.prefix(shown))
         moreRows = Array(all.dropFirst(shown))
