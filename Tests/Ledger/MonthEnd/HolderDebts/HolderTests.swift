@@ -71,6 +71,12 @@ import Testing
             try await school.lunch(school.masha, on: school.october.first, "все", 11_000, rate: 7_000)
             try await expectEqual(accountant.post("\(root)/holders", ["kind": "supplier"]).status, .unprocessableContent)
             _ = try await accountant.post("\(root)/supplier/details", SupplierPaymentTests.supplier)
+            let office: RightsChanged = RightsChanged(
+                personID: .v7(), version: 1, roles: [RoleHeld(schoolID: school.school, role: .secretary, classID: nil)], children: [],
+                ended: false)
+            try await school.database.transaction { try Directory.apply([Told(office)], in: $0) }
+            let secretary: Browser = try await cabinet.reader(office.personID)
+            try await expectEqual(secretary.get("\(root)/holders/name").body, "")
             try await school.closeOctober()
             let signed: String = try await accountant.get("\(root)/act.json?month=2026-10").body
             try await expect(accountant.get("/ledger/desk").body.contains("кто получает деньги"))
@@ -90,6 +96,9 @@ import Testing
             }
             _ = try await accountant.post("\(root)/supplier/contracts", ContractTests.successor)
             try await expectEqual(Self.debts(school).map { "\($0.creditor.name) \($0.unpaid)" }, ["ООО «Каша» 470.00", "Школа 60.00"])
+            try await expectEqual(secretary.get("\(root)/holders/name").body, "ООО «Каша», ИНН 0001000010")
+            let printed: String = try await PrintedText.pages(of: accountant.bytes("\(root)/act.pdf?month=2026-11")).joined()
+            #expect(printed.contains("10.11.2026 – 30.11.2026"))
         }
     }
 
