@@ -1,4 +1,4 @@
-"""The supplier of meals: both sides' details, and an advance. All numbers are made up, with check digits that fit."""
+"""The supplier of meals: both sides' details, the holder, and an advance. All numbers are made up, with check digits that fit."""
 import datetime
 
 from school import SCHOOL, Demo
@@ -14,9 +14,11 @@ def engage(demo: Demo) -> str:
     if demo.facts.get("supplier"):
         return "the supplier: as before"
     accountant = demo.signed_in("accountant")
-    path = f"/ledger/schools/{demo.send(accountant, '/ledger/settlement')['school']}/supplier"
+    school = f"/ledger/schools/{demo.send(accountant, '/ledger/settlement')['school']}"
+    path = f"{school}/supplier"
     for side in (SUPPLIER, PAYER):
         demo.send(accountant, f"{path}/details", BANK | side)
+    demo.send(accountant, f"{school}/holders", {"kind": "school"})
     last_month = demo.today.replace(day=1) - datetime.timedelta(days=1)
     demo.send(accountant, f"{path}/payments", {"amount": 100_000, "day": last_month.replace(day=15), "number": 41})
     demo.save(supplier=SUPPLIER["name"])

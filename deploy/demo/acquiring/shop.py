@@ -46,7 +46,7 @@ class Shop:
     def me(self) -> JSON:
         told: JSON = {
             "account_id": self.number, "status": "enabled" if self.is_enabled else "disabled", "test": self.is_test,
-            "itn": "7707083893", "payment_methods": ["bank_card"] + ["sbp"] * self.has_sbp,
+            "itn": "0001000028", "payment_methods": ["bank_card"] + ["sbp"] * self.has_sbp,
             "fiscalization_enabled": self.register is not None}
         if self.register:
             told["fiscalization"] = {"enabled": True, "provider": "avanpost" if self.register == "own" else "atol"}
