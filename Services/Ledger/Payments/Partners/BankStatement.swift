@@ -131,7 +131,8 @@ struct BankStatement {
         if named == nil, AcquirerTransfer.matches(PayerWords(payer: name, purpose: purpose)) {
             account.guess(Sentence("Payment %@ of %@, %@ ₽, is ЮKassa's transfer of card payments: it is not credited.", all: place.values))
         } else if named == nil {
-            account.guess(Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account.", all: place.values))
+            account.guess(
+                Sentence("Payment %@ of %@, %@ ₽: its purpose names no single account, so it waits for a decision.", all: place.values))
         } else if !isIncoming, !payer.isEmpty || !payee.isEmpty {
             named = nil
             account.guess(

@@ -7,8 +7,8 @@ import Tables
 struct LoadedStatement {
     struct Waiting {
         var ready = 0
-        /// One for each unclear payment.
-        var notes: [Sentence] = []
+        /// One for each unclear payment; nil if it names no account, which the reading of the file has told already.
+        var notes: [Sentence?] = []
         /// How many were another school's until this loading.
         var takenOver = 0
     }
@@ -56,10 +56,10 @@ struct LoadedStatement {
         StatementNumbers.Key(partnerID: payment.partnerID, number: payment.number)
     }
 
-    private static func note(on payment: ListedPayment, _ doubt: PaymentQueue.Doubt) -> Sentence {
+    private static func note(on payment: ListedPayment, _ doubt: PaymentQueue.Doubt) -> Sentence? {
         let number: String = payment.shownNumber
         return switch doubt {
-        case .noAccount: Sentence("Payment %@ waits: the account is not clear.", number)
+        case .noAccount: nil
         case .unknownAccount: Sentence("Payment %@ waits: the school has no account %@.", number, payment.account)
         case .closedAccount: Sentence("Payment %@ waits: the pupil has left, and owes less than this.", number)
         case .writtenOff: Sentence("Payment %@ waits: the pupil has left, and his debt was written off.", number)

@@ -70,7 +70,7 @@ extension ListDoor {
         let isNews: Bool = try added > 0 || tx.registered(of: partner, on: days, at: schools) != before
         if let statement {
             let left: LoadedStatement.Waiting = try statement.waiting(in: tx, at: context.now)
-            for note in left.notes { own.guess(note) }
+            for case let note? in left.notes { own.guess(note) }
             let counts: [ListOutcome.Count] = [
                 .init("not known before", added + left.takenOver), .init("to be credited", left.ready),
                 .init("unclear", left.notes.count),
