@@ -10,7 +10,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import heard
-from curriculum import AT_HOME, SUBJECT_TEACHER
+from curriculum import AT_HOME, AT_HOME_SUBJECTS, SUBJECT_TEACHER
 from opening import MENU, first_grade_holidays, terms
 from school import DATA, LISTS, SCHOOL, Demo, first_family, rows, write
 
@@ -134,10 +134,16 @@ def make(year: Year, today: datetime.date, folder: Path, start: Start) -> None:
     home: dict[object, str] = {pupil.number: pupil.school_class for pupil in everybody}
 
     def brought(lines: Iterable[list[object]]) -> list[list[object]]:
-        return [line for line in lines if (home[line[0]], line[1], line[2]) in hours and line[0] != AT_HOME]
+        return [line for line in lines if (home[line[0]], line[1], line[2]) in hours]
 
-    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(pupils.absences(everybody)))
-    marks = list(pupils.marks(written, classes, half, chance, results.lessons_left(year)))
+    absences = [line for line in pupils.absences(everybody) if line[0] != AT_HOME]
+    write(folder / "absences.csv", ["pupil_number", "date", "number", "state"], brought(absences))
+    # For the last two weeks, the pupil at home has had lessons of his own in place of these.
+    recent = [day for day in year.days if day < today][-10:]
+    replaced = {
+        (AT_HOME, one.lesson.day, one.lesson.number) for one in written
+        if one.lesson.school_class == home[AT_HOME] and one.lesson.subject in AT_HOME_SUBJECTS and one.lesson.day in recent}
+    marks = [line for line in pupils.marks(written, classes, half, chance, results.lessons_left(year)) if tuple(line[:3]) not in replaced]
     write(folder / "marks.csv", ["pupil_number", "date", "number", "subject", "value", "weight", "work", "comment"], brought(marks))
     subjects = {(one.lesson.school_class, one.lesson.day, one.lesson.number): one.lesson.subject for one in written}
     signing_in = {SUBJECT_TEACHER} | {
