@@ -144,6 +144,11 @@ import Testing
                 ["way": "inGroup", "group": school.schoolClass.text], ["subject": ""], busy,
             ]
             for form in wrong { try await expectEqual(enter(form, by: head).status, .unprocessableContent) }
+            let duringHistory: [String: String] = ["times": "пт 8:00-15:00"]
+            let asked: String = try await enter(duringHistory, by: head).body
+            #expect(asked.contains("урок с классом: История") && !asked.contains("урок с классом: Биология"))
+            _ = try await enter(["subject": "История", "way": "notStudied"], by: head)
+            try await expectEqual(enter(duringHistory, by: head).status, .seeOther)
             try await expectEqual(head.get("\(list)/\(school.mother.text)").status, .notFound)
             try await expectEqual(enter(busy.merging(["anyway": "yes"]) { $1 }, by: head).status, .seeOther)
             try await expect(enter(["subject": "История", "times": "ср 10:30-11:00"], by: head).body.contains("У ученика в это время"))

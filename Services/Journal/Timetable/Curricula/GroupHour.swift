@@ -66,7 +66,7 @@ package struct GroupHour: Sendable, Equatable {
 }
 
 extension PupilCurriculum {
-    /// Returns a sentence for each lesson that the teacher of an individual subject, or the pupil in another own subject, has at its times.
+    /// Returns a sentence for each lesson that the teacher of an individual subject, or the pupil in another subject, has at its times.
     func clashes(of terms: CurriculumEntry.Terms, _ planner: Planner, _ visit: Visit, in tx: borrowing Transaction) throws -> [String] {
         let days: [Day] = days(of: terms)
         guard let teacher = terms.teacher, let group = terms.group, let first = days.first, let last = days.last else { return [] }
@@ -88,6 +88,25 @@ extension PupilCurriculum {
                 }
             }
         }
-        return found.withoutRepeats
+        return try (found + classLessons(during: terms, on: days, visit, in: tx)).withoutRepeats
+    }
+
+    /// Returns a sentence for each lesson that the pupil keeps with his class at the times of an individual subject.
+    private func classLessons(
+        during terms: CurriculumEntry.Terms, on days: [Day], _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [String] {
+        let groups: OwnGroups = try OwnGroups.of([pupil], in: tx)
+        var found: [String] = []
+        for day in days where timetable.calendar.weekday(followedOn: day) == day.weekday {
+            let times: [WeeklyTime] = terms.times.filter { $0.weekday == day.weekday }
+            guard !times.isEmpty, let home = schoolClass(on: day) else { continue }
+            for slot in groups.own(timetable.slots(of: home, on: day), of: pupil, in: home, on: day, by: timetable) {
+                guard slot.subject != terms.subject, let bell = timetable.bell(slot.number, of: home, on: day) else { continue }
+                found += times.filter { bell.starts < $0.ends && $0.starts < bell.ends }.map {
+                    visit.tr("At %@ the pupil has a lesson with the class: %@.", $0.text(visit), slot.subject)
+                }
+            }
+        }
+        return found
     }
 }
