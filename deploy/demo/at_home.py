@@ -39,7 +39,7 @@ def teach(demo: Demo) -> str:
     for subject, weekdays in AT_HOME_SUBJECTS.items():
         teacher = demo.ask(f"select id from journal.directory_person where roster_number = '{teacher_of(name, subject)}'")[0][0]
         demo.send(deputy, f"/journal/schools/{school}/curricula/{child}/subject", {
-            "subject": subject, "way": "individually", "teacher": teacher, "from": first,
+            "subject": subject, "way": "individually", "teacher": teacher, "from": first, "anyway": "yes",
             "times": ", ".join(f"{WEEKDAYS[weekday]} 16:30–17:10" for weekday in weekdays)})
         group = demo.ask(f"select group_id from journal.own_subject where person_id = '{child}' and subject = '{subject}'")[0][0]
         held = [day for day in days if day.weekday() in weekdays and school_day_from(day) == day]

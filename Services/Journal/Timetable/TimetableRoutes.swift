@@ -8,7 +8,10 @@ import Web
 
 /// Where the timetable is looked at and changed.
 package enum TimetableRoutes {
-    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox) {
+    /// Returns the titles of the closed periods that contain some days, each given with its class.
+    package typealias FindClosed = @Sendable ([Day: UUID], Visit, borrowing Transaction) throws -> [String]
+
+    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, closedPeriods: @escaping FindClosed) {
         book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
             try await TimetablePage(for: $0, database)
         }
@@ -16,7 +19,7 @@ package enum TimetableRoutes {
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
         addHandovers(to: &book, database, outbox)
-        CurriculumForms(database: database, outbox: outbox).addRoutes(to: &book)
+        CurriculumForms(database: database, outbox: outbox, closedPeriods: closedPeriods).addRoutes(to: &book)
         HomePeriodForms(database: database, outbox: outbox).addRoutes(to: &book)
     }
 

@@ -215,4 +215,23 @@ import Testing
             try await expect(!head.plainPage(list).contains("Белова"))
         }
     }
+
+    @Test("HM-7: an entry or a withdrawal that changes what counts in a closed period is asked about first") func closed() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await school.database.execute(
+                "insert into closed_period values (\(school.school), 2026, '1', 7, \(school.director), 'Директор', \(School.noon))")
+            try await expect(enter(by: head).body.contains("закрытый период: 2"))
+            try await expectEqual(days(in: "own_subject"), [])
+            for form in [["anyway": "yes"], ["room": "12"]] { try await expectEqual(enter(form, by: head).status, .seeOther) }
+            try await withdrawLatest(by: head)
+            let ids: [UUID] = try await school.database.rows("select id from curriculum_entry where not is_withdrawn", as: UUID.self)
+            let id: String = try #require(ids.first).text
+            let asked: String = try await head.post(page + "/withdrawal" + School.biology, ["entry": id]).body
+            #expect(asked.contains("\(id)\">Всё равно отменить запись") && asked.contains("<h1>Биология"))
+            try await expectEqual(days(in: "own_subject"), ["16.11-30.06"])
+            _ = try await head.post(page + "/withdrawal", ["entry": id, "anyway": "yes"])
+            try await expectEqual(days(in: "own_subject"), [])
+        }
+    }
 }

@@ -14,6 +14,7 @@ struct CurriculumForms {
 
     let database: Database
     let outbox: Outbox
+    let closedPeriods: TimetableRoutes.FindClosed
 
     func addRoutes(to book: inout RouteBook) {
         let database: Database = database
@@ -33,7 +34,11 @@ struct CurriculumForms {
             one + "/subject", .manageTimetable, about: school, inputs: Self.inputs,
             again: { try await OwnSubjectPage(for: $0, database, errors: $1) }
         ) { try await enter($0) }
-        book.post(one + "/withdrawal", .manageTimetable, about: school, inputs: Self.entry) { try await withdraw($0) }
+        book.form(
+            one + "/withdrawal", .manageTimetable, about: school,
+            inputs: Self.entry.and(Self.inputs.anyway).and(Self.inputs.subject.optional),
+            again: { try await OwnSubjectPage(for: $0, database, withdrawing: $1) }
+        ) { try await withdraw($0) }
     }
 
     /// Runs a change under the lock of the school's groups, and publishes what follows from it.
@@ -61,31 +66,47 @@ struct CurriculumForms {
 
     private func enter(_ visit: Visit) async throws -> Answer {
         try await change(visit) { reader, read, tx in
-            var terms: CurriculumEntry.Terms = try Self.inputs.terms(reader, read)
+            let typed: CurriculumEntry.Terms = try Self.inputs.terms(reader, read)
+            // A subgroup's lessons are the class's, and its members are kept where the class is divided.
+            let subgroup: GroupRecord? = read.groups.first { $0.id == typed.group && $0.kind == .subgroup }
+            let terms: CurriculumEntry.Terms = subgroup == nil ? typed : CurriculumEntry.Terms(subject: typed.subject, first: typed.first)
+            let signature: EnteredPeriod.Signature = EnteredPeriod.Signature(person: visit.viewer.personID, moment: visit.now)
+            let entry: CurriculumEntry = CurriculumEntry(id: .v7(at: visit.now), terms: terms, signature: signature)
             if reader[Self.inputs.anyway] != true {
                 try visit.checkSpelling(ofSubject: terms.subject, in: reader.form, among: read.knownSubjects)
-                let clashes: [String] = try read.curriculum.clashes(of: terms, read.planner, visit, in: tx)
-                guard clashes.isEmpty else { throw FieldErrors(["clash": clashes.joined(separator: " ")]) }
+                var doubts: [String] = try read.curriculum.clashes(of: terms, read.planner, visit, in: tx)
+                if let text = try warning(about: read.curriculum.entries + [entry], read, visit, in: tx) { doubts.insert(text, at: 0) }
+                guard doubts.isEmpty else { throw FieldErrors(["clash": doubts.joined(separator: " ")]) }
             }
-            // A subgroup's lessons are the class's, and its members are kept where the class is divided.
-            if let subgroup = read.groups.first(where: { $0.id == terms.group && $0.kind == .subgroup }) {
+            if let subgroup {
                 try PlacePupils(
                     schoolClass: read.schoolClass.id, subject: terms.subject, places: [read.child.id: subgroup.id], teachers: [:],
                     from: terms.first
                 ).run(in: tx)
-                terms = CurriculumEntry.Terms(subject: terms.subject, first: terms.first)
             }
             let latest: CurriculumEntry? = read.curriculum.entries.last { $0.terms.subject == terms.subject }
             guard latest?.terms != terms, latest != nil || terms.way != nil else { return }
-            let signature: EnteredPeriod.Signature = EnteredPeriod.Signature(person: visit.viewer.personID, moment: visit.now)
-            try CurriculumEntry(id: .v7(at: visit.now), terms: terms, signature: signature)
-                .save(for: read.child.id, at: read.planner.school, in: tx)
+            try entry.save(for: read.child.id, at: read.planner.school, in: tx)
         }
+    }
+
+    /// Returns the warning that these entries, in place of the present ones, change what counts in a closed period; nil if they do not.
+    private func warning(
+        about entries: [CurriculumEntry], _ read: CurriculumReading, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> String? {
+        let titles: [String] = try closedPeriods(read.curriculum.changedDays(under: entries), visit, tx)
+        guard !titles.isEmpty else { return nil }
+        return visit.tr(
+            "This reaches a closed period: %@. The pupil's average and absences in it are counted anew.", titles.joined(separator: ", "))
     }
 
     private func withdraw(_ visit: Visit) async throws -> Answer {
         try await change(visit) { reader, read, tx in
             let id: UUID? = reader[Self.entry]
+            let left: [CurriculumEntry] = read.curriculum.entries.filter { $0.id != id }
+            if reader[Self.inputs.anyway] != true, let text = try warning(about: left, read, visit, in: tx) {
+                throw FieldErrors(Self.entry, text)
+            }
             let found: Int = try tx.execute(
                 """
                 update curriculum_entry set is_withdrawn = true, changed_by = \(visit.viewer.personID), changed_at = \(visit.now)

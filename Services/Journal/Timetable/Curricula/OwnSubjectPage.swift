@@ -13,6 +13,12 @@ struct OwnSubjectPage: Page {
         let words: String
     }
 
+    /// A withdrawal that waits for a confirmation.
+    struct Question: Encodable, Sendable, Equatable {
+        let entry: String
+        let text: String
+    }
+
     static let template: String = "curricula/subject"
     let title: String
     let section: String = "groups"
@@ -33,11 +39,18 @@ struct OwnSubjectPage: Page {
     let refusal: String?
     /// The latest comes first.
     let entries: [Entry]
+    var question: Question?
 }
 
 extension OwnSubjectPage {
     static func address(_ school: UUID, _ pupil: UUID, _ subject: String?) -> String {
         Routes.address("/journal/schools/{school}/curricula/{child}/subject", school, pupil, query: ["subject": subject])
+    }
+
+    init(for visit: Visit, _ database: Database, withdrawing errors: FieldErrors) async throws {
+        let entry: UUID? = try await visit.formReader()[CurriculumForms.entry]
+        try await self.init(for: visit, database)
+        if let entry, let text = errors[CurriculumForms.entry.name] { question = Question(entry: entry.text, text: text) }
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
@@ -56,7 +69,7 @@ extension OwnSubjectPage {
         pupil = "\(read.child.listedName), \(read.schoolClass.name.text)"
         address = Self.address(school, read.child.id, asked)
         back = CurriculumPage.address(school, read.child.id)
-        withdrawal = Routes.address("/journal/schools/{school}/curricula/{child}/withdrawal", school, read.child.id)
+        withdrawal = Routes.address("/journal/schools/{school}/curricula/{child}/withdrawal", school, read.child.id, query: ["subject": asked])
         subject = asked
         knownSubjects = asked == nil ? read.knownSubjects : []
         let usual: CurriculumInputs.Way = latest == nil && (period != nil || asked == nil) ? .individually : .withClass

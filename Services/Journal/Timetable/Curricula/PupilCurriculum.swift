@@ -48,7 +48,24 @@ struct PupilCurriculum: Sendable {
     }
 
     /// What counts, by subject and day.
-    var holdings: [String: [Day: Holding]] {
+    var holdings: [String: [Day: Holding]] { holdings(under: entries) }
+
+    /// Returns the days on which other entries would make other lessons count for a subject, each with the pupil's class.
+    func changedDays(under others: [CurriculumEntry]) -> [Day: UUID] {
+        let before: [String: [Day: Holding]] = holdings
+        let after: [String: [Day: Holding]] = holdings(under: others)
+        var found: [Day: UUID] = [:]
+        for (subject, days) in Array(before) + Array(after) {
+            for (day, holding) in days {
+                let old: CurriculumEntry.Terms? = before[subject]?[day]?.entry.terms
+                let new: CurriculumEntry.Terms? = after[subject]?[day]?.entry.terms
+                if old?.way != new?.way || old?.group != new?.group { found[day] = holding.classID }
+            }
+        }
+        return found
+    }
+
+    private func holdings(under entries: [CurriculumEntry]) -> [String: [Day: Holding]] {
         var found: [String: [Day: Holding]] = [:]
         for entry in entries {
             for day in days(of: entry.terms) {
