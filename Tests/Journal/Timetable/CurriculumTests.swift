@@ -211,6 +211,13 @@ import Testing
 
             _ = try await head.post(page, ["form": "partTime", "from": "2026-11-09"])
             try await expect(head.plainPage(page).contains("Очно-заочная форма с 9 ноября"))
+            let shown: String = try await head.get(page).body
+            let offer: String = String(try #require(shown.firstMatch(of: /href="([^"]+mayStayHome[^"]*)"/)).1).replacing("&amp;", with: "&")
+            let proposed: String = try await head.get(offer).body
+            #expect(proposed.contains("value=\"2026-11-20\"") && proposed.contains("value=\"2027-06-30\""))
+            let period: String = try await school.keepAtHome(.mayStayHome, "2026-11-20", "2027-06-30", pupil: school.masha, by: head)
+            let settled: String = try await head.plainPage(page)
+            #expect(shown.contains("по-прежнему ждут") && !settled.contains("по-прежнему ждут") && settled.contains(period))
             _ = try await head.post(page, ["form": "fullTime", "from": "2026-11-09"])
             try await expect(!head.plainPage(list).contains("Белова"))
         }

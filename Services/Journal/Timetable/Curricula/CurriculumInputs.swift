@@ -67,6 +67,7 @@ struct CurriculumInputs: Inputs {
 /// The fields of the form that changes a pupil's form of study.
 struct StudyFormInputs: Inputs {
     let form: Input<StudyForm> = Input.choice(
-        "form", .tr("Form of study"), of: StudyForm.allCases, hint: .tr("The form changes no lessons: set each subject below."))
+        "form", .tr("Form of study"), of: StudyForm.allCases,
+        hint: .tr("The form changes neither lessons nor attendance: set each subject, and enter or end the days at home."))
     let first: Input<Day> = Input.holdsFrom
 }

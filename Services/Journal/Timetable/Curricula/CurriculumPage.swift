@@ -18,6 +18,8 @@ struct CurriculumPage: Page {
     let forms: [String]
     let homePeriods: [HomePeriodsPage.Row]
     let newHomePeriod: String
+    /// The address that enters a period at home for the days on which he does not study full-time but is expected; nil without such days.
+    let lackingPeriod: String?
     let fields: [Field]
     let isRefused: Bool
     /// The subjects with entries come first.
@@ -61,7 +63,11 @@ extension CurriculumPage {
             "\($0.form.title(visit)) \(visit.tr("since %@", visit.format.date($0.first, thisYear: visit.today.year)))"
         }
         forms = (read.forms.contains { $0.first <= visit.today } ? [] : [StudyForm.fullTime.title(visit)]) + dated
-        homePeriods = read.own.curriculum.homePeriods.filter { read.own.day <= CurriculumEntry.lastDay(ofYearWith: $0.last) }.map {
+        lackingPeriod = Self.lackingPeriod(read)
+        let periods: [EnteredPeriod] = read.own.planner.timetable.enteredPeriods.filter {
+            $0.whom.pupil == child && ($0.kind == .taughtAtHome || read.own.day <= $0.last)
+        }
+        homePeriods = periods.filter { read.own.day <= CurriculumEntry.lastDay(ofYearWith: $0.last) }.map {
             HomePeriodsPage.Row(
                 title: "\(HomePeriodNames.title(of: $0.kind, visit)): \(HomePeriodNames.text(of: $0.days, visit))",
                 detail: $0.order.map { visit.tr("The school's order: %@", $0) } ?? "", address: HomePeriodPage.address(school, $0.id))
@@ -86,6 +92,22 @@ extension CurriculumPage {
         journal =
             read.seesMarks && isIndividual
             ? Routes.address("/journal/classes/{class}/pupils/{pupil}/journal.pdf", read.own.schoolClass.id, child) : nil
+    }
+
+    private static func lackingPeriod(_ read: Reading) -> String? {
+        guard !read.forms.isEmpty else { return nil }
+        let curriculum: PupilCurriculum = read.own.curriculum
+        let calendar: SchoolDays = curriculum.timetable.schoolDays
+        let end: Day = max(read.own.day, CurriculumEntry.lastDay(ofYearWith: read.own.day))
+        func isApart(_ day: Day) -> Bool { (read.forms.last { $0.first <= day }?.form ?? .fullTime) != .fullTime }
+        func isExpected(_ day: Day) -> Bool {
+            curriculum.schoolClass(on: day).map { calendar.learningDay(day, of: $0, pupil: curriculum.pupil).isExpectedAtSchool } ?? false
+        }
+        guard let first = (read.own.day...end).first(where: { isApart($0) && isExpected($0) }) else { return nil }
+        let last: Day = (first...end).first { !isApart($0 + 1) } ?? end
+        return Routes.address(
+            "/journal/schools/{school}/home-periods/new", curriculum.school,
+            query: ["pupil": curriculum.pupil, "kind": HomePeriodKind.mayStayHome.rawValue, "first": first, "last": last])
     }
 
     /// Says how a subject is taken on the shown day and later.

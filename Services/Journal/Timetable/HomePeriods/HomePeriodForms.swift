@@ -21,6 +21,7 @@ struct HomePeriodForms {
         let periods: String = "/journal/schools/{school}/home-periods"
         let inputs: HomePeriodInputs = Self.inputs
         let query: any Inputs = inputs.kind.and(inputs.classes).and(inputs.everyone).and(inputs.pupil).and(inputs.isForPupil)
+            .and(inputs.days.first).and(inputs.days.last)
         let again = { @Sendable (visit: Visit, errors: FieldErrors) in try await HomePeriodPage(for: visit, database, errors: errors) }
         book.page(periods, .manageTimetable, about: school) { try await HomePeriodsPage(for: $0, database) }
         book.page(periods + "/new", .manageTimetable, about: school, inputs: query) { try await NewHomePeriodPage(for: $0, database) }

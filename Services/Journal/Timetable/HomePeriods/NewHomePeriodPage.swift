@@ -71,7 +71,8 @@ extension NewHomePeriodPage {
         let hint: String? = isForPupil ? nil : visit.tr("For a frost day choose «Pupils may stay at home»: lessons are held.")
         var fields: [Field] = [
             form.field(inputs.kind, asked[inputs.kind], among: kinds.map { ($0, HomePeriodNames.title(of: $0, visit)) }, hint: hint),
-            form.field(inputs.days.first, first), form.field(inputs.days.last, isQuarantine ? first + 6 : nil),
+            form.field(inputs.days.first, asked[inputs.days.first] ?? first),
+            form.field(inputs.days.last, isQuarantine ? first + 6 : asked[inputs.days.last]),
         ]
         var further: [Field] = [form.field(inputs.order)]
         if isForPupil {
