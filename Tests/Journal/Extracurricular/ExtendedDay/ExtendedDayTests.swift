@@ -198,4 +198,25 @@ import Testing
             try await expectEqual(school.database.rows(leaks, as: Int.self), [0])
         }
     }
+
+    @Test("AF-6, AF-8: a walk's alarms end one by one; a substitute has the telephones for his day, and the keys for a week")
+    func walkWithSubstitute() async throws {
+        try await group.open()
+        try await group.at("13:00") { _, client in
+            _ = try await school.reader(school.mother, client).post(group.pickup(school.masha) + "/collectors", granny)
+            try await group.fallIll(on: School.today, substitute: school.biologist, client)
+        }
+        for child in group.children.prefix(3) { try await group.pass(child, .left, at: "14:00") }
+        for child in group.children.prefix(2) { try await group.pass(child, .entered, at: "15:00") }
+        try await expectEqual(school.database.rows("select person_id from exit_alarm where not ended", as: UUID.self), [group.others[0]])
+        for days in [0, 1, 8] {
+            try await school.serve(at: CareGroup.moment("16:00") + Double(days) * 86_400) { client in
+                let substitute: Browser = try await school.reader(school.biologist, client)
+                let page: String = try await substitute.get(group.meeting, accept: "application/json").body
+                #expect(page.contains("123-45-67") == (days == 0) && page.contains("Нина Петровна") == (days < 8))
+                try await expectEqual(substitute.get(group.page).status, days == 0 ? .ok : .notFound)
+                try await expectEqual(group.press(substitute, group.others[days], ["key": "absent"]), days < 8 ? .seeOther : .conflict)
+            }
+        }
+    }
 }

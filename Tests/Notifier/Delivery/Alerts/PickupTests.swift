@@ -91,4 +91,30 @@ import Testing
         try await expectEqual(school.database.rows("select try_after from letter", as: Date.self), [school.at(23)])
         try await expectEqual(school.database.rows("select ended from staff_errand", as: Bool.self), [true])
     }
+
+    @Test("AF-8: a walk of twelve makes two messages, and a third names the child who has not come back") func walk() async throws {
+        try await school.open()
+        let children: [UUID] = (0..<11).map { _ in .v7() } + [school.masha]
+        let sender: SendErrands = try await SendErrands(school.parts)
+        func pass(_ some: ArraySlice<UUID>, isBack: Bool = false, after seconds: TimeInterval) async throws -> Int {
+            let now: Date = school.at(15) + seconds
+            try await school.database.transaction { tx in
+                for child in some {
+                    let alarm: ExitAlarmChanged = ExitAlarmChanged(
+                        alarmID: child, version: isBack ? 2 : 1, personID: child, schoolID: school.school, groupID: adult, day: school.day,
+                        passedAt: school.at(15), teacherIDs: [school.mother], ended: isBack)
+                    try WhenChildWalksOut.remember(Received(alarm), at: now, in: tx)
+                }
+            }
+            return try await sender.round(at: now)
+        }
+        for step in 0..<4 { try await expectEqual(pass(children.prefix(step * 3 + 3), after: Double(step) * 20), step == 0 ? 3 : 0) }
+        try await expectEqual(pass([], after: 180), 9)
+        try await expectEqual(pass(children.prefix(8), isBack: true, after: 3500), 0)
+        for (seconds, told) in [(3600.0, 1), (4000, 0)] {
+            try await expectEqual(pass(children.prefix(11), isBack: true, after: seconds), 0)
+            try await expectEqual(pass([], after: seconds + 180), told)
+        }
+        try await expectEqual(letters().map { $0.contains("Маша: выход через турникет в 15:00, обратного") }, [false, false, true])
+    }
 }

@@ -47,11 +47,7 @@ struct ErrandLine: Sendable, Equatable {
             action = words.tr("My visitors")
             address = "/access/visitors"
         case .exitAlarm:
-            title = words.tr("A child has left the school during the extended-day group")
-            text = errands.map { errand in
-                let name: String = errand.childID.flatMap { names.people[$0]?.listedName } ?? words.tr("A child of your group")
-                return words.tr("%@: passed the gate at %@.", name, errand.until.map(words.format.time) ?? "")
-            }.sortedByName().joined(separator: " ")
+            (title, text) = Self.alarm(errands, words, names)
             action = words.tr("Open the group's list")
             address = Routes.address("/journal/groups/{group}/extended-day", first.groupID?.text ?? "", query: ["day": first.day])
         case .gradebookReminder:
@@ -89,6 +85,18 @@ struct ErrandLine: Sendable, Equatable {
                 address = Routes.address("/journal/classes/{class}/control-works", first.classID?.text ?? "")
             }
         }
+    }
+
+    private static func alarm(_ errands: [StaffErrand], _ words: Words, _ names: Names) -> (title: String, text: String) {
+        let exits: [String] = errands.map { errand in
+            let name: String = errand.childID.flatMap { names.people[$0]?.listedName } ?? words.tr("A child of your group")
+            let time: String = errand.until.map(words.format.time) ?? ""
+            if errand.isRepeatedAlarm { return words.tr("%@: passed the gate at %@, and has still not come back.", name, time) }
+            return words.tr("%@: passed the gate at %@.", name, time)
+        }
+        let text: String = exits.sortedByName().joined(separator: " ")
+        if errands.count == 1 { return (words.tr("A child has left the school during the extended-day group"), text) }
+        return (words.tr("Children have left the school during the extended-day group: %@", errands.count), text)
     }
 
     /// Returns a line for each group of the user's open tasks, to be shown at the top of the page.

@@ -61,7 +61,7 @@ struct SendErrands: ScheduledJob {
         let line = ErrandLine(errands, words, names)
         // A request and its answer are one errand, and two letters.
         let all = errands.map { "\($0.id.text) \($0.day) \($0.kind.rawValue)" }.sorted().joined(separator: " ")
-        let id = UUID.derived(from: errands[0].schoolID, "errands \(all)")
+        let id = UUID.derived(from: errands[0].schoolID, "errands \(all)" + (errands.contains(where: \.isRepeatedAlarm) ? " again" : ""))
         let sender =
             switch errands[0].kind {
             case .visitor, .silentDevice, .exitAlarm: words.tr("The entrance")

@@ -42,7 +42,17 @@ struct StaffErrand: Sendable, Equatable {
     /// The group that is to write a control work, or that a child has left; nil for a whole class.
     var groupID: UUID?
     /// For a gradebook reminder, the counts of missing period marks, pupils short of marks, topics and homework.
+    /// For an exit alarm that is repeated, the count of children who have come back.
     var counts: [Int] = []
+
+    /// From how many children on exits at one time are taken for a group's walk.
+    static let smallestWalk: Int = 3
+    /// How long a group may take to pass the gate.
+    static let timeToLeave: TimeInterval = 600
+    /// The least time between two messages about a walk.
+    private static let pauseInWalk: TimeInterval = 180
+
+    var isRepeatedAlarm: Bool { kind == .exitAlarm && !counts.isEmpty }
 
     /// Whether it is for somebody who holds this role.
     func isFor(_ held: RoleHeld) -> Bool {
@@ -98,15 +108,19 @@ struct StaffErrand: Sendable, Equatable {
     }
 
     /// Claims the errands that arrived before a moment and are not yet sent; other instances skip them. A visitor is claimed at once,
-    /// because he waits at the door, and so is a child who has walked out.
+    /// because he waits at the door, and so is a child who has walked out, unless the teacher has just been told of several who are out.
     static func takeUntold(
         of schools: ItemFilter = .all, heardBefore moment: Date, at now: Date, in transaction: borrowing Transaction
     ) throws -> [StaffErrand] {
         try found(
             """
             with taken as (
-                select id from staff_errand where told_at is null and not ended
-                    and (heard_at <= \(moment) or kind in ('visitor', 'exitAlarm')) and \(schools.allows("school_id"))
+                select id from staff_errand due where told_at is null and not ended and \(schools.allows("school_id"))
+                    and case when kind = 'exitAlarm' and cardinality(counts) = 0 then \(smallestWalk) > (
+                        select count(*) from staff_errand told
+                        where (told.school_id, told.day, told.kind) = (due.school_id, due.day, due.kind) and not told.ended
+                            and (told.person_id, told.group_id) = (due.person_id, due.group_id) and told.told_at > \(now - pauseInWalk))
+                    else heard_at <= \(moment) or kind = 'visitor' end
                 order by heard_at limit 500 for update skip locked
             )
             update staff_errand set told_at = \(now) where id in (select id from taken)
