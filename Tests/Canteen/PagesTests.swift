@@ -22,13 +22,15 @@ struct Counter: Sendable {
     let key: ES256PrivateKey
     let keyID: UUID
 
-    static func story(_ canteen: CanteenOfTests, _ tell: @escaping @Sendable (Counter) async throws -> Void) async throws {
+    static func story(
+        _ canteen: CanteenOfTests, looks: LookBook? = nil, _ tell: @escaping @Sendable (Counter) async throws -> Void
+    ) async throws {
         try await canteen.open()
         let parts = try await CanteenService.parts(database: canteen.database)
         let router = Router()
         WebHost(
             pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: Logger(label: "test"),
-            clock: { CanteenOfTests.noon }
+            clock: { CanteenOfTests.noon }, looks: { looks?.note($0) }
         ).register(CanteenService.routes(parts), on: router)
         let (key, keyID) = (ES256PrivateKey(), UUID.v7())
         let signing = SigningKeyChanged(

@@ -269,4 +269,24 @@ import Web
             try await expectEqual(cashier.get("/canteen/sales").status, .notFound)
         }
     }
+
+    @Test("BY-10: an accountant's look at the name behind an account is logged, and another school's accountant finds nothing")
+    func accountOwner() async throws {
+        let looks: LookBook = LookBook()
+        try await Counter.story(canteen, looks: looks) { counter in
+            let named: PersonChanged = PersonChanged(
+                personID: canteen.masha, version: 1, name: PersonName(surname: "Ким", given: "Маша"), gender: .female, accent: .sea,
+                isPupil: true)
+            try await canteen.database.transaction { try Directory.apply([Told(named)], in: $0) }
+            for isOwn in [false, true] {
+                let role: RoleHeld = RoleHeld(schoolID: isOwn ? canteen.school : .v7(), role: .accountant)
+                let rights: RightsChanged = RightsChanged(personID: .v7(), version: 1, roles: [role], children: [])
+                try await canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+                let path: String = "/canteen/children/\(canteen.masha.text)/account-owner"
+                let seen: Browser.Seen = try await counter.reader(rights.personID).get(path)
+                #expect(seen.status == (isOwn ? .ok : .notFound) && seen.body.contains("Маша") == isOwn)
+                #expect(looks.count == (isOwn ? 1 : 0))
+            }
+        }
+    }
 }

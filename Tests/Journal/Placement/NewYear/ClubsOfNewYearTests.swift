@@ -128,4 +128,33 @@ extension TurningSchool {
         try await expectEqual(unanswered(on: day + 60), 1)
         try await expectEqual(unanswered(on: day + 61), 0)
     }
+
+    @Test("HM-7: an individual subject ends with the change of year, one entered ahead goes to the new class, and an undo restores both")
+    func ownCurriculum() async throws {
+        try await turning.open()
+        let turn: Day = TurningSchool.day("2026-06-20")
+        try await school.serve(at: TurningSchool.noon(turn - 30)) { client in
+            let head: Browser = try await school.reader(school.director, client)
+            for first in ["2026-04-01", "2026-09-01"] {
+                let form: [String: String] = [
+                    "subject": "Биология", "way": "individually", "teacher": school.stranger.text, "times": "вт 17:00-17:45", "from": first,
+                ]
+                let path: String = "/journal/schools/\(school.school.text)/curricula/\(school.masha.text)/subject"
+                try await expectEqual(head.post(path, form).status, .seeOther)
+            }
+        }
+        for (version, isApplied) in [(Int64(2), true), (3, false)] {
+            try await turning.move(on: isApplied ? turn : nil, version: version)
+            try await turning.hear(isApplied ? .applied : .prepared, version: version, times: 1, on: turn)
+            let own: [OwnSubject] = try await school.database.read { try Curricula.of([school.masha], in: $0).all }
+            #expect(own.map(\.last.iso) == [isApplied ? "2026-06-19" : "2026-06-30", "2027-06-30"])
+            #expect(own.map(\.classID) == [turning.seventh, isApplied ? turning.eighth : turning.seventh])
+            for one in own {
+                let group: UUID = try #require(one.groupID)
+                try await expectEqual(people(of: group, on: one.last), [school.masha, school.stranger])
+                try await expect(!people(of: group, on: one.last + 1).contains(school.masha))
+            }
+            try await expectEqual(unanswered(on: turn), 0)
+        }
+    }
 }

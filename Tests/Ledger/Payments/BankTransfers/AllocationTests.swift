@@ -224,4 +224,51 @@ private struct BankDesk: Sendable {
             try await expectEqual(desk.doubts().count, 2)
         }
     }
+
+    @Test("EX-9: a payment that is moved away is not replaced from a card until its payer says yes") func autoTopUp() async throws {
+        let family: PayingFamily = PayingFamily()
+        let school: SchoolOfTests = family.school
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            try await desk.load(BankDesk.statement(1))
+            try await desk.send(1, ["account": "0270000001"], to: "assignment")
+            try await family.agree(school.mother)
+            try await desk.send(1, try #require(try await desk.confirmation(1, ["account-1": "0270000003"])))
+            try await family.live(day: 1)
+            try await expectEqual(family.told(), ["paused paymentMoved"])
+            try await school.database.transaction { try AutoTopUp.resume(of: school.mother, for: school.masha, in: $0) }
+            try await family.live(day: 2)
+            try await expectEqual(desk.roubles(), [500, 0, 700])
+        }
+    }
+
+    @Test("EX-9, SC-08: a school owes another just that part of a payment which lies on its pupil's account", arguments: [true, false])
+    func twoHolders(isDividedAtOnce: Bool) async throws {
+        try await Cabinet.story(school) { cabinet in
+            let desk: BankDesk = try await BankDesk(cabinet)
+            let other: SchoolChanged = SchoolChanged(
+                schoolID: .v7(), version: 1, name: "Лицей", timeZone: "Europe/Moscow", modules: [], contacts: [])
+            let pupil: PupilChanged = PupilChanged(
+                personID: school.egor, version: 5, schoolID: other.schoolID, accountNumber: "0270000002", pupilCode: "I44F2EUE2")
+            try await school.database.transaction { tx in
+                try Directory.apply([Told(other)], in: tx)
+                try WhenPupilAppears(pupil: pupil, version: 5).react(in: tx, school.outbox, at: school.now)
+            }
+            // The smaller part of a divided payment is posted in another way than the rest.
+            var owed: [Int: Int64] = [:]
+            let firstParts: [Int64] = isDividedAtOnce ? [200, 500] : [0, 700]
+            for (number, part) in zip([1, 2, 1, 2, 1, 2], firstParts + [700, 300, 0, 0]) {
+                try await desk.load(BankDesk.statement(number))
+                var wish: [String: String] = ["account-1": part == 700 ? "0270000002" : "0270000001"]
+                if part % 700 != 0 { wish.merge(["account-2": "0270000002", "amount-2": "\(part)"]) { $1 } }
+                try await desk.send(number, try #require(try await desk.confirmation(number, wish)))
+                owed[number] = part
+                let debts: [HolderDebt] = try await school.database.read {
+                    try HolderDebt.all(under: SupplyTerms(of: school.school, in: $0), on: school.today, in: $0)
+                }
+                #expect(debts.map { $0.debtor.name == "Школа" ? $0.unpaid : -$0.unpaid }.total == .roubles(owed.values.reduce(0, +)))
+            }
+            try await expectEqual(school.firstDifference(), nil)
+        }
+    }
 }
