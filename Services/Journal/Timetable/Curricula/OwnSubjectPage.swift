@@ -69,7 +69,8 @@ extension OwnSubjectPage {
         pupil = "\(read.child.listedName), \(read.schoolClass.name.text)"
         address = Self.address(school, read.child.id, asked)
         back = CurriculumPage.address(school, read.child.id)
-        withdrawal = Routes.address("/journal/schools/{school}/curricula/{child}/withdrawal", school, read.child.id, query: ["subject": asked])
+        withdrawal = Routes.address(
+            "/journal/schools/{school}/curricula/{child}/withdrawal", school, read.child.id, query: ["subject": asked])
         subject = asked
         knownSubjects = asked == nil ? read.knownSubjects : []
         let usual: CurriculumInputs.Way = latest == nil && (period != nil || asked == nil) ? .individually : .withClass

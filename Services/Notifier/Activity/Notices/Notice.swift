@@ -105,14 +105,17 @@ struct Notice: Sendable, Equatable {
     }
 
     private static let columns: SQL = """
-        select id, child_id, school_id, day, happened_at, kind, audience, topic, facts, version, ended, changed_at from notice
+        select id, child_id, school_id, day, happened_at, kind, audience, topic, facts, version, ended, changed_at,
+            \(StoredFacts.isExempt) as is_exempt
+        from notice
         """
 
     private static let logger = Logger(label: "notifier")
 
-    /// Leaves out a notice that is damaged, or that only a newer version can read.
+    /// Leaves out a notice that is damaged, or that only a newer version can read, and an absence from a lesson that was not his.
     private static func found(_ sql: SQL, in transaction: borrowing Transaction) throws -> [(notice: Notice, changedAt: Date)] {
         try transaction.records(sql) { row -> (notice: Notice, changedAt: Date)? in
+            if try row["is_exempt", as: Bool.self] { return nil }
             let id: UUID = try row["id"]
             guard let kind = Kind(rawValue: try row["kind"]), let audience = Audience(rawValue: try row["audience"]),
                 let topic = Topic(rawValue: try row["topic"]),

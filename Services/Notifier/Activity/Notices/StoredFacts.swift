@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -322,6 +323,19 @@ extension StoredFacts {
 
     /// An `absence` from one lesson for which the register has no reason.
     static let isUnexcused: SQL = "(kind = 'absence' and facts ->> 'value' = 'absent')"
+
+    /// An absence or a lateness in a class's lesson out of which the pupil's curriculum takes him, whenever that was entered (HM-8).
+    /// The meetings of groups have the numbers from 15 on.
+    static let isExempt: SQL = """
+        case when kind in ('absence', 'late') and \(lessonNumber) < 15 then exists (
+            select from \(Directory.allStays) stay
+            cross join lateral jsonb_to_recordset(\(Directory.calendar(ofSchool: "stay.school_id")) -> 'ownSubjects')
+                as own ("pupilIDs" uuid[], subject text, first date, last date)
+            where stay.person_id = notice.child_id and (stay.until_on is null or stay.until_on >= notice.day)
+                and notice.child_id = any(own."pupilIDs") and own.subject = notice.facts ->> 'subject'
+                and notice.day between own.first and own.last offset 0
+        ) else false end
+        """
 
     /// The lesson of a mark or an absence; null where it is damaged.
     static let lessonNumber: SQL = "case when (facts -> 'lessonNumber')::text ~ '^[0-9]{1,3}$' then (facts ->> 'lessonNumber')::integer end"

@@ -112,4 +112,34 @@ import Testing
         try await publishMonday(version: 3)
         try await expectEqual(subjects(of: "lesson", about: school.masha).count { $0 == "Профиль" }, 2, "it is held after all")
     }
+
+    @Test("HM-8: a backdated entry hides his absences from the class's lessons of that subject, until it is withdrawn")
+    func backdated() async throws {
+        try await school.open()
+        let missed: [(UUID, Int, String)] = [
+            (school.masha, 1, "Алгебра"), (school.masha, 2, "Музыка"), (school.egor, 3, "Алгебра"), (school.masha, 15, "Алгебра"),
+        ]
+        let notices: [Notice] = missed.map { pupil, number, subject in
+            let absence: AttendanceChanged = AttendanceChanged(
+                attendanceID: .v7(), version: 1, personID: pupil, classID: school.schoolClass, lessonID: .v7(), day: school.day,
+                lessonNumber: number, subject: subject, state: .absent, at: now)
+            return WhenSomethingHappens.notice(of: absence, version: 1)
+        }
+        try await school.database.transaction { try Notice.tell(notices, in: $0) }
+        for (version, first) in [(Int64(9), school.day), (10, monday)] {
+            let own: OwnSubject = OwnSubject(
+                pupilIDs: [school.masha], classID: school.schoolClass, subject: "Алгебра", way: .individually, groupID: course,
+                first: first, last: monday)
+            let calendar: SchoolDaysChanged = SchoolDaysChanged(schoolID: school.school, version: version, terms: [], ownSubjects: [own])
+            let readings: [[Notice]] = try await school.database.transaction { [school, now] tx in
+                try Directory.apply([Told(calendar)], in: tx)
+                let pupils: [UUID] = [school.masha, school.egor]
+                let earlier: [Notice] = try Notice.of(pupils, on: school.day + 1, lowSince: school.day, looksBack: true, in: tx).earlier
+                let ofWeek: [Notice] = try Notice.of(pupils, within: school.day...school.day, orChangedAfter: now, in: tx).map(\.notice)
+                return [try Notice.of(pupils, on: school.day, in: tx), earlier, ofWeek]
+            }
+            let wanted: [Int] = first == monday ? [1, 2, 3, 15] : [2, 3, 15]
+            for read in readings { #expect(read.compactMap(\.attendance?.lessonNumber).sorted() == wanted) }
+        }
+    }
 }
