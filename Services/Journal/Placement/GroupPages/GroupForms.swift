@@ -102,11 +102,12 @@ struct GroupForms {
         let school = try visit.uuid("school")
         let inputs = GroupInputs.founding
         let reader = try await visit.formReader()
-        let (kind, title, subject, ticked) = try reader.read(inputs.kind, inputs.title, inputs.subject, inputs.classes)
+        let (kind, title, typed, ticked) = try reader.read(inputs.kind, inputs.title, inputs.subject, inputs.classes)
+        let subject: String = try kind == .merged ? reader.read(GroupInputs.subject) : typed ?? title
         let known = Set(try await database.read { try Directory.classes(ofSchool: school, in: $0) }.map(\.id))
         let classes = Set(ticked).intersection(known).sorted()
         if kind == .merged, classes.count < 2 { throw FieldErrors(inputs.classes, visit.tr("Choose at least two classes.")) }
-        try await checkSpelling(ofSubject: subject, at: school, reader)
+        if typed != nil { try await checkSpelling(ofSubject: subject, at: school, reader) }
         let id = reader.form.newID("group", of: school, token: inputs.token.name, at: visit.now)
         try await change(school) { tx in
             if try StudyGroups.found(id, kind.kind, title, subject, classes: classes, school: school, in: tx) {

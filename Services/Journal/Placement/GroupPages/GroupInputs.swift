@@ -64,7 +64,7 @@ enum GroupInputs {
         let token = Input.identifier("id").optional
         let kind = Input.choice("kind", .tr("What it is"), of: NewKind.allCases) { .tr($0.purpose?.english ?? $0.kind.english) }
         let title = GroupInputs.title.assisted(placeholder: .verbatim("10А + 10Б"))
-        let subject = GroupInputs.subject
+        let subject = GroupInputs.subject.optional
         let classes = Input.identifier("class").many
     }
 
@@ -95,7 +95,7 @@ enum GroupInputs {
     /// The subject from which a teacher is dismissed.
     static let taughtSubject = Input.storedName("subject")
 
-    private static let subject = Input.line("subject", .tr("Subject"), maximumLength: 80)
+    static let subject = Input.line("subject", .tr("Subject"), maximumLength: 80)
     /// The day from which a change applies. It is limited to about a year from today, to catch a mistyped year.
     private static let from = Input.day("from", .tr("From which day")).within(days: -400...400)
 }

@@ -107,6 +107,7 @@ extension GroupsPage {
             let inputs = GroupInputs.founding
             let form = sent.ifSent(school.id == sentTo)
             let chosen = Set(form.reader?[inputs.classes] ?? [])
+            let usual: GroupInputs.NewKind? = read.classes.contains { $0.schoolID == school.id } ? nil : .club
             return Founding(
                 address: Routes.address("/journal/schools/{school}/groups", school.id),
                 programmes: Routes.address("/journal/schools/{school}/programmes", school.id),
@@ -115,7 +116,8 @@ extension GroupsPage {
                 curricula: Routes.address("/journal/schools/{school}/curricula", school.id),
                 formID: form.text(inputs.token, UUID.v7(at: visit.now)),
                 school: read.managed.count > 1 ? school.name : nil,
-                kind: form.field(inputs.kind, id: "kind-\(school.id.text)"), name: form.field(inputs.title, id: "title-\(school.id.text)"),
+                kind: form.field(inputs.kind, usual, id: "kind-\(school.id.text)"),
+                name: form.field(inputs.title, id: "title-\(school.id.text)"),
                 subject: form.field(inputs.subject, id: "subject-\(school.id.text)").askingAboutSpelling,
                 classes: read.classes.filter { $0.schoolID == school.id }.map {
                     ClassBox(id: "class-\($0.id.text)", value: $0.id.text, title: $0.name.text, isTicked: chosen.contains($0.id))

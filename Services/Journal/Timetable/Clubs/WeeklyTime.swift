@@ -36,21 +36,40 @@ package struct WeeklyTime: Sendable, Hashable, Codable {
     }
 
     /// Reads `ср 15:00–15:45, пт 15:00–15:45`, with or without the comma; nil for what is not written so.
+    ///
+    /// Days may share their hours, and hours their day: `пн–пт с 13:00 до 18:00`, `вт, чт 15:00–15:40, 15:50–16:30`.
     package static func read(_ text: String) -> [WeeklyTime]? {
-        let parts = text.lowercased().replacing(/([0-9])\s+([а-яёa-z])/) { "\($0.output.1),\($0.output.2)" }
-            .split(whereSeparator: { $0 == "," || $0 == ";" || $0.isNewline })
-            .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }
-        guard !parts.isEmpty, parts.count <= maximumCount else { return nil }
+        var rest: Substring = text.lowercased()[...]
         var times: [WeeklyTime] = []
-        for part in parts {
-            guard let match = part.wholeMatch(of: /([а-яёa-z]+)\.?\s+([0-9:.]+)\s*[-–—]\s*([0-9:.]+)/) else { return nil }
-            let day = WeekdayName.number(beginning: String(match.output.1))
-            guard let day, let starts = TimeOfDay(String(match.output.2)),
-                let ends = TimeOfDay(String(match.output.3)), starts < ends
-            else { return nil }
-            times.append(WeeklyTime(weekday: day, starts: starts, ends: ends))
+        var days: [Int] = []
+        var awaitsHours: Bool = false
+        while !rest.isEmpty {
+            if let gap = rest.prefixMatch(of: /[\s,;:]+|и\s/) {
+                rest = rest[gap.range.upperBound...]
+            } else if let match = rest.prefixMatch(of: /(?:с\s*)?([0-9:.]+)\s*(?:[-–—]|до)\s*([0-9:.]+)/) {
+                guard !days.isEmpty, times.count + days.count <= maximumCount, let starts = TimeOfDay(String(match.output.1)),
+                    let ends = TimeOfDay(String(match.output.2)), starts < ends
+                else { return nil }
+                times += days.map { WeeklyTime(weekday: $0, starts: starts, ends: ends) }
+                awaitsHours = false
+                rest = rest[match.range.upperBound...]
+            } else {
+                guard let match = rest.prefixMatch(of: /([а-яёa-z]+)\.?(?:\s*[-–—]\s*([а-яёa-z]+)\.?)?/),
+                    let first = weekday(named: match.output.1),
+                    let last = weekday(named: match.output.2 ?? match.output.1), first <= last
+                else { return nil }
+                days = (awaitsHours ? days : []) + Array(first...last)
+                awaitsHours = true
+                rest = rest[match.range.upperBound...]
+            }
         }
+        guard !times.isEmpty, !awaitsHours else { return nil }
         let isApart = times.indices.allSatisfy { one in times[..<one].allSatisfy { !$0.meets(times[one]) } }
         return isApart ? times.sorted { ($0.weekday, $0.starts.minutes) < ($1.weekday, $1.starts.minutes) } : nil
+    }
+
+    /// Returns the day that a word names. «Вторая среда» and «чётная среда» only begin like two days.
+    private static func weekday(named word: Substring) -> Int? {
+        word.prefixMatch(of: /втор[аоуы]|четн|четверт|пят[аоуы]|все/) == nil ? WeekdayName.number(beginning: String(word)) : nil
     }
 }

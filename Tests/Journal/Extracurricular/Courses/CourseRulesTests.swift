@@ -108,6 +108,11 @@ import Testing
         #expect(times.map(\.weekday) == [3, 5] && times.map(\.starts.text) == ["9:30", "15:00"])
         #expect(WeeklyTime.read("wed 15:00–15:45")?.first?.ends.text == "15:45")
         #expect(WeeklyTime.read("ср 9:30–10:15 пт 15:00–15:45") == times && WeeklyTime.read(WeeklyTime.typed(times)) == times)
+        #expect(WeeklyTime.read("Пн-пт с 13.00 до 18.00")?.map(\.weekday) == [1, 2, 3, 4, 5])
+        #expect(WeeklyTime.read("вт и чт 15:00-15:40, 15:50-16:30; сб 9:00-10:00")?.map(\.weekday) == [2, 2, 4, 4, 6])
+        for wrong in ["пт-пн 13:00-18:00", "13:00-18:00", "ср 13:00-18:00, чт", "вторая среда 13:00-18:00"] {
+            #expect(WeeklyTime.read(wrong) == nil, "\(wrong)")
+        }
         for wrong in ["", "вчера 15:00–15:45", "ср 15:00", "ср 16:00–15:00", "ср 15:00–16:00, ср 15:30–16:30", "ср 25:00–26:00"] {
             #expect(WeeklyTime.read(wrong) == nil, "\(wrong)")
         }

@@ -73,6 +73,9 @@ import Testing
             let printed: [String] = try await PrintedText.pages(of: teacher.bytes(group.sheet + ".pdf"))
             #expect(printed.count == 1 && printed.joined().contains("Белова Маша") && printed.joined().contains("Чужих"))
             try await expect(group.fallIll(on: School.today + 6, client).contains("Продлёнка"))
+            let head: Browser = try await school.reader(school.director, client)
+            let another: [String: String] = ["kind": "extendedDay", "title": "ГПД 2"]
+            try await expectEqual(head.post("/journal/schools/\(school.school.text)/groups", another).status, .seeOther)
         }
     }
 
