@@ -25,8 +25,6 @@ extension Words {
     func detail(_ news: ParentRightsNews) -> String {
         news.isCancelled
             ? tr("That parent's permissions, consents and requests hold as before")
-            : tr(
-                "What that parent allowed, ordered or cancelled for those days is void: check early leave, notes, meals, consents, meetings"
-            )
+            : tr("That parent's decisions for those days are void: check pickups, early leave, notes, meals, consents, meetings")
     }
 }

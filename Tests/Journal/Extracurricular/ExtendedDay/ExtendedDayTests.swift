@@ -140,6 +140,10 @@ import Testing
             for form in [["collector": named], ["collector": group.father.text], ["key": "alone"]] {
                 try await expectEqual(group.press(teacher, school.masha, form), .unprocessableContent)
             }
+            let stale: Browser.Seen = try await teacher.post(group.meeting, ["pupil": school.masha.text, "collector": named])
+            #expect(stale.body.contains("больше нельзя забирать") && stale.body.contains("data-collector=\"Ким Ольга\""))
+            #expect(stale.body.contains("</b> ждём") && stale.body.contains("<h2>Белова Маша, 7"))
+            try await expect(teacher.get("\(group.page)?day=\(School.today - 1)").body.contains("</b> без записи"))
             try await school.setRights(of: group.father, lastDay: nil, version: 3)
             _ = try await mother.post(group.pickup(school.egor) + "/withdrawal", ["permission": named])
             try await expectEqual(group.list(teacher)[school.masha]?.ways.count, 4)

@@ -10,6 +10,8 @@ struct DoorRow: Encodable, Sendable {
         let value: String
         let title: String
         var detail: String?
+        /// The collector's name, which a waiting press keeps in case he leaves the list before it arrives.
+        var collector: String?
     }
 
     struct Call: Encodable, Sendable {
@@ -20,6 +22,8 @@ struct DoorRow: Encodable, Sendable {
 
     let id: String
     let name: String
+    /// His class, on today's list.
+    let className: String?
     let state: String
     /// What is recorded about him, or else what the notes and the gates suggest.
     let standing: String
@@ -46,6 +50,7 @@ struct DoorRow: Encodable, Sendable {
         }
         id = child.record.id.text
         name = child.record.listedName
+        className = isToday ? child.record.className?.text : nil
         state = child.state.rawValue
         standing = Self.standing(of: child, isToday: isToday, visit)
         isAlarming = child.alarm != nil
@@ -56,7 +61,7 @@ struct DoorRow: Encodable, Sendable {
         var ways: [Key] = collectors.map { one in
             Key(
                 field: PressAtDoor.inputs.collector.name, value: one.id.text, title: one.relation ?? one.name,
-                detail: one.relation == nil ? visit.tr("parent or guardian") : one.name)
+                detail: one.relation == nil ? visit.tr("parent or guardian") : one.name, collector: one.text)
         }
         if let aloneFrom { ways.append(key(.alone, visit.tr("Leaves alone"), detail: visit.tr("allowed from %@", aloneFrom.text))) }
         if let end = child.lessonsEnd, let hours = child.hours, hours.ends <= end {

@@ -111,7 +111,11 @@ struct PressAtDoor {
         } else if kind == .collected {
             (press.collector, press.reason) = try reader.read(inputs.name, inputs.reason)
             guard press.collector != nil, press.reason != nil else {
-                throw Refusal(text: visit.tr("%@: this person is not on the list. Write who it is, and why.", name), canBeAmended: true)
+                let text: String =
+                    reader[inputs.collector] == nil
+                    ? visit.tr("%@: this person is not on the list. Write who it is, and why.", name)
+                    : visit.tr("%@: this person may no longer collect the child. If they have left, call the family and record it.", name)
+                throw Refusal(text: text, canBeAmended: true)
             }
         } else if kind == .alone, !child.list.letsLeaveAlone(at: visit.zone.timeOfDay(of: at)) {
             press.reason = try reader.read(inputs.reason)

@@ -54,6 +54,7 @@ function pressButton(button, form) {
   undoneAt = button.value === "undo" ? Date.now() : 0;
   const fields = fieldsOf(form);
   fields.set(button.name, button.value);
+  if (button.dataset.collector) fields.set("name", button.dataset.collector);
   const sign = button.querySelector("b")?.textContent ?? "";
   queue.edit((waiting) => afterButton(waiting, fields, { token: crypto.randomUUID(), sign, time: schoolTime() }));
   form.reset();
