@@ -71,6 +71,7 @@ import Testing
             try await expectEqual(totals(teacher), ["22", "3", "2"], "the journal owns attendance")
             try await expectEqual(group.list(teacher)[group.others[5]]?.state, "away")
             let printed: [String] = try await PrintedText.pages(of: teacher.bytes(group.sheet + ".pdf"))
+            #expect(printed.joined().contains("«А»") && !printed.joined().contains(/0\s+0\s+0\s+0/))
             #expect(printed.count == 1 && printed.joined().contains("Белова Маша") && printed.joined().contains("Чужих"))
             try await expect(group.fallIll(on: School.today + 6, client).contains("Продлёнка"))
             let head: Browser = try await school.reader(school.director, client)

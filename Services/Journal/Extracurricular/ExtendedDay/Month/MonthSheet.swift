@@ -12,6 +12,8 @@ struct MonthSheet: Sendable {
     struct Row: Encodable, Sendable {
         let number: Int
         let name: String
+        /// His last class of that month at the group's school.
+        let className: String
         /// «+», the sign of an absence, or nothing where nothing is recorded.
         let cells: [String]
         let attended: Int
@@ -61,6 +63,7 @@ struct MonthSheet: Sendable {
         let ids: [UUID] = Set(listed).union(seen.values.joined()).union(cells.values.flatMap(\.keys)).sorted()
         let stays: [ClassStay] = try Directory.stays(ofPupils: ids, in: tx)
         let calendar: SchoolDays = try Directory.schoolDays(of: group.schoolID, in: tx)
+        let classes: [ClassRecord] = try Directory.classes(stays.filter { $0.schoolID == group.schoolID }.map(\.classID), in: tx)
 
         /// A child who came to one of a day's meetings has attended that day.
         func sign(of child: UUID, on day: Day) -> String {
@@ -77,8 +80,11 @@ struct MonthSheet: Sendable {
         }
         rows = try Directory.childrenBySurname(ids, in: tx).enumerated().map { place, child in
             let signs: [String] = days.map { sign(of: child.id, on: $0) }
+            let own: [ClassStay] = stays.filter { $0.personID == child.id && $0.schoolID == group.schoolID }
+            let home: UUID? = days.compactMap { day in own.first { $0.includes(day) }?.classID }.last
             return Row(
-                number: place + 1, name: child.listedName, cells: signs, attended: signs.count { $0 == Self.present },
+                number: place + 1, name: child.listedName, className: classes.first { $0.id == home }?.name.text ?? "", cells: signs,
+                attended: signs.count { $0 == Self.present },
                 missed: signs.count { !$0.isEmpty && $0 != Self.present }, ill: signs.count { $0 == RegisterSign.text(.excused, .illness) })
         }
         self.group = group
@@ -101,15 +107,18 @@ struct MonthSheet: Sendable {
                     .sortedByName()
             )
         }
-        var columns: [TableColumn] = [TableColumn("№", .figure), TableColumn(visit.tr("Pupil"), width: 30)]
+        var columns: [TableColumn] = [TableColumn("№", .figure), TableColumn(visit.tr("Pupil"), width: 30), TableColumn(visit.tr("Class"))]
         columns += sheet.days.map { TableColumn("\($0.day)", .mark) }
         columns += [visit.tr("Days attended"), visit.tr("Days away"), visit.tr("Of them ill")].map { TableColumn($0, .figure) }
         var rows: [TableRow] = sheet.rows.map { row in
-            let head: [TableCell] = [.number(row.number), .text(row.name)]
+            let head: [TableCell] = [.number(row.number), .text(row.name), .text(row.className)]
             let sums: [TableCell] = [.number(row.attended), .number(row.missed), .number(row.ill)]
             return TableRow(head + row.cells.map { TableCell.text($0) } + sums)
         }
-        rows.append(TableRow([.text(""), .text(visit.tr("All together"))] + sheet.totals.map { TableCell.number($0) }, .total))
+        let totals: [TableCell] = sheet.totals.enumerated().map { place, total in
+            place < sheet.days.count && sheet.rows.allSatisfy { $0.cells[place].isEmpty } ? .text("") : .number(total)
+        }
+        rows.append(TableRow([.text(""), .text(visit.tr("All together")), .text("")] + totals, .total))
         let part: Paper.Part = Paper.Part(
             sheet.group.title, orientation: .landscape,
             blocks: [.table(DataTable(columns: columns, rows: rows, repeatedColumns: 2)), .text(legend(visit))],
