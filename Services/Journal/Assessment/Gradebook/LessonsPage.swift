@@ -157,6 +157,6 @@ extension LessonsPage {
             title: lesson.title, detail: detail, address: lesson.address, keypad: lesson.keypad,
             isNow: isToday && hasBegun && lesson.bell.map { time < $0.ends } ?? false,
             missing: names.isEmpty || !hasBegun ? nil : visit.tr("still to write: %@", names.joined(separator: ", ")),
-            roll: hasBegun && lesson.mayWrite && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
+            roll: hasBegun && lesson.mayWrite && lesson.door == nil && missing.contains(.roll) ? RollCall.address(of: lesson) : nil)
     }
 }

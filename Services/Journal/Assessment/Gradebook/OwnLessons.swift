@@ -63,6 +63,8 @@ struct OwnLessons: Sendable {
     let coming: [Day: [String]]
     /// Which parts of each lesson are recorded, by lesson ID.
     private let written: [UUID: Written]
+    /// The memberships of the groups whose meetings are among the lessons.
+    private let members: [GroupPeople.Learner]
 
     /// Which parts of a lesson are recorded: topic, homework and attendance.
     struct Written: Sendable {
@@ -76,8 +78,10 @@ struct OwnLessons: Sendable {
     /// What is still to be written about a lesson.
     func missing(in lesson: Lesson) -> [Part] {
         let known = written[lesson.key.lessonID]
-        // An extended-day group keeps a list of its own.
-        guard lesson.club?.purpose != .extendedDay else { return [] }
+        if let club = lesson.club {
+            guard members.contains(where: { $0.groupID == club.id && $0.isThere(on: lesson.key.day) }) else { return [] }
+            guard club.purpose.needsTopics else { return known?.isCalled == true ? [] : [.roll] }
+        }
         let parts: [(part: Part, isWritten: Bool?)] = [
             (.topic, known?.hasTopic), (.homework, lesson.needsHomework ? known?.hasHomework : true), (.roll, known?.isCalled),
         ]
@@ -95,14 +99,13 @@ extension OwnLessons {
         var coming: [Day: [String]] = [:]
         var otherClubs: [ClubTimetable.Group] = []
         let powers = try Directory.groupPowers(of: viewer, on: today, in: tx)
-        // Whoever has no group yet may have taken over a lesson.
-        let roles = try Directory.roles(of: viewer.personID, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
-        for school in powers.schools(for: .enterLessons).union(roles.map(\.schoolID)).sorted() {
+        for school in try Self.schools(of: viewer.personID, powers, in: tx) {
             let timetable = try SchoolTimetable.of(school: school, in: tx).seen { powers.schools(for: .closePeriods).contains(school) }
-            reasons.append(timetable.whyFree(nil, on: to, visit))
             var known: Set<UUID> = []
             let ahead: [TimetableLine] = Self.linesAhead(of: visit, timetable)
             let classes = try Directory.classes(ofSchool: school, in: tx)
+            // An organisation of groups alone waits for no timetable.
+            if !classes.isEmpty || timetable.clubs.groups.isEmpty { reasons.append(timetable.whyFree(nil, on: to, visit)) }
             let periods: [Int: StudyPeriods] = Self.periods(of: classes, timetable.calendar, today: today)
             let years = Set(periods.values.flatMap { own in (from...to).map { own.period(on: $0).year } })
             let locks = try SchoolLocks(of: school, years: years.sorted(), today: today, in: tx)
@@ -155,6 +158,14 @@ extension OwnLessons {
         whyFree = reasons.contains(nil) ? nil : reasons.first ?? nil
         self.gradebooks = gradebooks
         written = try Self.written(lessons.map(\.key.lessonID), in: tx)
+        members = try GroupPeople.learners(of: lessons.compactMap { $0.club?.id }.withoutRepeats, in: tx)
+    }
+
+    /// Returns the schools in which a teacher may have lessons. Whoever has no group yet may have taken one over.
+    private static func schools(of teacher: UUID, _ powers: GroupPowers, in tx: borrowing Transaction) throws -> [UUID] {
+        let employers: [UUID] = try Directory.roles(of: teacher, in: tx).filter { Permission.enterLessons.roles[$0.role] != nil }
+            .map(\.schoolID)
+        return powers.schools(for: .enterLessons).union(employers).sorted()
     }
 
     /// Returns the meetings that a teacher holds, as a group's own teacher or as a substitute.

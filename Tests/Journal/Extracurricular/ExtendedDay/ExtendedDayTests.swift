@@ -120,6 +120,17 @@ import Testing
         try await group.at("14:00") { teacher, _ in try await expectEqual(group.list(teacher).counts["expected"], 25) }
     }
 
+    @Test("AF-2: the teacher is not reminded of a day on which the group had nobody") func emptyDays() async throws {
+        try await group.open()
+        try await school.database.transaction { tx in
+            _ = try tx.execute("update study_group_member set from_on = \(School.today - 1) where group_id = \(group.id)")
+        }
+        try await group.at("15:00") { teacher, _ in
+            let first: String = try await teacher.get("/journal/gradebook").body
+            #expect([1, 2].map { first.contains("\(group.page)/\(School.today - $0)/15") } == [true, false])
+        }
+    }
+
     @Test("AF-6: a parent who loses his rights leaves the list with all that he allowed, until that order is cancelled")
     func rights() async throws {
         try await group.open()

@@ -110,7 +110,8 @@ struct KeepingList: Sendable, Equatable {
             lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let isOwn = scope.level != .own || scope.isHead || keeping.isOwn(lesson, of: visit.viewer.personID)
             let isTakenOver = lesson.slot.change.map { Set($0.was?.teachers ?? $0.now.teachers) != Set($0.now.teachers) } ?? false
-            let notes = [isTakenOver ? visit.tr("taken over") : nil, lesson.isOpen ? nil : visit.tr("closed to teachers")]
+            let unrecorded: String? = lesson.lacksTopic && lesson.door != nil ? visit.tr("attendance is not recorded") : nil
+            let notes = [unrecorded, isTakenOver ? visit.tr("taken over") : nil, lesson.isOpen ? nil : visit.tr("closed to teachers")]
             // A former teacher opens only this year's lessons.
             let single: String? = !isOwn && (lesson.slot.change != nil || begin <= lesson.day) ? lesson.substituteAddress : nil
             // A closed group has no pages, and a class teacher opens only the groups of his class.

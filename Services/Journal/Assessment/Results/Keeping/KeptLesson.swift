@@ -56,7 +56,12 @@ struct KeptLesson: Sendable {
         planned.club?.heading
             ?? "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? planned.className : nil, part: slot.part?.title)) \(slot.subject)"
     }
-    var address: String { TeacherAddress.gradebook(planned.journalID, slot.subject, day, slot.number, group: key.addressedGroup) }
+    /// The list at the door, on which an extended-day group's meeting is recorded.
+    var door: String? {
+        guard planned.club?.purpose == .extendedDay else { return nil }
+        return Routes.address("/journal/groups/{group}/extended-day/{day}/{number}", planned.journalID, day, slot.number)
+    }
+    var address: String { door ?? TeacherAddress.gradebook(planned.journalID, slot.subject, day, slot.number, group: key.addressedGroup) }
     /// The address at which a substitute, or a teacher whose gradebook is another's now, records the lesson.
     var substituteAddress: String { Routes.address("/journal/lessons/{lesson}", key.lessonID) }
 }
