@@ -2,7 +2,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The lessons of some classes' gradebooks in a school year and the plans that they follow, read in one statement.
+/// The lessons of some classes' gradebooks in a school year and the plans that they follow.
 struct PlanYear: Sendable {
     /// Identifies a gradebook: one subject of a class or of one of its groups.
     struct Book: Sendable, Hashable {
@@ -88,8 +88,13 @@ struct PlanYear: Sendable {
         self.firstTopics = firstTopics
         let wanted = Set(uses.keys.map(\.whole) + unplanned.map { Book(classID: $0, groupID: nil, subject: subject ?? "") })
         let books: SchoolTimetable = timetable.ofGradebooks
+        let clubs: [UUID] = Set(wanted.map(\.classID)).filter { timetable.clubs.group($0) != nil }.sorted()
+        let members: [UUID: [GroupPeople.Learner]] = Dictionary(grouping: try GroupPeople.learners(of: clubs, in: tx), by: \.groupID)
         for schoolClass in Set(wanted.map(\.classID)) {
+            let pupils: [GroupPeople.Learner]? = clubs.contains(schoolClass) ? members[schoolClass] ?? [] : nil
             for day in first...last {
+                // A group did not meet while it had no pupils.
+                if let pupils, day < today, !pupils.contains(where: { $0.isThere(on: day) }) { continue }
                 for slot in books.slots(of: schoolClass, on: day) where subject == nil || slot.subject == subject {
                     let book = Book(classID: slot.part?.classIDs.first ?? schoolClass, groupID: slot.part?.id, subject: slot.subject)
                     guard book.classID == schoolClass, wanted.contains(book.whole) else { continue }

@@ -129,6 +129,13 @@ import Testing
             let first: String = try await teacher.get("/journal/gradebook").body
             #expect([1, 2].map { first.contains("\(group.page)/\(School.today - $0)/15") } == [true, false])
         }
+        let planned: Day? = try await school.database.read { tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)
+            return try PlanYear(
+                of: [group.id], timetable, with: School.today, subject: "Продлёнка", withUnplanned: true, today: School.today, in: tx
+            ).lessons(of: PlanYear.Book(classID: group.id, groupID: nil, subject: "Продлёнка")).first?.day
+        }
+        #expect(planned == School.today - 1)
     }
 
     @Test("AF-6: a parent who loses his rights leaves the list with all that he allowed, until that order is cancelled")
