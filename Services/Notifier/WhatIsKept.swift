@@ -52,6 +52,7 @@ enum WhatIsKept {
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("certificate_heard", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),
+        KeptTable("meal_entitlement", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_dues", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_account", about: ["child_id"], isForGuardians: true, .deleted),
         // A copy: parents find the averages in Journal's part of the file.

@@ -147,7 +147,7 @@ public enum EventCatalogue {
                 PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
-                UnpaidDuesChanged.self,
+                UnpaidDuesChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,
             ]
         ),
     ]

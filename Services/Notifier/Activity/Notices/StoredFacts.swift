@@ -306,12 +306,17 @@ extension StoredFacts {
     /// The amount of a `purchase`; null where it is damaged, so that neither the cast nor a sum fails the statement.
     static let purchaseKopecks: SQL = "case when (facts -> 'amount')::text ~ '^-?[0-9]{1,15}$' then (facts ->> 'amount')::bigint end"
 
-    /// A JSON list of `MoneyForecast.Purchase`: what a family paid on the latest days with purchases, up to a day.
+    /// A JSON list of the sales of `MealHabits`: what a family paid on the latest days with purchases, up to a day.
     static func recentPurchases(of child: SQL, upTo day: Day) -> SQL {
         """
-        (select coalesce(jsonb_agg(jsonb_build_object('day', day, 'share', share, 'isClassMeal', is_class_meal)), '[]')
+        (select coalesce(jsonb_agg(jsonb_build_object(
+            'id', id, 'day', day, 'share', share, 'isClassMeal', is_class_meal, 'meal', meal,
+            'budget', case when budget ~ '^[0-9]{1,15}$' then budget::bigint else 0 end,
+            'price', case when prices::text ~ '^.[0-9]{1,15}.$' then prices -> 0 end)), '[]')
         from (
-            select day, coalesce(\(purchaseKopecks), 0) as share, coalesce(\(isClassMeal), false) as is_class_meal
+            select id, day, coalesce(\(purchaseKopecks), 0) as share, coalesce(\(isClassMeal), false) as is_class_meal,
+                facts ->> 'meal' as meal, facts ->> 'budget' as budget,
+                jsonb_path_query_array(facts, '$.items[*] ? (exists(@.parts[0]) || $.items.size() == 1).price') as prices
             from notice where child_id = \(child) and kind = 'purchase' and not ended and day = any(array(
                 select distinct day from notice
                 where child_id = \(child) and kind = 'purchase' and not ended

@@ -86,12 +86,12 @@ struct DueAlerts: Sendable {
     private static func withForecasts(_ notices: [Notice], in tx: borrowing Transaction) throws -> [Notice] {
         var purchases: [UUID: [MoneyForecast.Purchase]] = [:]
         for (day, low) in Dictionary(grouping: notices.filter { $0.kind == .lowBalance }, by: \.day) {
-            let rows: [(UUID, JSON<[MoneyForecast.Purchase]>)] = try tx.rows(
+            let rows: [(UUID, JSON<MealHabits>)] = try tx.rows(
                 """
-                select low.id, \(StoredFacts.recentPurchases(of: "low.child", upTo: day))
+                select low.id, \(MealHabits.json(of: "low.child", upTo: day))
                 from unnest(\(low.map(\.id)), \(low.map(\.childID))) as low (id, child)
-                """, as: UUID.self, JSON<[MoneyForecast.Purchase]>.self)
-            for (id, recent) in rows { purchases[id] = recent.value }
+                """, as: UUID.self, JSON<MealHabits>.self)
+            for (id, recent) in rows { purchases[id] = try recent.value.purchases(after: day, in: tx) }
         }
         return notices.map { notice in
             guard case .lowBalance(let available, _) = notice.facts else { return notice }

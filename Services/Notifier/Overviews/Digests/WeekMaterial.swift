@@ -140,28 +140,32 @@ struct WeekMaterial: Sendable {
                     select h.* from homework_task h
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
-                \(StoredFacts.recentPurchases(of: "c.id", upTo: day)) as purchases,
+                \(MealHabits.json(of: "c.id", upTo: day)) as habits,
                 (select dues from child_dues where child_id = c.id) as dues,
                 array(select guardian_id from legal where child_id = c.id) as representatives
             from unnest(\(children.map(\.id))) as c (id)
             left join lateral (select * from child_account where child_id = c.id offset 0) a on true
             """
-        ) { row -> (UUID, Own) in
+        ) { row -> (UUID, Own, MealHabits) in
             let held = try row["held_kopecks", as: Money?.self] ?? .zero
-            let purchases: [MoneyForecast.Purchase] = try row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value
             let dues: [UnpaidDue] = try row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? []
             let own = try Own(
                 account: row["balance_kopecks", as: Money?.self].map {
-                    ChildDay.Account(
-                        balance: $0, held: held, limit: nil, spent: .zero,
-                        forecast: MoneyForecast(free: $0 - held, purchases: purchases, today: day), dues: dues)
+                    ChildDay.Account(balance: $0, held: held, limit: nil, spent: .zero, forecast: nil, dues: dues)
                 },
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
                 representatives: row["representatives"])
-            return (try row["id"], own)
+            return try (row["id"], own, row["habits", as: JSON<MealHabits>.self].value)
         }
-        return Dictionary(rows) { $1 }
+        var found: [UUID: Own] = [:]
+        for (child, var own, habits) in rows {
+            if let free = own.account?.free {
+                own.account?.forecast = MoneyForecast(free: free, purchases: try habits.purchases(after: day, in: tx), today: day)
+            }
+            found[child] = own
+        }
+        return found
     }
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }

@@ -14,7 +14,7 @@ struct ChildDay: Sendable {
         let limit: Money?
         let spent: Money
         /// How long it lasts; nil where the family has lately paid nothing.
-        let forecast: MoneyForecast?
+        var forecast: MoneyForecast?
         /// What waits for money.
         var dues: [UnpaidDue] = []
 

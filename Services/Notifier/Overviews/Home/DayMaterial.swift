@@ -11,7 +11,7 @@ struct DayMaterial: Sendable {
     /// What is known of one child beside his notices and his timetable.
     private struct Standing: Sendable {
         let account: Account?
-        let purchases: [MoneyForecast.Purchase]
+        var purchases: [MoneyForecast.Purchase] = []
         let dues: [UnpaidDue]
         let absences: [WhenAbsenceIsTold.Lessons]
         let comingAbsence: Day?
@@ -72,11 +72,11 @@ struct DayMaterial: Sendable {
                 a.balance_kopecks, a.held_kopecks, a.daily_limit_kopecks, a.spent_kopecks, a.day,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
-                \(StoredFacts.recentPurchases(of: "wanted.id", upTo: day)) as purchases,
+                \(MealHabits.json(of: "wanted.id", upTo: day)) as habits,
                 (select dues from child_dues where child_id = wanted.id) as dues
             from unnest(\(children)) as wanted (id) left join child_account a on a.child_id = wanted.id
             """
-        ) { row -> (UUID, Standing) in
+        ) { row -> (UUID, Standing, MealHabits) in
             let account = try row["balance_kopecks", as: Money?.self].map { balance in
                 try Account(
                     balance: balance, held: row["held_kopecks"], limit: row["daily_limit_kopecks"], spent: row["spent_kopecks"],
@@ -84,12 +84,16 @@ struct DayMaterial: Sendable {
             }
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
-                account: account, purchases: row["purchases", as: JSON<[MoneyForecast.Purchase]>.self].value,
-                dues: row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? [],
+                account: account, dues: row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? [],
                 absences: absences, comingAbsence: row["coming_absence"], representatives: row["representatives"])
-            return try (row["id"], standing)
+            return try (row["id"], standing, row["habits", as: JSON<MealHabits>.self].value)
         }
-        return Dictionary(rows, uniquingKeysWith: { first, _ in first })
+        var standings: [UUID: Standing] = [:]
+        for (child, var standing, habits) in rows {
+            standing.purchases = try habits.purchases(after: day, in: tx)
+            standings[child] = standing
+        }
+        return standings
     }
 
     func notices(of child: UUID) -> [Notice] { notices[child] ?? [] }

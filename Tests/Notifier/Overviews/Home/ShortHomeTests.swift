@@ -123,6 +123,30 @@ import Web
         try await expect(page(school.mother).contains(/<small>хватит на 1\sучебный день</))
     }
 
+    @Test("AC-08: the forecast follows a benefit of the next school day before any meal was eaten by it") func benefit() async throws {
+        try await school.open()
+        let items: [SoldItem] = [
+            SoldItem(name: "Обед", quantity: 1, price: Money(roubles: 100), parts: [SoldPart(name: "Суп", quantity: 1)]),
+            SoldItem(name: "Сок", quantity: 1, price: Money(roubles: 40), parts: []),
+        ]
+        let bill = Notice.Bill(tillName: "Буфет", items: items, amount: Money(roubles: 110), fromBudget: Money(roubles: 30))
+        try await tell(.purchase(bill, kind: .personal, meal: "lunch"), daysAgo: 1, of: school.masha, topic: .meals, to: .family)
+        let category = MealCategoryChanged(
+            categoryID: .v7(), version: 1, schoolID: school.school, title: "Малоимущие", kind: .document, gradeFrom: 1, gradeTo: 11,
+            meals: ["lunch"], budget: .regional, rates: [MealRate(from: school.day - 9, amount: Money(roubles: 120))])
+        try await school.database.transaction { try NotifierHearings.remember(category: Received(category), in: $0) }
+        let document: UUID = .v7()
+        // The right begins tomorrow, then in ten days; an older message changes nothing, and a deleted right leaves what was paid.
+        for (days, lasts) in [(1, 10), (10, 2), (0, 2), (11, 3)] {
+            let right = MealEntitlementChanged(
+                entitlementID: document, version: Int64(days), categoryID: category.categoryID, personID: school.masha,
+                schoolID: school.school, validFrom: school.day + days, ended: days == 11)
+            try await school.database.transaction { try NotifierHearings.remember(entitlement: Received(right), in: $0) }
+            let home: String = try await page(school.mother)
+            expectEqual(home.firstMatch(of: /<small>хватит на (\d+)/).flatMap { Int($0.1) }, lasts)
+        }
+    }
+
     @Test("homework is for the next school day, which after holidays has its date; names are declined") func homework() async throws {
         try await school.open()
         let school = school
