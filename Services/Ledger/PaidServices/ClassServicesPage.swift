@@ -185,6 +185,10 @@ extension ClassServicePage {
                 isNamedAsMistake: form[LessonMistakeForm.child] == pupil.id)
         }
         let (paid, refused) = (children.count(where: \.isPaid), children.count(where: \.isRefused))
+        let returned: Int = children.count { child in
+            child.isPaid && byAccount[Account.id(of: child.id)].map { $0.refunded >= $0.amount } == true
+        }
+        let counts: String = visit.tr("charged: %@, no money: %@, not noted: %@", paid - returned, refused, children.count - paid - refused)
         self.init(
             title: service.title, className: schoolClass.name.text, namesPath: Routes.address("/journal/classes/{class}/people", classID),
             action: Routes.address("/ledger/classes/{class}/services/{service}", classID, serviceID), day: day,
@@ -192,8 +196,7 @@ extension ClassServicePage {
             dayTitle: visit.dayTitle(day), priceText: visit.words(service.price(on: day) ?? .zero, service.rhythm),
             wrong: wrong["child"] ?? wrong["day"] ?? wrong["id"] ?? wrong[LessonMistakeForm.child],
             children: children, hasChildren: !children.isEmpty, hasOpen: children.contains(where: \.isOpen),
-            summary: visit.tr("charged: %@, no money: %@, not noted: %@", paid, refused, children.count - paid - refused), paid: paid,
-            refused: refused)
+            summary: returned == 0 ? counts : visit.tr("%@, refunded: %@", counts, returned), paid: paid, refused: refused)
         guard children.contains(where: \.mayBeMistake) else { return }
         let sent = try await FormRenderer(for: visit, errors: wrong)
         mistake = Mistake(

@@ -193,6 +193,9 @@ extension CardDeskPaymentPage {
         }
         if read.payment.state != .credited { return visit.tr("Only what came onto the account can go back.") }
         if read.found.isReturning { return visit.tr("A part of it is on its way back: wait for the bank's answer.") }
+        if read.left.amount == .zero, read.refunds.contains(where: { $0.origin == .chargeback && $0.state == .returned }) {
+            return visit.tr("Nothing is left to refund: the bank has taken the disputed sum.")
+        }
         if read.left.amount == .zero { return visit.tr("All of it has gone back.") }
         if read.account.schoolID != school { return visit.tr("The pupil has moved: his new school gives money back.") }
         if !takesCards { return visit.tr("No bank is connected just now.") }

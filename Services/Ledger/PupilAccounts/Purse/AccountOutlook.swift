@@ -11,6 +11,8 @@ struct AccountOutlook: Sendable {
     var dues: [UnpaidDue] = []
     /// Whether there ever was a subsidy.
     var hasSubsidies = false
+    /// The payers whose automatic top-up waits for their yes.
+    var pausedPayers: [UUID] = []
 }
 
 extension Account {
@@ -31,6 +33,7 @@ extension Transaction {
             """
             select m.id, m.school_id, p.class_id, \(latestPurchases(of: "m.id", on: today)) as sales,
                 \(UnpaidDues.list(of: "m.id")) as dues, \(ComingBenefit.list) as benefits,
+                array(select by_id from auto_top_up where account_id = m.id and state = 'paused' and suspended_until is null) as paused_payers,
                 (select true from subsidy where meals_id = m.id limit 1) is not null as has_subsidies
             from unnest(\(accountIDs)) as asked (id)
             cross join lateral (select id, person_id, school_id from meals_account where id = asked.id offset 0) m
@@ -48,7 +51,7 @@ extension Transaction {
             }
             outlooks[row.id] = AccountOutlook(
                 purchases: ComingBenefit.reprice(row.sales, by: row.benefits, on: day), dues: row.dues.filter { $0.isOwed(on: today) },
-                hasSubsidies: row.hasSubsidies)
+                hasSubsidies: row.hasSubsidies, pausedPayers: row.pausedPayers)
         }
         return outlooks
     }
@@ -87,6 +90,7 @@ private struct OutlookRow: Record {
     let dues: [UnpaidDue]
     let benefits: [ComingBenefit]
     let hasSubsidies: Bool
+    let pausedPayers: [UUID]
 
     init(row: DatabaseRow) throws {
         id = try row["id"]
@@ -96,5 +100,6 @@ private struct OutlookRow: Record {
         dues = try row["dues", as: JSON<[UnpaidDue]>.self].value
         benefits = try row["benefits", as: JSON<[ComingBenefit]>.self].value
         hasSubsidies = try row["has_subsidies"]
+        pausedPayers = try row["paused_payers"]
     }
 }

@@ -53,6 +53,8 @@ struct Purse: Encodable, Sendable, Equatable {
     var offersLimit = false
     /// Nil once the account is closed.
     var autoTopUpPath: String?
+    /// The same address while the reader's own automatic top-up waits for his yes.
+    var pausedTopUpPath: String?
     /// What the budget pays for him; the list of purses and the statement say it.
     var categories: [ChildCategory] = []
     /// Whose account it is; nil where `title` is only the number, as for a child who has left.
@@ -89,6 +91,7 @@ extension Purse {
         holder = name
         owed = OwedView(outlook.dues, on: account, visit)
         if isOpen { autoTopUpPath = Routes.address("/ledger/children/{child}/auto-top-up", account.personID) }
+        if outlook.pausedPayers.contains(visit.viewer.personID) { pausedTopUpPath = autoTopUpPath }
     }
 }
 

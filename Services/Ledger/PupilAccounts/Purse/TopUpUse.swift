@@ -33,8 +33,17 @@ struct TopUpUse: Equatable, Sendable {
         var sentences: [String] = overdraft > .zero ? [visit.tr("%@ will cover the debt of the account.", visit.money(overdraft))] : []
         sentences += paid.map { visit.tr("%@ will be charged for «%@».", visit.money($0.amount), $0.what) }
         sentences += unpaid.map { visit.tr("It is not enough for «%@» (%@), which will go on waiting.", $0.what, visit.money($0.amount)) }
-        let rest: String = visit.money(left.absolute)
-        sentences += [left < .zero ? visit.tr("A debt of %@ will remain.", rest) : visit.tr("%@ will be left for meals.", rest)]
-        return sentences + lessons.map { visit.tr("Later the teacher will charge %@ for «%@».", visit.money($0.amount), $0.what) }
+        var spendable: Money = left
+        for lesson in lessons {
+            let price: String = visit.money(lesson.amount)
+            if lesson.amount <= spendable {
+                spendable -= lesson.amount
+                sentences.append(visit.tr("Later the teacher will charge %@ for «%@».", price, lesson.what))
+            } else {
+                sentences.append(visit.tr("It is not enough for «%@» (%@), which will go on waiting.", lesson.what, price))
+            }
+        }
+        let rest: String = visit.money(spendable.absolute)
+        return sentences + [left < .zero ? visit.tr("A debt of %@ will remain.", rest) : visit.tr("%@ will be left for meals.", rest)]
     }
 }

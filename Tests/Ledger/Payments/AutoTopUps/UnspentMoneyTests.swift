@@ -57,6 +57,8 @@ import Testing
         try await expectEqual(withdraw(by: way, at: 5), school.mother)
         try await family.live(day: 1)
         try await expectEqual(family.told(), ["warning", "debited", "\(way == .chargeback ? "ended" : "paused") \(way.rawValue)"])
+        let outlook: AccountOutlook = try await school.database.read { try $0.outlook(of: Account.id(of: school.masha), on: school.today) }
+        expectEqual(outlook.pausedPayers, way == .chargeback ? [] : [school.mother])
         try await sayYes(school.mother)
         try await family.live(day: 2)
         await expectEqual(family.debits, way == .chargeback ? 1 : 2)
