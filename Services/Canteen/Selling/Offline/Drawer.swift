@@ -36,7 +36,8 @@ struct Drawer: Sendable, Equatable {
     static func all(at school: UUID, on day: Day, in transaction: borrowing Transaction) throws -> [Drawer] {
         let movements: [Movement] = try transaction.records(
             """
-            select s.id, s.sold_by, moved.amount, moved.made_at, exists (select from relayed_sale r where r.sale_id = s.id) as is_relayed
+            select s.id, s.sold_by, moved.amount, moved.made_at,
+                exists (select from relayed_sale r where r.sale_id = s.id and r.is_undoing = (moved.amount < 0)) as is_relayed
             from (
                 select id, sold_by, amount_kopecks, sold_at, undone_at from cash_sale where school_id = \(school) and day = \(day)
                 union all
@@ -88,9 +89,12 @@ struct Drawer: Sendable, Equatable {
     func takings(_ visit: Visit) -> String {
         let undone: Set<UUID> = Set(movements.filter { $0.amount < .zero }.map(\.sale))
         let relayed: Set<UUID> = Set(movements.filter(\.isRelayed).map(\.sale))
+        let standing: [Movement] = movements.filter { !undone.contains($0.sale) }
+        let sold: Money = standing.map(\.amount).total
         let parts: [String?] = [
-            visit.trn(movements.count { !undone.contains($0.sale) }, "%d sale", "%d sales"), visit.format.money(taken),
+            visit.trn(standing.count, "%d sale", "%d sales"), visit.format.money(sold),
             undone.isEmpty ? nil : visit.tr("taken back: %@", undone.count),
+            sold == taken ? nil : visit.tr("paid back for an earlier shift: %@", visit.format.money(sold - taken)),
             relayed.isEmpty ? nil : visit.tr("sent later by another cashier: %@", relayed.count),
         ]
         return parts.compactMap(\.self).joined(separator: " · ")

@@ -9,7 +9,9 @@ enum OfflineAuthor {
     /// Returns the cashier whom the entry names, if she sells at this school or did lately; otherwise its sender.
     ///
     /// The server has only the browser's word for her, so it notes who sent the entry, and her shift says so.
-    static func accept(_ named: UUID?, of sale: UUID, at school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
+    static func accept(
+        _ named: UUID?, of sale: UUID, isUndoing: Bool = false, at school: UUID, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> UUID {
         let sender: UUID = visit.viewer.personID
         guard let named, named != sender else { return sender }
         let roles: [String] = Permission.sellAtTill.roles.keys.map(\.rawValue)
@@ -22,7 +24,8 @@ enum OfflineAuthor {
                 or exists (select from cash_sale where \(lately)) or exists (select from sale where \(lately) and class_id is null)
             """, as: Bool.self)
         guard isCashier == true else { return sender }
-        try tx.execute("insert into relayed_sale (sale_id, sent_by) values (\(sale), \(sender)) on conflict do nothing")
+        try tx.execute(
+            "insert into relayed_sale (sale_id, sent_by, is_undoing) values (\(sale), \(sender), \(isUndoing)) on conflict do nothing")
         return named
     }
 }

@@ -38,7 +38,8 @@ struct OfflineUndoings {
             do {
                 let isKept: Bool = try await database.transaction { [outbox] tx in
                     let school: UUID = try TillForm.place(of: visit, in: tx).school.id
-                    let cashier: UUID = try OfflineAuthor.accept(undone.cashier, of: undone.saleID, at: school, visit, in: tx)
+                    let cashier: UUID = try OfflineAuthor.accept(
+                        undone.cashier, of: undone.saleID, isUndoing: true, at: school, visit, in: tx)
                     let undo = UndoSale(saleID: undone.saleID, reason: reason, by: cashier)
                     return try undo.settle(at: school, pressedAt: moment, now: visit.now, in: tx, outbox: outbox)
                 }

@@ -64,7 +64,9 @@ extension ShiftPage {
                     count(*) filter (where state = 'undone') as undone,
                     coalesce(sum(amount_kopecks) filter (where state = 'completed' and is_staff), 0)::bigint as staff
                 from (
-                    select s.till_name, s.state, s.amount_kopecks, s.is_offline and s.cash_kopecks is null as is_offline,
+                    select s.till_name, s.state, s.amount_kopecks,
+                        -- A share in cash is stored as an offline sale even with the network, but then it arrives as it is made.
+                        s.is_offline and (s.cash_kopecks is null or s.sold_at <> s.received_at) as is_offline,
                         \(Sale.isOfStaff) as is_staff
                     from sale s
                     where s.school_id = \(school.id) and s.sold_by = \(visit.viewer.personID) and s.class_id is null

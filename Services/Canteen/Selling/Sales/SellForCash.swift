@@ -63,7 +63,7 @@ struct SellForCash {
                 let cash: Money = priced.amount - budget
                 guard given ?? cash >= cash else { throw Refused.tooLittle(cash) }
                 let sale: SellGoods = shared(with: person, at: now, secondPortions: secondPortions)
-                _ = try ServedSale(sale: sale, priced: priced, person: person, soldAt: now, day: day, cash: cash)
+                _ = try ServedSale(sale: sale, priced: priced, person: person, soldAt: now, day: day, cash: cash, receivedAt: now)
                     .store(in: tx, outbox: outbox)
                 return Paid(cash: cash, fromBudget: budget)
             }

@@ -24,6 +24,8 @@ struct ServedSale {
     var allowance: UUID?
     /// The family's share, if it was paid in cash.
     var cash: Money?
+    /// `soldAt` for a sale that was made with the network; by default the moment at which it is stored.
+    var receivedAt: Date?
 
     /// Stores the sale and asks for its charge, once.
     ///
@@ -36,11 +38,11 @@ struct ServedSale {
             try transaction.execute(
                 """
                 insert into sale (id, school_id, till_id, till_name, local_sequence, person_id, kind, meal, amount_kopecks, items, basket,
-                    sold_by, sold_at, day, state, is_offline, portions, benefit, undone_because)
+                    sold_by, sold_at, day, state, is_offline, portions, benefit, undone_because, received_at)
                 values (\(sale.saleID), \(sale.school), \(sale.till?.id), \(sale.till?.name ?? ""), \(sale.localSequence), \(person),
                     \(sale.kind.rawValue), \(meal), \(priced.amount), \(JSON(priced.items)), \(JSON(sale.basket.lines)), \(sale.soldBy),
                     \(soldAt), \(day), \(state.rawValue), true, \(meals.storedPortions), \(meals.storedBenefit),
-                    \(undoneBecause))
+                    \(undoneBecause), coalesce(\(receivedAt), now()))
                 on conflict (id) do nothing
                 """) == 1
         if !isNew || state == .undone {

@@ -202,7 +202,7 @@ extension TillPage {
             ?? visit.tr("Nobody of this school has this card")
         cardField = .text(
             "card", visit.tr("Card"), value: read.child == nil ? code : "",
-            hint: visit.tr("Forgotten? Type a pupil's surname or the account number."),
+            hint: visit.tr("Forgotten? Type a pupil's surname or account number. Staff need their card."),
             wrong: code.isEmpty || read.child != nil || !read.matches.isEmpty ? nil : unknown, autocomplete: "off",
             isRequired: true, isFocused: read.child == nil && !isGuest)
         buyer = read.child.map { Buyer($0, read.hint, read.diets, read.servings, visit) } ?? (isGuest ? .guest(visit) : nil)

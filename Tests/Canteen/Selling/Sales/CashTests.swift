@@ -163,7 +163,11 @@ import Testing
             for report in ["shift", "day"] {
                 let page: String = try await cashier.get("/canteen/till/\(report)").body
                 for text in ["Недостача: 5", "Сдано: 59", "в ящике 850", "другим кассиром: 1"] { #expect(page.contains(text), "\(text)") }
+                #expect(page.contains("возвращено за прежнюю смену: 15"))
             }
+            // Had she sent the sale herself, only the shift of its undoing would name the colleague.
+            try await canteen.database.execute("delete from relayed_sale where not is_undoing")
+            try await expectEqual(cashier.get("/canteen/till/day").body.ranges(of: "другим кассиром").count, 1)
         }
     }
 

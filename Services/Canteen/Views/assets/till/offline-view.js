@@ -164,7 +164,7 @@ export function showBill(bill, onChange) {
 /** @param {Bill} bill */
 function showPayment({ buyer, account, tried, sums: { total, budget, due, debt, short, over } }) {
   const isGuest = !buyer.person;
-  part("sum").textContent = total ? money(total) : "";
+  part("sum").textContent = total ? money(due) : "";
   showBudget(root, budget, due);
   const forecast = part("after");
   forecast.hidden = !due || isGuest;

@@ -31,7 +31,7 @@ function showSums(till, isSpoken = false) {
   const total = lines.reduce((sum, line) => sum + line.quantity * line.price, 0);
   const budget = budgetOf(lines.filter((line) => line.quantity), coversOf(till));
   const due = total - budget;
-  find(till, "[data-total]").textContent = total ? money(total) : "";
+  find(till, "[data-total]").textContent = total ? money(due) : "";
   showBudget(till, budget, due);
 
   const { balance, limit } = till.dataset;
