@@ -9,11 +9,13 @@ extension MatterSorter {
     mutating func takeLackOfMoney() -> [Matter] {
         let funds: ChildReport.Funds? = background.funds
         let today: Day = background.today
+        let known: [Notice] = untaken
         let unpaid: [Notice] = take { notice in
-            guard case .service(.refused(let amount, _, let until), _) = notice.facts else {
+            guard case .service(.refused(let amount, _, let until), let title) = notice.facts else {
                 return notice.isUnpaidMeal
             }
-            return (until ?? notice.day) >= today && (funds?.free ?? .zero) < amount
+            let isPaid: Bool = known.contains { $0.at >= notice.at && $0.facts == .service(.charged(amount: amount), title: title) }
+            return !isPaid && (until ?? notice.day) >= today && (funds?.free ?? .zero) < amount
         }
         let low: [Notice] = take { notice in
             guard case .lowBalance(_, let threshold) = notice.facts else { return false }

@@ -147,6 +147,15 @@ import Web
         }
     }
 
+    @Test("a refused service asks for a top-up only until it is charged") func refusedAndPaid() async throws {
+        try await school.open()
+        let price = Money(roubles: 900)
+        for news in [.refused(amount: price, reason: .notEnoughMoney, retriedUntil: nil), .charged(amount: price)] as [Notice.ServiceNews] {
+            try await tell(.service(news, title: "Хор"), daysAgo: 0, of: school.masha, topic: .money, to: .guardians)
+            try await expectEqual(page(school.mother).contains("\(school.masha.text)/top-up"), news != .charged(amount: price))
+        }
+    }
+
     @Test("homework is for the next school day, which after holidays has its date; names are declined") func homework() async throws {
         try await school.open()
         let school = school
