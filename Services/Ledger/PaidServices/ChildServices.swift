@@ -151,6 +151,8 @@ extension Visit {
         if let owed, service.rhythm != .visit {
             return tr("not paid: %@, there is not enough money", money(owed.amount))
         }
+        let lessons: Money = reading.dues.filter { $0.serviceID == service.id && $0.state == .due && $0.last >= today }.map(\.amount).total
+        if lessons > .zero { return tr("Waiting to be paid: %@", money(lessons)) }
         if let last = subscription.endsOn {
             return service.rhythm == .once ? tr("paid") : tr("ends on %@, nothing more is charged", date(last))
         }

@@ -298,6 +298,7 @@ import Web
             try await expectEqual(school.database.rows("select amount from refund_request", as: Int.self), [30_000])
             _ = try await staff.post(path, ["day": "2026-11-20", "child": school.egor.text])
             try await expect(staff.get(path).body.contains("нет средств: 1"))
+            try await expect(mother.get("/ledger/children/\(school.egor.text)/services").body.contains("Ждёт оплаты: 300"))
             let balance: Money = try #require(try await school.account(school.egor)).free
             let topUp = "/ledger/children/\(school.egor.text)/top-up?amount=\(777 - balance.kopecks / 100)"
             try await expect(mother.get(topUp).body.contains("На питание останется 477"))
