@@ -50,10 +50,13 @@ struct ClassCalendar: Sendable {
         for (eve, parts) in Dictionary(grouping: near, by: { schoolDay(from: $0.first, step: -1) }) {
             guard let first = parts.map(\.first).min(), let end = parts.map(\.last).max() else { continue }
             let resumed: Day? = schoolDay(from: end, step: 1)
-            let back: Day? = (1...Self.farthest).lazy.map { end + $0 }.first { isTaught($0) && learningDay($0).homePeriod == nil }
+            // The lessons of a pupil who is taught at home resume with his class's.
+            let back: Day? = (1...Self.farthest).lazy.map { end + $0 }.first {
+                isTaught($0) && [nil, .taughtAtHome].contains(learningDay($0).homePeriod?.kind)
+            }
             let areHolidays: Bool = parts.contains { $0.name == nil }
             if areHolidays, eve.map({ $0 < today }) ?? true, first <= today {
-                if let back, back == resumed, today < back, back <= today + 2 * WhatComes.reach {
+                if let back, back == resumed, learningDay(back).homePeriod == nil, today < back, back <= today + 2 * WhatComes.reach {
                     found.append(.firstDayBack(day: back, begins: hours(back)?.begins))
                 }
             } else if let eve, today < end || today < first, first <= last || eve <= today {

@@ -91,6 +91,18 @@ import Testing
         try await expectEqual(subjects(of: "lesson", about: school.masha), ["Профиль"])
     }
 
+    @Test("HM-7: the holidays of a pupil at home end with his class's") func holidays() {
+        let days: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: school.school, version: 1,
+            terms: [TermDays(first: monday - 14, last: monday - 1), TermDays(first: monday + 7, last: monday + 60)],
+            homePeriods: [HomePeriod(id: .v7(), kind: .taughtAtHome, first: monday - 14, last: monday + 30, pupilID: school.masha)])
+        let calendar: ClassCalendar = ClassCalendar(
+            classID: school.schoolClass, pupilID: school.masha, schoolDays: SchoolDays(days),
+            holidays: [SchoolHolidays(first: monday, last: monday + 6)], changedBells: [])
+        let expected: UnusualDay = .holidays(first: monday, last: monday + 6, name: nil, eve: school.day, back: monday + 7)
+        #expect(calendar.unusualDays(from: school.day) { _ in nil } == [expected])
+    }
+
     @Test("AF-2: a cancelled meeting of a group is told to its members alone, in a notice and among the plans of letters")
     func cancelledMeeting() async throws {
         try await school.open()
