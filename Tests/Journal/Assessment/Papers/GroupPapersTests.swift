@@ -216,6 +216,7 @@ import Web
                 """)
         }
         for day in ["10", "12", "17", "24"] { try await record("Биология", on: "2026-11-\(day)", "5") }
+        try await record("Биология", on: "2026-11-19", "н")
         try await school.serve { [self] client in
             let head: Browser = try await school.reader(school.director, client)
             let teacher: Browser = try await school.reader(school.classTeacher, client)
@@ -223,7 +224,7 @@ import Web
             try await check(head, "\(root)/substitutions?day=2026-11-12", has: ["10:00 Белова Маша · Биология"])
             let path: String = "\(home)/pupils/\(school.masha.text)/journal.pdf"
             try await expect(teacher.get("\(home)/papers").body.contains(path))
-            let wanted: [String] = ["приказ № 417", "Подпись родителя", "Тема-10 5 2", "Чужих Биология 4", "Ветрова Биология 1"]
+            let wanted: [String] = ["приказ № 417", "Подпись родителя", "Тема-10 5 2", "Чужих Биология 4 1", "Ветрова Биология 1"]
             try await check(teacher, path, has: wanted, lacks: ["Тема-24", "Тема-11"])
             try await check(school.reader(school.stranger, client), "\(journal).pdf", has: wanted)
             try await check(

@@ -130,18 +130,26 @@ struct HomeJournal {
 
     private func hours(of lessons: [Lesson], in month: String) -> DataTable {
         var loads: [Load: Int] = [:]
+        var missed: [Load: Int] = [:]
         for lesson in lessons {
+            let cells: LessonCells? = lesson.book.entries.cells[lesson.written.id]?[pupil]
+            let isMissed: Bool = cells?.attendance?.state == .absent || cells?.attendance?.state == .excused
             for (id, name) in lesson.teachers {
-                loads[Load(teacher: id, name: name, subject: lesson.written.subject), default: 0] += lesson.hours
+                let load: Load = Load(teacher: id, name: name, subject: lesson.written.subject)
+                loads[load, default: 0] += isMissed ? 0 : lesson.hours
+                missed[load, default: 0] += isMissed ? lesson.hours : 0
             }
         }
         let rows: [TableRow] = loads.sorted { ($0.key.name, $0.key.subject, $0.value) < ($1.key.name, $1.key.subject, $1.value) }.map {
-            TableRow([.text($0.teacher == nil ? visit.tr("Without a teacher") : $0.name), .text($0.subject), .number($1)])
+            let name: String = $0.teacher == nil ? visit.tr("Without a teacher") : $0.name
+            return TableRow([.text(name), .text($0.subject), .number($1), .number(missed[$0] ?? 0)])
         }
         let columns: [TableColumn] = [
-            .init(visit.tr("Teacher")), .init(visit.tr("Subject")), .init(visit.tr("Hours held"), .mark), .init(visit.tr("Signature")),
+            .init(visit.tr("Teacher")), .init(visit.tr("Subject")), .init(visit.tr("Hours held"), .mark),
+            .init(visit.tr("Hours that the pupil missed"), .mark), .init(visit.tr("Signature")),
         ]
-        let total: TableRow = TableRow([.text(visit.tr("In all")), .empty, .number(loads.values.reduce(0, +))], .total)
+        let sums: [TableCell] = [loads, missed].map { .number($0.values.reduce(0, +)) }
+        let total: TableRow = TableRow([.text(visit.tr("In all")), .empty] + sums, .total)
         return DataTable(name: visit.tr("Hours, %@", month), columns: columns, rows: rows + [total])
     }
 
