@@ -56,6 +56,15 @@ import Testing
             try await expect(head.plainPage(page).contains("индивидуально · И. П. Чужих"))
             try await expect(head.plainPage(list).contains("предметов не с классом: 1"))
             try await expect(!head.plainPage(school.gradebook + School.biology).contains(cell))
+            try await expect(head.plainPage(school.gradebook + School.biology).contains("учебному плану: Белова"))
+            let register: String = "/journal/classes/\(school.schoolClass.text)/register" + School.biology
+            let cells: String = try await head.get(register, accept: "application/json").body
+            #expect(cells.contains("Белова") && !cells.contains("\"н\""))
+            let week: String = "/journal/timetable?of=\(TimetableChoice.teacher(school.stranger).text)"
+            try await expect(teacher.plainPage(week).contains("Белова Маша"))
+            let foreign: String = try await school.reader(school.biologist, client).plainPage(week)
+            #expect(foreign.contains("Индивидуальные и другие") && !foreign.contains("Белова"))
+            try await expect(teacher.plainPage("/journal/groups/\(group.text)/results" + School.biology).contains("Маша · Биология"))
 
             let own: String = "/journal/groups/\(group.text)/lessons"
             try await expectEqual(teacher.post(own + "/2026-11-17/15", ["homework": "Гербарий", cell: "5 за опыт"]).status, .seeOther)
@@ -78,6 +87,18 @@ import Testing
             try await expectEqual(teacher.get("/journal/groups/\(group.text)/gradebook").status, .notFound)
             try await school.keepAtHome(.taughtAtHome, "2026-11-17", "2026-12-04", pupil: school.masha, by: head)
             try await expect(mother.plainPage(school.diary).contains("за опыт"))
+        }
+    }
+
+    @Test("HM-7: a subject entered before the order ends with it, unless the order is withdrawn") func lateOrder() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            _ = try await enter(["anyway": "yes"], by: head)
+            try await school.database.execute("update curriculum_entry set changed_at = changed_at - interval '1 hour'")
+            let period: String = try await school.keepAtHome(.taughtAtHome, "2026-11-16", "2026-12-04", pupil: school.masha, by: head)
+            try await expectEqual(days(in: "own_subject"), ["16.11-04.12"])
+            try await school.withdrawPeriod(at: period, by: head)
+            try await expectEqual(days(in: "own_subject"), ["16.11-30.06"])
         }
     }
 
@@ -199,7 +220,7 @@ import Testing
                 _ = try GroupPeople.join(school.masha, course, from: School.today - 2, in: tx)
                 try GroupStates.changed([course], in: tx)
             }
-            let form: [String: String] = ["subject": "Химия", "way": "inGroup", "group": course.text]
+            let form: [String: String] = ["subject": "", "way": "inGroup", "group": course.text]
             try await expectEqual(enter(form, by: head).status, .seeOther)
             try await expect(head.plainPage(page).contains("в группе «Профиль»"))
             try await expectEqual(days(in: "study_group_member"), ["16.11-17.11", "18.11-"])

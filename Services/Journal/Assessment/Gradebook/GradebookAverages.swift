@@ -64,6 +64,8 @@ struct GradebookAverages: Sendable {
             placed[mark.personID, default: []].append((position, addend))
         }
         addends = placed.mapValues { own in own.sorted { $0.position < $1.position }.map(\.addend) }
+        // The first grade gets no marks, though it may have imported ones.
+        if learners.grade == 1, addends.isEmpty { isShown = false }
     }
 
     /// Where a mark stands in the gradebook.

@@ -102,6 +102,8 @@ package struct GradebookPage: Page {
     var broughtTitle: String?
     /// The names of the pupils who will have come by the open lesson; nil for none.
     var awaited: String?
+    /// The names of the pupils who take the subject elsewhere or not at all on the open lesson's day; nil for none.
+    var exempt: String?
     /// Topic, homework, what the marks are for and how much they weigh.
     let fields: [Field]
     let works: OpenWorks
@@ -184,6 +186,7 @@ extension GradebookPage {
             let open = try term.open ?? WrittenLesson.find(key.lessonID, in: tx)
             let others: [UUID] = (term.before + term.after).map(\.id)
             let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(others + [key.lessonID], in: tx)
+            let members: [ChildRecord] = learners.pupils
             learners = try learners.at(key, subject: slot.subject, cells: cells[key.lessonID] ?? [:], in: tx)
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
@@ -199,7 +202,8 @@ extension GradebookPage {
                     to: term.after.last?.day ?? key.day, in: tx),
                 marking: try LessonMarking(learners, slot.subject, on: key.day, in: tx),
                 offer: try PlanOffer(key, slot.subject, timetable, today: visit.today, in: tx),
-                load: try HomeworkLoad(key, slot.subject, due: open?.due, learners, in: tx))
+                load: try HomeworkLoad(key, slot.subject, due: open?.due, learners, in: tx),
+                exempt: members.filter { learners.isExempt($0.id, from: slot.subject, on: key.day) })
         }
         title = visit.tr("Gradebook")
         heading = read.learners.heading(read.slot.subject)
@@ -300,6 +304,7 @@ extension GradebookPage {
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")
                 : hasDisagreements ? visit.tr("Others have written here since you opened the page. Nothing was saved: decide what stays.") : nil)
         if rows.contains(where: { $0.brought != nil }) { broughtTitle = visit.tr("From other gradebooks") }
+        if !read.exempt.isEmpty { exempt = read.exempt.map(\.listedName).joined(separator: ", ") }
         if !read.learners.awaited.isEmpty { awaited = read.learners.awaited.map(\.listedName).joined(separator: ", ") }
         guard read.learners.only == nil else { return }
         tabs = GradebookTab.lessons.row(read.key.classID, group: read.key.groupID, purpose: read.learners.purpose, subject, visit)
@@ -387,6 +392,7 @@ extension GradebookPage {
         let marking: LessonMarking
         let offer: PlanOffer
         let load: HomeworkLoad
+        let exempt: [ChildRecord]
 
         func release(of pupil: UUID, on day: Day) -> Release? {
             learners.roll.hasGone(pupil, by: day) ? nil : releases.release(of: pupil, from: slot.subject, on: day)
@@ -398,7 +404,8 @@ extension GradebookPage {
             var shown: [Cell] = []
             shown.reserveCapacity(lessons.count)
             for lesson in lessons {
-                let (own, isReleased) = (cells[lesson.id]?[pupil], hasReleases && release(of: pupil, on: lesson.day) != nil)
+                let own: LessonCells? = learners.counting(cells[lesson.id]?[pupil], of: pupil, in: slot.subject, on: lesson.day)
+                let isReleased: Bool = hasReleases && release(of: pupil, on: lesson.day) != nil
                 for place in lesson.places { shown.append(GradebookPage.cell(own, place: place, isReleased: isReleased)) }
             }
             return shown

@@ -114,6 +114,13 @@ package struct Learners: Sendable {
         journal == nil && timetable.curricula.exempts(pupil, from: subject, in: part, on: day)
     }
 
+    /// Returns a pupil's cells without an absence that his curriculum, entered later, has made void. His marks stay.
+    func counting(_ cells: LessonCells?, of pupil: UUID, in subject: String, on day: Day) -> LessonCells? {
+        guard var kept = cells, kept.attendance != nil, isExempt(pupil, from: subject, on: day) else { return cells }
+        kept.attendance = nil
+        return kept
+    }
+
     /// Returns the heading of their gradebook: `7 «Б» Биология`, `Шахматы`.
     func heading(_ subject: String) -> String { journal?.heading ?? "\(title) \(subject)" }
 

@@ -18,14 +18,17 @@ struct CurriculumInputs: Inputs {
         .tr("Write it like this: Wed 15:00–15:45, Fri 15:00–15:45."), read: { WeeklyTime.read($0) }, written: { WeeklyTime.typed($0) }
     ).or([])
     let room: Input<String?> = Input.line("room", .tr("Room, for lessons at school"), maximumLength: 80).optional
-    let first: Input<Day> = Input.holdsFrom
+    let first: Input<Day> = Input.nearDay(
+        "from", .tr("Holds from"), hint: .tr("It may be a past day: marks and absences count by this entry from then on."))
     let last: Input<Day?> = Input.nearDay("last", .tr("Last day")).optional
     let anyway: Input<Bool> = Input.tick("anyway")
 
     /// Reads an entry, and checks that its group and teacher are the school's. The fields of other ways are ignored.
     func terms(_ reader: FormReader, _ read: CurriculumReading) throws -> CurriculumEntry.Terms {
         let visit: Visit = reader.visit
-        let (typed, way, first, last) = try reader.read(subject, self.way, self.first, self.last)
+        let (way, first, last) = try reader.read(self.way, self.first, self.last)
+        let ofGroup: String? = way == .inGroup ? read.groups.first { $0.id == reader[group] }?.subject : nil
+        let typed: String = try reader[subject] ?? ofGroup ?? reader.read(subject)
         guard first <= last ?? first else { throw FieldErrors(self.last, visit.tr("Not before the first day.")) }
         guard last ?? first <= CurriculumEntry.lastDay(ofYearWith: first) else {
             throw FieldErrors(self.last, visit.tr("A curriculum is for one school year: choose a day up to 30 June."))

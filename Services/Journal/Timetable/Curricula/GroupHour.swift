@@ -78,7 +78,7 @@ extension PupilCurriculum {
             let hour: GroupHour = GroupHour(group: group, title: terms.subject, teacher: teacher, time: time, days: first...last)
             for line in lines where hour.clashes(with: line, of: timetable.classes(of: line.group), timetable) {
                 let lesson: String = "\(planner.who(line.group)) \(line.subject)"
-                found.append(visit.tr("%@ has a lesson then: %@, %@.", planner.name(teacher), lesson, time.text(visit)))
+                found.append(visit.tr("%@ is not free (%@): %@, lesson %@.", planner.name(teacher), time.text(visit), lesson, line.number))
             }
             for other in others where hour.overlaps(other) {
                 if other.teacher == teacher {

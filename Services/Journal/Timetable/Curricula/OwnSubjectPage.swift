@@ -75,7 +75,8 @@ extension OwnSubjectPage {
         knownSubjects = asked == nil ? read.knownSubjects : []
         let usual: CurriculumInputs.Way = latest == nil && (period != nil || asked == nil) ? .individually : .withClass
         let way: CurriculumInputs.Way = latest?.way.flatMap { CurriculumInputs.Way(rawValue: $0.rawValue) } ?? usual
-        let name: Field = form.field(inputs.subject.assisted(suggestions: Planner.subjects)).askingAboutSpelling
+        // A chosen group names its subject.
+        let name: Field = form.field(inputs.subject.assisted(suggestions: Planner.subjects).optional).askingAboutSpelling
         let ways: [(CurriculumInputs.Way, String)] = Self.ways(withGroups: !groups.isEmpty, isNew: asked == nil, visit)
         fields = (asked == nil ? [name] : []) + [form.field(inputs.way, way, among: ways)]
         let titles: [(UUID?, String)] = groups.map { ($0.id, asked == nil ? "\($0.subject ?? ""): \($0.title)" : $0.title) }

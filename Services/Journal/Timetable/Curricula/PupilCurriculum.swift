@@ -47,6 +47,16 @@ struct PupilCurriculum: Sendable {
         }
     }
 
+    /// Returns an entry's terms, bound to teaching at home if its order was entered afterwards. A course is not bound in this way.
+    private func effectiveTerms(of entry: CurriculumEntry) -> CurriculumEntry.Terms {
+        var terms: CurriculumEntry.Terms = entry.terms
+        guard terms.last == nil, terms.way == .individually || terms.way == .notStudied else { return terms }
+        if homePeriods.contains(where: { $0.days.contains(terms.first) && entry.signature.moment < $0.made.moment }) {
+            terms.isForHome = true
+        }
+        return terms
+    }
+
     /// What counts, by subject and day.
     var holdings: [String: [Day: Holding]] { holdings(under: entries) }
 
@@ -68,7 +78,7 @@ struct PupilCurriculum: Sendable {
     private func holdings(under entries: [CurriculumEntry]) -> [String: [Day: Holding]] {
         var found: [String: [Day: Holding]] = [:]
         for entry in entries {
-            for day in days(of: entry.terms) {
+            for day in days(of: effectiveTerms(of: entry)) {
                 found[entry.terms.subject, default: [:]][day] = schoolClass(on: day).map { Holding(entry: entry, classID: $0) }
             }
         }

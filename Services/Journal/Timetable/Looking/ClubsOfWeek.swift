@@ -10,6 +10,8 @@ struct ClubsOfWeek: Sendable {
     private let week: ClosedRange<Day>
     private let teachers: [GroupPeople.Teacher]
     private(set) var meetings: [Day: [ClubTimetable.Meeting]] = [:]
+    /// The pupils of individual groups, by group. Only a teacher's own timetable has them.
+    private var pupils: [UUID: String] = [:]
 
     init(school: UUID, monday: Day, in transaction: borrowing Transaction) throws {
         timetable = try ClubTimetable.of(school: school, in: transaction)
@@ -35,6 +37,10 @@ struct ClubsOfWeek: Sendable {
             for day in week {
                 meetings[day] = timetable.meetings(on: day) { !$0.isOver(on: day) }.filter { $0.teachers.contains(teacher) }
             }
+            guard teacher == viewer.personID else { return }
+            for meeting in meetings.values.joined() where meeting.group.purpose == .individual && pupils[meeting.group.id] == nil {
+                pupils[meeting.group.id] = try Directory.members(of: meeting.group.id, on: meeting.day, in: transaction).first?.listedName
+            }
         case .room(let room):
             for day in week { meetings[day] = timetable.meetings(on: day) { !$0.isClosed }.filter { $0.room == room } }
         case .schoolClass, .nobody: return
@@ -52,7 +58,7 @@ struct ClubsOfWeek: Sendable {
         let teaching = meeting.teachers.filter { choice != .teacher($0) }
             .filter { !names.hasLeft($0, on: meeting.day, at: meeting.group.schoolID) }
         let room = meeting.room.flatMap { choice == .room($0) ? nil : $0 }
-        return [teaching.compactMap { names.byID[$0] }.joined(separator: ", "), room ?? ""].filter { !$0.isEmpty }.joined(
-            separator: " · ")
+        return [pupils[meeting.group.id] ?? "", teaching.compactMap { names.byID[$0] }.joined(separator: ", "), room ?? ""]
+            .filter { !$0.isEmpty }.joined(separator: " · ")
     }
 }

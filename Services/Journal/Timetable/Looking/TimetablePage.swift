@@ -40,6 +40,8 @@ struct TimetablePage: Page {
         /// The name of the shortened bell schedule, if the day has one.
         let short: String?
         let afterLessons: [Club]
+        /// Whether an individual lesson is among ``afterLessons``.
+        let hasIndividual: Bool
     }
 
     /// Classes, teachers or rooms to choose from.
@@ -202,7 +204,7 @@ extension TimetablePage {
                 title: format.weekdayTitle(day), date: format.date(day), isToday: day == today, lessons: rows, hasLessons: !rows.isEmpty,
                 off: special.flatMap { $0.worksAs == nil ? $0.name : nil }, atHome: read.atHome(on: day, visit),
                 short: rows.isEmpty ? nil : timetable?.shortDay(day),
-                afterLessons: clubs(on: day))
+                afterLessons: clubs(on: day), hasIndividual: read.clubMeetings(on: day).contains { $0.group.purpose == .individual })
         }
     }
 

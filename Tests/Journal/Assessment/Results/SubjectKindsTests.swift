@@ -120,6 +120,8 @@ import Web
             try await expectEqual(school.reader(school.stranger, client).post(home + "/releases", form).status, .notFound)
             try await expectEqual(teacher.post(home + "/releases", form).status, .seeOther)
             try await expectEqual(outcome().atRisk, [])
+            let card: String = "/journal/children/\(school.egor.text)/results"
+            try await expect(school.reader(school.director, client).plainPage(card).contains("освобождение до 31 мая"))
             try await expectEqual(teacher.post(home + "/results", ["subject": "Биология", "fill": "1"]).status, .seeOther)
             try await expectEqual(rows(teacher, home + "/results" + School.biology + "&part=year").map(\.proposal), ["осв", "зач"])
             let page: String = try await teacher.get(home + "/releases").body

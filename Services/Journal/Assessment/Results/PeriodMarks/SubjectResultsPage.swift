@@ -87,7 +87,8 @@ extension SubjectResultsPage {
     private init(_ read: SubjectResults, _ form: FormRenderer) {
         let visit: Visit = form.visit
         title = visit.tr("Results")
-        className = read.title
+        let onlyPupil: ChildRecord? = read.place.purpose == .individual ? read.pupils.first : nil
+        className = onlyPupil.map { "\($0.listedName) ·" } ?? read.title
         subject = read.subject
         part = read.parts.title(read.part, visit)
         address = TeacherAddress.results(read.record.id, group: read.group)
@@ -105,7 +106,8 @@ extension SubjectResultsPage {
         let others = read.parts.all.filter { $0 < read.part }
         columns = others.map { read.parts.title($0, visit) }
         showsAbsences = !read.part.isForHeads && read.behaviour == nil
-        hasAverages = showsAbsences && read.kind.hasAverage
+        let isMarked: Bool = read.record.name.grade != 1 || read.standings.values.contains { $0.average.hundredths != nil }
+        hasAverages = showsAbsences && read.kind.hasAverage && isMarked
         rows = read.pupils.enumerated().map { Self.row($1, number: $0 + 1, after: others, read, form) }
         mayWrite = read.mayWrite
         let empty = read.mayWrite && !read.lock.isCorrected ? read.pupils.filter { read.results[$0.id]?[read.part] == nil } : []

@@ -49,6 +49,8 @@ struct ReportCardPage: Page {
         let explanation: String?
         /// The exact average for the calculator in the browser, as weighted sum over weights in tenths: `170/40`.
         let fraction: String
+        /// Until when the pupil is released from a subject in which he has no marks.
+        var release: String?
     }
 
     static let template = "results/card"
@@ -85,10 +87,14 @@ extension ReportCardPage {
     static let open: Input<String> = Input.line("open", maximumLength: 20)
 
     init(for visit: Visit, _ database: Database) async throws {
-        let (head, card, leaving, passes) = try await database.read(keepingPlans: true) { tx in
+        let (head, card, leaving, passes, releases) = try await database.read(keepingPlans: true) { tx in
             let head = try ResultHead(.card, for: visit, in: tx)
             let passes: [UUID: [String]] = try CoursePasses.titles(of: [head.shown.child.id], year: head.shown.period.year, in: tx)
-            return (head, try ReportCard(head.shown, today: visit.today, in: tx), try head.leavingPapers(in: tx), passes)
+            let card: ReportCard = try ReportCard(head.shown, today: visit.today, in: tx)
+            let day: Day = card.period.countingDay(today: visit.today)
+            let hasBlanks: Bool = card.subjects.contains { $0.marks.isEmpty && $0.result == nil }
+            let releases: [Release] = try hasBlanks ? Releases(of: [card.child.id], from: day, to: day, in: tx).all : []
+            return (head, card, try head.leavingPapers(in: tx), passes, releases)
         }
         self.leaving = leaving
         self.passes = passes[card.child.id] ?? []
@@ -97,7 +103,13 @@ extension ReportCardPage {
         (name, className, accent) = (head.heading.name, head.heading.className, head.heading.accent)
         fullName = head.heading.fullName
         (period, periods, siblings, parts) = (head.period, head.periods, head.siblings, head.parts)
-        subjects = card.subjects.enumerated().map { Self.subject($1, "subject-\($0)", of: card, visit) }
+        subjects = card.subjects.enumerated().map { index, subject in
+            var row: Subject = Self.subject(subject, "subject-\(index)", of: card, visit)
+            if !row.hasMarks, let release = releases.last(where: { $0.subject == subject.name }) {
+                row.release = visit.tr("released until %@", visit.format.date(release.until))
+            }
+            return row
+        }
         givesOnes = card.rules.givesOnes
         thresholds = card.rules.thresholds.map(String.init).joined(separator: " ")
         let count = card.subjects.reduce(0) { $0 + $1.marks.count { $0.owed == nil } }
