@@ -159,7 +159,7 @@ struct TurnYear {
             update study_group_member m set until_on = null
             from unnest(\(pupils.map(\.id))::uuid[], \(pupils.map(\.home))::uuid[]) as pupil (id, class_id), study_group g
             where m.person_id = pupil.id and m.until_on = \(day - 1) and g.id = m.group_id and not g.ended
-                and (g.kind = 'subgroup' or \(!ofSubgroupsOnly))
+                and (g.kind = 'subgroup' or \(!ofSubgroupsOnly)) and m.by_curriculum is not true
                 and (g.class_ids = '{}' or pupil.class_id = any(g.class_ids))
                 and not exists (
                     select from study_group_member again
