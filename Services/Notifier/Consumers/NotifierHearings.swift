@@ -86,8 +86,9 @@ enum NotifierHearings {
             .each(TripPaymentChanged.self) { heard, tx, _ in try TripPayment.remember(heard, in: tx) }
                 .kept(in: "trip_payment"),
             .each(UnpaidDuesChanged.self) { heard, tx, _ in try remember(dues: heard, in: tx) }.kept(in: "child_dues"),
-            .each(MealCategoryChanged.self) { heard, tx, _ in try remember(category: heard, in: tx) },
-            .each(MealEntitlementChanged.self) { heard, tx, _ in try remember(entitlement: heard, in: tx) }.kept(in: "meal_entitlement"),
+            .each(MealCategoryChanged.self) { heard, tx, _ in try remember(category: heard, in: tx) }.needing(revision: 2),
+            .each(MealEntitlementChanged.self) { heard, tx, _ in try remember(entitlement: heard, in: tx) }.kept(in: "meal_entitlement")
+                .needing(revision: 2),
             told(MoneyMoved.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },

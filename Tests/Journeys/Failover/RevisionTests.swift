@@ -25,6 +25,12 @@ import Testing
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacher",
     ]
 
+    /// Their revision adds no field. It keeps them from asking an older owner, whose catalogue does not let them hear the state.
+    private static let newListeners: Set<String> = [
+        "journal.gates \(CardChanged.name)", "journal.gates \(SilenceChanged.name)",
+        "notifier.feed \(MealCategoryChanged.name)", "notifier.feed \(MealEntitlementChanged.name)",
+    ]
+
     private static let offered: [Republication] = [
         IdentityService.republications, LedgerService.republications, CanteenService.republications, AccessService.republications,
         JournalService.republications, NotifierService.republications,
@@ -45,6 +51,10 @@ import Testing
                 let consumer = "\(hearing.queue) \(subscription.name)"
                 let owners = Self.offered.first { $0.name == subscription.name && $0.sendPage != nil }
                 #expect(owners?.revision ?? 0 >= revision, "\(consumer) would wait for ever")
+                if Self.newListeners.contains(consumer) {
+                    #expect(revision > 1, "\(consumer) would ask an owner that refuses it")
+                    continue
+                }
                 guard revision > 1 else { continue }
                 let type = try #require(EventCatalogue.all.first { $0.name == subscription.name })
                 let field = try #require(Self.newFields[consumer] ?? Self.newFields[subscription.name])

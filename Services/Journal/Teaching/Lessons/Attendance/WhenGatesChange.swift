@@ -10,8 +10,8 @@ package enum WhenGatesChange {
     package static let hearing: Hearing = Hearing(
         queue: "journal.gates", prefetch: 400, batch: 100,
         [
-            .batch(CardChanged.self) { received, tx, _ in try remember(received, in: tx) }.kept(in: "gate_card"),
-            .each(SilenceChanged.self) { heard, tx, _ in try remember(heard, in: tx) }.kept(in: "gate_silence"),
+            .batch(CardChanged.self) { received, tx, _ in try remember(received, in: tx) }.kept(in: "gate_card").needing(revision: 2),
+            .each(SilenceChanged.self) { heard, tx, _ in try remember(heard, in: tx) }.kept(in: "gate_silence").needing(revision: 2),
         ])
 
     /// Keeps the newest state of each card. A card may arrive before its pupil, so the cards of unknown people are kept too.
