@@ -56,12 +56,21 @@ extension Words {
         if let lesson = day.current, !lesson.isClub, case .inside = day.presence, !day.isMarkedAbsent(from: lesson) {
             return "\(inLesson(lesson.number)), \(title(lesson))" + (lesson.room.map { " · " + room($0) } ?? "")
         }
-        if let lesson = day.timetable.first(where: { $0.startsAt <= time && time < $0.endsAt }) {
+        if let lesson = day.timetable.running(at: time, pickups: day.notices.compactMap(\.pickup)) {
             return tr("now: %@, until %@", title(lesson), lesson.endsAt.text)
         }
         if let lesson = day.timetable.first(where: { $0.startsAt > time }) {
             return tr("next at %@: %@", lesson.startsAt.text, title(lesson))
         }
         return last.isClub ? tr("classes are over") : tr("lessons are over")
+    }
+}
+
+extension [LessonSlot] {
+    /// Returns what a child has at a time. A lesson outranks a group's meeting, and a meeting is over for a child who was collected.
+    func running(at time: TimeOfDay, pickups: [PickupNews]) -> LessonSlot? {
+        let departures: [TimeOfDay] = pickups.filter { !$0.isCorrection && !$0.hasReturned }.map(\.time)
+        let held: [LessonSlot] = filter { $0.startsAt <= time && time < $0.endsAt }
+        return held.first { !$0.isClub } ?? held.first { meeting in departures.allSatisfy { $0 < meeting.startsAt } }
     }
 }

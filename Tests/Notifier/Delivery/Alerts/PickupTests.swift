@@ -52,6 +52,20 @@ import Testing
         try await expect(page(for: school.mother).contains("Забрали с продлёнки в 9:00: —"))
     }
 
+    @Test("AF-7: a child is not said to be in his group during a lesson or after he was collected") func running() {
+        func time(_ hour: Int) -> TimeOfDay { TimeOfDay.midnight.adding(minutes: hour * 60) }
+        let slots: [LessonSlot] = [(15, 12, 18), (1, 13, 14), (16, 17, 19)].map { (number: Int, starts: Int, ends: Int) in
+            LessonSlot(
+                lessonID: .v7(), number: number, startsAt: time(starts), endsAt: time(ends), subject: "", isCancelled: false,
+                isClub: number > 1)
+        }
+        let numbers: [Int?] = [16, 17].map { slots.running(at: time($0), pickups: [PickupNews(time: time(15))])?.number }
+        #expect(numbers == [nil, 16])
+        #expect(slots.running(at: time(13), pickups: [])?.number == 1)
+        let undone: [PickupNews] = [PickupNews(time: time(15), hasReturned: true), PickupNews(time: time(15), isCorrection: true)]
+        #expect(slots.running(at: time(16), pickups: undone)?.number == 15)
+    }
+
     @Test("AF-6: only the other legal guardian is told of a change to the list, once") func list() async throws {
         try await school.open()
         let news: NewsOfPickups = NewsOfPickups(
