@@ -18,10 +18,14 @@ struct ClassCalendar: Sendable {
 
     /// Returns the periods other than holidays that hold on a day or within `WhatComes.reach` after it.
     ///
-    /// - Parameter isHis: whether the pupil is in this class on a day.
-    func homeDays(from today: Day, isHis: (Day) -> Bool) -> [HomeDays] {
+    /// - Parameters:
+    ///   - isAtSchool: whether the pupil belongs to this school on a day. His own periods go on through a change of class.
+    ///   - isHis: whether the pupil is in this class on a day.
+    func homeDays(from today: Day, isAtSchool: (Day) -> Bool, isHis: (Day) -> Bool) -> [HomeDays] {
         periods.filter { $0.kind != .holidays && $0.last >= today && $0.first <= today + WhatComes.reach }.compactMap { period in
-            let days: [Day] = period.days.filter { isHis($0) && learningDay($0).homePeriod?.id == period.id }
+            let days: [Day] = period.days.filter {
+                (period.pupilID == nil ? isHis($0) : isAtSchool($0)) && learningDay($0).homePeriod?.id == period.id
+            }
             return schoolDays.homeDays(period, on: days, in: classID)
         }.filter { home in
             // Months of teaching at home are told only at their ends.

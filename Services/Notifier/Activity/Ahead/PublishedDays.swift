@@ -201,12 +201,15 @@ struct PublishedDays: Sendable {
     /// Returns a child's days at home other than holidays, each by the class that he has on it, the nearest first.
     func homeDays(of child: ChildRecord, in home: UUID?, from day: Day) -> [HomeDays] {
         let itinerary: Itinerary = itinerary(of: child.id)
-        var all: [HomeDays] =
-            home.map { calendar(of: child, in: $0, at: child.schoolID).homeDays(from: day, isHis: itinerary.isAtHome) } ?? []
-        for place in itinerary.others {
-            all += calendar(of: child, in: place.classID, at: place.schoolID).homeDays(from: day) { itinerary.other(on: $0) == place }
+        func school(on day: Day) -> UUID? { itinerary.isAtHome(on: day) ? child.schoolID : itinerary.other(on: day)?.schoolID }
+        func periods(in classID: UUID, at schoolID: UUID, isHis: (Day) -> Bool) -> [HomeDays] {
+            calendar(of: child, in: classID, at: schoolID).homeDays(from: day, isAtSchool: { school(on: $0) == schoolID }, isHis: isHis)
         }
-        return all.sorted { $0.first < $1.first }
+        var all: [HomeDays] = home.map { periods(in: $0, at: child.schoolID, isHis: itinerary.isAtHome) } ?? []
+        for place in itinerary.others {
+            all += periods(in: place.classID, at: place.schoolID) { itinerary.other(on: $0) == place }
+        }
+        return all.withoutRepeats.sorted { $0.first < $1.first }
     }
 
     /// Returns a day's lessons in the subjects that a child takes apart from his class, cancelled ones included.

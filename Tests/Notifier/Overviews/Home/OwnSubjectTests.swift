@@ -101,6 +101,8 @@ import Testing
             holidays: [SchoolHolidays(first: monday, last: monday + 6)], changedBells: [])
         let expected: UnusualDay = .holidays(first: monday, last: monday + 6, name: nil, eve: school.day, back: monday + 7)
         #expect(calendar.unusualDays(from: school.day) { _ in nil } == [expected])
+        let onMove: [HomeDays] = calendar.homeDays(from: monday + 29, isAtSchool: { _ in true }, isHis: { $0 == monday + 29 })
+        #expect(onMove.map(\.last) == [monday + 30], "a change of class does not cut his period")
     }
 
     @Test("AF-2: a cancelled meeting of a group is told to its members alone, in a notice and among the plans of letters")
