@@ -106,6 +106,8 @@ package struct GradebookPage: Page {
     var exempt: String?
     /// Topic, homework, what the marks are for and how much they weigh.
     let fields: [Field]
+    /// Whether the work's title and weight are hidden, because nobody gets a mark and neither was entered.
+    let hidesWork: Bool
     let works: OpenWorks
     let address: String
     /// The open lesson for a telephone.
@@ -284,6 +286,8 @@ extension GradebookPage {
             form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""), read.load,
             homework: read.open?.homework, visit)
         fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
+        let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded
+        hidesWork = isUnmarked && !works.hasSeveral && fields.suffix(2).map(\.value) == ["", LessonWork().weightText]
         disagreements = undecided.isEmpty ? [] : Self.disagreements(undecided, read, stored, sent, visit)
         hasDisagreements = !disagreements.isEmpty
         isTyped = typed != nil

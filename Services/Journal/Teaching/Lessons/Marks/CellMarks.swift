@@ -18,7 +18,10 @@ package struct CellMarks: Sendable, Equatable {
     /// What people type between two parts: where `/` is on the one keyboard, `.` or `\` is on the other.
     private static let slashes: Set<Character> = ["/", "\\", "."]
 
-    private static let passes = ["зач": "зач", "зачёт": "зач", "зачет": "зач", "незач": "незач", "незачёт": "незач", "незачет": "незач"]
+    private static let passes = [
+        "зач": "зач", "зачёт": "зач", "зачет": "зач", "зачтено": "зач", "незач": "незач", "незачёт": "незач", "незачет": "незач",
+        "незачтено": "незач",
+    ]
 
     init(parts: [[String]]) { self.parts = parts }
 
