@@ -83,12 +83,13 @@ struct SubjectSpreads {
         let rolls = entries.rolls(of: subject)
         let spare = Self.lessonsOfSpread - lessons.count
         let titles = lessons.map(\.day.short) + Array(repeating: "", count: spare) + results.map { shown.parts.columnTitle($0, visit) }
+        let classes: [UUID: String] = classNames(of: pupils)
         let rows = pupils.enumerated().map { index, pupil in
             let exemptions: [String] = shown.timetable.exemptions(
                 of: pupil.id, from: subject.subject, in: subject.group?.classIDs ?? [shown.journalID], from: term.firstDay,
                 to: term.lastDay,
                 visit)
-            let lines: [String] = [name(of: pupil, in: term, rolls)] + exemptions
+            let lines: [String] = [name(of: pupil, className: classes[pupil.id], in: term, rolls)] + exemptions
             var cells: [TableCell] = [.number(index + 1), .text(lines.joined(separator: "\n"))]
             cells += lessons.map { TableCell.text(signs(of: pupil.id, in: $0, rolls)) }
             cells += Array(repeating: .empty, count: spare)
@@ -100,20 +101,30 @@ struct SubjectSpreads {
             repeatedColumns: 2)
     }
 
-    private func name(of pupil: ChildRecord, in term: StudyPeriods.Period, _ rolls: [Roll]) -> String {
+    /// Returns the present classes of a mixed group's pupils; none once the year has turned, since they are no longer that year's.
+    private func classNames(of pupils: [ChildRecord]) -> [UUID: String] {
+        let turn: Day = shown.timetable.calendar.turns[shown.period.year] ?? CurriculumEntry.lastDay(ofYearWith: shown.period.firstDay) + 1
+        guard shown.club != nil, shown.today < turn else { return [:] }
+        let own: [ChildRecord] = pupils.filter { $0.schoolID == shown.timetable.school }
+        let names: [UUID: String] = own.reduce(into: [:]) { $0[$1.id] = $1.className?.compact }
+        return Set(names.values).count > 1 ? names : [:]
+    }
+
+    private func name(of pupil: ChildRecord, className: String?, in term: StudyPeriods.Period, _ rolls: [Roll]) -> String {
+        let listed: String = pupil.listedName + (className.map { ", \($0)" } ?? "")
         let (begin, last) = shown.moves(in: term)
         // Whoever joined a group before its first meeting has missed nothing, and needs no note.
         let opening: Day = shown.club == nil ? begin : max(begin, subject.written.first?.day ?? begin)
         let first: Day = entries.classRoll.hasGone(pupil.id, by: opening) ? begin : opening
         guard let moves = rolls.lazy.compactMap({ $0.words(about: pupil, from: first, to: last, visit) }).first else {
-            return pupil.listedName
+            return listed
         }
         let orders = entries.orders(of: pupil.id, from: first, to: last)
         var words = [moves] + orders.compactMap { $0.paper?.asOrder(visit) }
         if shown.club == nil, entries.hasLeft(pupil.id, by: last), orders.last(where: { !$0.isArrival })?.paper == nil {
             words.append("\(visit.tr("order No."))\u{A0}_____")
         }
-        return "\(pupil.listedName)\n" + words.joined(separator: ", ")
+        return "\(listed)\n" + words.joined(separator: ", ")
     }
 
     /// Returns a pupil's cell for a lesson: the marks of all its works, in the order of the right page.
