@@ -73,6 +73,8 @@ import Testing
             let printed: [String] = try await PrintedText.pages(of: teacher.bytes(group.sheet + ".pdf"))
             #expect(printed.joined().contains("«А»") && !printed.joined().contains(/0\s+0\s+0\s+0/))
             #expect(printed.count == 1 && printed.joined().contains("Белова Маша") && printed.joined().contains("Чужих"))
+            let book: [String] = try await PrintedText.pages(of: teacher.bytes("/journal/groups/\(group.id.text)/journal.pdf"))
+            #expect(book.joined().contains("1А") && book.joined().contains("2А"), "a mixed group's journal names the classes")
             try await expect(group.fallIll(on: School.today + 6, client).contains("Продлёнка"))
             let head: Browser = try await school.reader(school.director, client)
             let another: [String: String] = ["kind": "extendedDay", "title": "ГПД 2"]
@@ -128,6 +130,7 @@ import Testing
         try await group.at("15:00") { teacher, _ in
             let first: String = try await teacher.get("/journal/gradebook").body
             #expect([1, 2].map { first.contains("\(group.page)/\(School.today - $0)/15") } == [true, false])
+            #expect(first.contains("день ГПД без записи"))
         }
         let planned: Day? = try await school.database.read { tx in
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, in: tx)

@@ -32,6 +32,8 @@ struct JournalKeeping: Sendable {
         var marks = 0
         var topics = 0
         var homework = 0
+        /// How many of `topics` are extended days without a record.
+        var careDays: Int = 0
 
         var total: Int { results + marks + topics + homework }
         var isEmpty: Bool { total == 0 }
@@ -47,7 +49,13 @@ struct JournalKeeping: Sendable {
 
         /// Returns a link to the list of each kind of gap that is due.
         func links(_ visit: Visit, address: (KeepingList) -> String) -> [ReportLink] {
-            Gap.allCases.filter { self[$0] > 0 }.map { ReportLink($0.words(self[$0], visit), address(KeepingList(due: $0))) }
+            Gap.allCases.filter { self[$0] > 0 }.map { ReportLink(words($0, visit), address(KeepingList(due: $0))) }
+        }
+
+        private func words(_ gap: Gap, _ visit: Visit) -> String {
+            guard gap == .topics, careDays > 0 else { return gap.words(self[gap], visit) }
+            let care: String = visit.trn(careDays, "%d extended day without a record", "%d extended days without a record")
+            return topics == careDays ? care : "\(gap.words(topics - careDays, visit)), \(care)"
         }
     }
 
@@ -233,6 +241,7 @@ struct JournalKeeping: Sendable {
             guard lesson.lacksTopic || lesson.lacksHomework, lesson.isOpen else { continue }
             undone[teacher, default: Account()].lessons.append(lesson)
             if lesson.lacksTopic { teachers[teacher]?.due.topics += 1 }
+            if lesson.isUnrecordedCare { teachers[teacher]?.due.careDays += 1 }
             if lesson.lacksHomework { teachers[teacher]?.due.homework += 1 }
         }
     }

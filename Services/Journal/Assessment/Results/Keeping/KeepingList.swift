@@ -63,9 +63,9 @@ struct KeepingList: Sendable, Equatable {
         }
         let title =
             switch share {
-            case .all: kind.title(visit)
-            case .nobody: visit.tr("%@, without a teacher", kind.title(visit))
-            case .due: visit.tr("%@: left to do", kind.title(visit))
+            case .all: kind.title(for: account, visit)
+            case .nobody: visit.tr("%@, without a teacher", kind.title(for: account, visit))
+            case .due: visit.tr("%@: left to do", kind.title(for: account, visit))
             }
         return ReportBody(title: title, notices: notices, parts: [ReportPart(tables: [table], notes: notes(visit))])
     }
@@ -110,7 +110,7 @@ struct KeepingList: Sendable, Equatable {
             lesson -> (teachers: Set<UUID>, cells: [ReportCell]) in
             let isOwn = scope.level != .own || scope.isHead || keeping.isOwn(lesson, of: visit.viewer.personID)
             let isTakenOver = lesson.slot.change.map { Set($0.was?.teachers ?? $0.now.teachers) != Set($0.now.teachers) } ?? false
-            let unrecorded: String? = lesson.lacksTopic && lesson.door != nil ? visit.tr("attendance is not recorded") : nil
+            let unrecorded: String? = lesson.isUnrecordedCare ? visit.tr("attendance is not recorded") : nil
             let notes = [unrecorded, isTakenOver ? visit.tr("taken over") : nil, lesson.isOpen ? nil : visit.tr("closed to teachers")]
             // A former teacher opens only this year's lessons.
             let single: String? = !isOwn && (lesson.slot.change != nil || begin <= lesson.day) ? lesson.substituteAddress : nil
@@ -203,5 +203,13 @@ extension KeepingList {
             case .homework: .homework
             }
         self.init(kind: kind, share: .due)
+    }
+}
+
+extension KeepingList.Kind {
+    /// Returns the title of an account's figure, which names unrecorded extended days if it counts any.
+    func title(for account: JournalKeeping.Account, _ visit: Visit) -> String {
+        guard self == .topics, account.lessons.contains(where: \.isUnrecordedCare) else { return title(visit) }
+        return visit.tr("Lessons without a topic and unrecorded extended days")
     }
 }

@@ -99,7 +99,8 @@ package enum KeepingReport: SchoolReport {
         if teacher == nil {
             part.tables = [try byTeacher(keeping, scope, visit, in: tx)]
         } else {
-            part.figures = named + zip(KeepingList.Kind.allCases, cells(account, scope)).map { ReportFigure($0.title(visit), $1) }
+            part.figures =
+                named + zip(KeepingList.Kind.allCases, cells(account, scope)).map { ReportFigure($0.title(for: account, visit), $1) }
             part.tables = [KeepingList.gradebooks(account, keeping, scope, visit)]
         }
         return ReportBody(parts: [part])
@@ -123,7 +124,7 @@ package enum KeepingReport: SchoolReport {
             rows.append(ReportRow([.text(visit.tr("Without a teacher"))] + cells(keeping.nobody, isOfNobody: true, scope)))
         }
         rows.append(ReportRow([.text(visit.tr("In all"))] + cells(keeping.whole, scope), isTotal: true))
-        let columns = KeepingList.Kind.allCases.map { TableColumn($0.title(visit), .figure) }
+        let columns = KeepingList.Kind.allCases.map { TableColumn($0.title(for: keeping.whole, visit), .figure) }
         return ReportTable(
             columns: [TableColumn(visit.tr("Teacher"))] + columns + [TableColumn(visit.tr("Reminded"), .figure)], rows: rows)
     }

@@ -52,6 +52,8 @@ struct KeptLesson: Sendable {
     var slot: SchoolTimetable.Slot { planned.slot }
     var groupID: UUID { slot.part?.id ?? planned.journalID }
     var isLate: Bool { lateTopic != nil || lateMarks != nil }
+    /// Whether it is an extended day without a record, which counts with the lessons that lack a topic.
+    var isUnrecordedCare: Bool { lacksTopic && planned.club?.purpose == .extendedDay }
     var title: String {
         planned.club?.heading
             ?? "\(Learners.title(slot.part?.classIDs.count ?? 1 == 1 ? planned.className : nil, part: slot.part?.title)) \(slot.subject)"
