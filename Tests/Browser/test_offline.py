@@ -48,9 +48,14 @@ def expect_nothing(phone):
 
 
 def of_a_missing_child(demo, guardian):
-    """A parent of one child who has not come in by any gate today, and of whom nobody has said why."""
+    """A parent of one child who has not come in by any gate today, and of whom nobody has said why.
+
+    The child learns at school in the first shift, whose lessons have begun at any hour at which the demo runs.
+    """
     return guardian(where=f"""exists (
         select from identity.guardianship g where g.guardian_id = p.id
+            and not exists (select from identity.pupil join journal.class_shift using (class_id) where person_id = g.child_id and shift > 1)
+            and not exists (select from journal.own_subject where person_id = g.child_id)
             and not exists (select from journal.gate_passage where person_id = g.child_id and day = '{demo.today}')
             and not exists (select from journal.absence_note where person_id = g.child_id))""")
 
