@@ -151,7 +151,7 @@ import Testing
         }
         for _ in 1...2 { try await hear(1, topics: 3) }
         try await expectEqual(tellErrands(), 1)
-        try await expect(announcements(teacher).contains("за период — 28, уроков без темы — 3."))
+        try await expect(announcements(teacher).contains("за период — 28, занятий без темы или записи — 3."))
         try await expect(!announcements(otherTeacher).contains("напоминают"))
         try await hear(2, topics: 0)
         try await hear(1, topics: 3)

@@ -53,7 +53,7 @@ struct ErrandLine: Sendable, Equatable {
         case .gradebookReminder:
             let gaps = zip(
                 [
-                    words.tr("period marks not set"), words.tr("period marks short of marks"), words.tr("lessons without a topic"),
+                    words.tr("period marks not set"), words.tr("period marks short of marks"), words.tr("incomplete lessons"),
                     words.tr("lessons without homework"),
                 ],
                 first.counts)
