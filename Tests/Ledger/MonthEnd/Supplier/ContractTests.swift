@@ -84,7 +84,10 @@ import Testing
             let rates: [MealRate] = [MealRate(from: school.october.first - 90, amount: .roubles(168))]
             try await school.database.execute("update meal_category set kind = 'home', rates = \(JSON(rates))")
             _ = try await accountant.post("\(path)/signers", ["head": "А", "chief-accountant": "Б", "author": "В", "telephone": "123456"])
-            try await expect(accountant.get(path).body.contains("С какого месяца"))
+            let page: String = try await accountant.get(path).body
+            let dialog = String(try #require(page.firstMatch(of: /(?s)id="close-month".*?<\/details>/)).0)
+            // The script opens a confirmation only if it finds the row of buttons.
+            #expect(dialog.contains("С какого месяца") && dialog.contains(#"class="acts""#))
             _ = try await accountant.post("\(path)/closing", ["month": "2026-10", "since": since])
             try await expectEqual(school.database.rows("select count(*) from closed_month", as: Int.self), [since.isEmpty ? 1 : 2])
         }
