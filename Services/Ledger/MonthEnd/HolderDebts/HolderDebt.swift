@@ -57,6 +57,9 @@ struct HolderDebt: Sendable {
     /// The sum of the debtor's orders that wait for their mark.
     var ordered: Money { orders.filter { $0.isWaiting && $0.debtor.organisation == debtor.organisation }.map(\.amount).total }
 
+    /// Whether the waiting orders would pay what is no longer owed.
+    var hasExcessOrders: Bool { orders.filter(\.isWaiting).map(\.amount).total > min(unpaid, ordered) }
+
     /// What a new order may hold.
     var left: Money { max(.zero, unpaid - ordered) }
 
@@ -84,7 +87,9 @@ struct HolderDebt: Sendable {
                 return nil
             }
             let debt = HolderDebt(id: id, debtor: one, creditor: other, claims: own, orders: made)
-            return debt.unpaid >= .zero ? debt : HolderDebt(id: id, debtor: other, creditor: one, claims: own, orders: made)
+            let opposite = HolderDebt(id: id, debtor: other, creditor: one, claims: own, orders: made)
+            // A debt of zero keeps the direction of an order that still waits.
+            return (debt.unpaid, debt.ordered) >= (opposite.unpaid, opposite.ordered) ? debt : opposite
         }
         return debts.sorted { ($0.unpaid, $0.id) > ($1.unpaid, $1.id) }
     }

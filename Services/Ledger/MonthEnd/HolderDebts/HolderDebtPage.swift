@@ -56,7 +56,7 @@ extension HolderDebtPage {
         ]
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         alarm = form.errors[inputs.id] ?? (mayOrder ? nil : form.errors[inputs.amount])
-        if debt.orders.filter(\.isWaiting).map(\.amount).total > min(debt.unpaid, debt.ordered) {
+        if debt.hasExcessOrders {
             note = visit.tr("The debt has become less than its order. Cancel the order unless the bank has paid it.")
         } else {
             note = debt.debtor.school != school && debt.left > .zero ? visit.tr("The other school's accountant makes the order.") : nil

@@ -55,6 +55,7 @@ extension HoldersPage {
             var words: [String] = others.filter { outside.contains($0.id) }.map(\.name)
             words.append(debt.unpaid == .zero ? visit.tr("nothing left to pay") : visit.tr("not paid yet"))
             if debt.ordered > .zero { words.append(visit.tr("%@ in orders that wait", visit.money(debt.ordered))) }
+            if debt.hasExcessOrders { words.append(visit.tr("an order exceeds the debt: check it")) }
             return SupplierPage.Row(
                 title: visit.title(of: debt), address: Routes.address("/ledger/schools/{school}/holders/debts/{debt}", school, debt.id),
                 words: words.joined(separator: " · "), amount: debt.unpaid, amountText: visit.money(debt.unpaid))

@@ -37,7 +37,7 @@ struct AutoTopUpWords {
         guard let intervention = topUp.intervention else {
             return visit.tr("The school's records were restored after a failure. Nothing is taken until you confirm.")
         }
-        return sentence(about: intervention) + " " + visit.tr("The child has not spent that money, so we begin no debit until you confirm.")
+        return sentence(about: intervention) + " " + visit.tr("That was not a purchase, so we begin no debit until you confirm.")
     }
 
     func sentence(about intervention: AutoTopUpIntervention) -> String {

@@ -43,10 +43,14 @@ import Testing
                     accountant.post("\(path)/orders", SupplierPaymentTests.payer.merging(form) { $1 }).status.code, status)
             }
             let order: String = try await "\(path)/orders/\(#require(Self.debts(school).first?.orders.first).id.text)"
+            try await move(to: school.school, version: 6)
+            try await expectEqual(Self.debts(school).map { "\($0.debtor.name) \($0.ordered)" }, ["Школа 3000.00"])
+            try await expect(accountant.get(root).body.contains("поручение больше долга"))
+            try await move(to: other.schoolID, version: 7)
             _ = try await accountant.post("\(order)/payment", [:])
             try await expectEqual(Self.debts(school).map(\.unpaid), [.zero])
             try await school.decide([school.charge(school.masha, 100)])
-            try await move(to: school.school, version: 6)
+            try await move(to: school.school, version: 8)
             try await expectEqual(Self.debts(school).map { "\($0.debtor.name) \($0.unpaid)" }, ["Лицей 2900.00"])
             try await expect(accountant.get(path).body.contains("бухгалтер другой школы"))
             _ = try await accountant.post("\(order)/cancellation", [:])

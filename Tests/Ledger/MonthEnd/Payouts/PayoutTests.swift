@@ -131,6 +131,8 @@ import Testing
             let accountant: Browser = try await cabinet.bookkeeper()
             let root = "/ledger/schools/\(school.school.text)"
             try await school.topUp(school.masha, 500)
+            let offer: String = try await cabinet.mother().get("/ledger/children/\(school.masha.text)/cash-outs").body
+            #expect(offer.contains("Если у этого счёта есть автопополнение"))
             let ask = AskCashOut(
                 id: .v7(), child: school.masha, amount: .roubles(300), way: .bank,
                 details: "Сомова, к/с 30101810400000000225, счёт \(SupplierPaymentTests.account), БИК 044525225",

@@ -47,7 +47,7 @@ struct DebitWords: Sendable {
             button = words.tr("Open in the cabinet")
         case .paused where news.intervention != nil:
             headline = words.tr("Automatic top-up waits for your yes")
-            paragraphs = cause + [words.tr("The child has not spent that money, so we begin no debit until you confirm.")]
+            paragraphs = cause + [words.tr("That was not a purchase, so we begin no debit until you confirm.")]
             button = words.tr("Open in the cabinet")
         case .paused:
             headline = words.tr("Automatic top-up waits for your yes")
