@@ -39,24 +39,26 @@ struct GuardDesk: Encodable, Sendable {
 
 extension GuardDesk {
     init(for visit: Visit, _ database: Database) async throws {
+        self = try await database.read { try GuardDesk(for: visit, in: $0) }
+    }
+
+    init(for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try visit.uuid("school")
         let typed = visit.query(Self.who) ?? ""
         // A live page is drawn long after its request.
         let now = max(visit.now, Date())
         let log = GateLog(school: school, day: visit.zone.day(of: now))
-        let read = try await database.read { tx in
-            let refusals = try GateLog(school: school, day: log.day, isRefusalsOnly: true).entries(limit: 1, in: tx)
-                .filter { $0.occurredAt > now - Self.refusalStays }
-            let lines = try log.lines(of: refusals + log.entries(limit: Self.lastPassages, in: tx), for: visit, in: tx)
-            return (
-                refused: refusals.isEmpty ? nil : lines.first, lines: Array(lines.dropFirst(refusals.count)),
-                fire: try FireSwitch(school: school, for: visit, in: tx),
-                call: try RollCall.all(at: school, in: tx).last { $0.isRunning(at: now) },
-                record: try Directory.school(school, in: tx),
-                found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
-            )
-        }
-        list = try await InsideList(for: visit, database)
+        let refusals = try GateLog(school: school, day: log.day, isRefusalsOnly: true).entries(limit: 1, in: tx)
+            .filter { $0.occurredAt > now - Self.refusalStays }
+        let latest = try log.lines(of: refusals + log.entries(limit: Self.lastPassages, in: tx), for: visit, in: tx)
+        let read = (
+            refused: refusals.isEmpty ? nil : latest.first, lines: Array(latest.dropFirst(refusals.count)),
+            fire: try FireSwitch(school: school, for: visit, in: tx),
+            call: try RollCall.all(at: school, in: tx).last { $0.isRunning(at: now) },
+            record: try Directory.school(school, in: tx),
+            found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
+        )
+        list = try InsideList(for: visit, in: tx)
         fire = read.fire
         rollCall = read.call.map { call in
             let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))

@@ -40,53 +40,50 @@ struct InsideList: Encodable, Sendable, Equatable {
 }
 
 extension InsideList {
-    init(for visit: Visit, _ database: Database) async throws {
+    init(for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try visit.uuid("school")
         let today = visit.today
-        let read = try await database.read { tx in
-            (
-                inside: try Presence.inside(school: school, on: today, in: tx),
-                keepsCards: try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: today, in: tx) == .allowed,
-                byHand: try Presence.letInByHand(school: school, on: today, in: tx),
-                visitors: try Visitor.inside(school: school, on: today, in: tx),
-                pupils: try Attending.pupils(at: school, on: today, in: tx),
-                gone: try Directory.children(Attending.moved(from: school, on: today, in: tx), in: tx).filter { $0.isGone(from: school) },
-                unknown: try tx.rows(
-                    """
-                    select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
-                        select received_at, card from reading
-                        where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
-                            and not exists (
-                                -- A leaver's card stands among the refusals, with his name.
-                                select from refusal f
-                                where f.school_id = \(school) and f.day >= \(today - 1) and f.device_id = device.id
-                                    and f.occurred_at = reading.occurred_at and f.card = reading.card
-                                    and f.reason = 'unknownCard' and f.person_id is not null)
-                        offset 0) r
-                    where device.school_id = \(school) order by r.received_at desc limit 10
-                    """, as: Date.self, String.self, String.self),
-                odd: try tx.rows(
-                    """
-                    select received_at, coalesce(device.own_name, device_name), outcome
-                    from raw_reading join device on device.name = device_name
-                    where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
-                    order by received_at desc limit 10
-                    """, as: Date.self, String.self, String.self)
-            )
-        }
+        let read = (
+            inside: try Presence.inside(school: school, on: today, in: tx),
+            keepsCards: try Directory.decide(visit.viewer, .manageCards, about: .school(school), on: today, in: tx) == .allowed,
+            byHand: try Presence.letInByHand(school: school, on: today, in: tx),
+            visitors: try Visitor.inside(school: school, on: today, in: tx),
+            pupils: try Attending.pupils(at: school, on: today, in: tx),
+            gone: try Directory.children(Attending.moved(from: school, on: today, in: tx), in: tx).filter { $0.isGone(from: school) },
+            unknown: try tx.rows(
+                """
+                select r.received_at, coalesce(r.card, ''), device.place from device cross join lateral (
+                    select received_at, card from reading
+                    where device_id = device.id and outcome = 'unknownCard' and received_at > \(visit.now.addingTimeInterval(-3600))
+                        and not exists (
+                            -- A leaver's card stands among the refusals, with his name.
+                            select from refusal f
+                            where f.school_id = \(school) and f.day >= \(today - 1) and f.device_id = device.id
+                                and f.occurred_at = reading.occurred_at and f.card = reading.card
+                                and f.reason = 'unknownCard' and f.person_id is not null)
+                    offset 0) r
+                where device.school_id = \(school) order by r.received_at desc limit 10
+                """, as: Date.self, String.self, String.self),
+            odd: try tx.rows(
+                """
+                select received_at, coalesce(device.own_name, device_name), outcome
+                from raw_reading join device on device.name = device_name
+                where outcome <> 'readings' and device.school_id = \(school) and received_at > \(visit.now.addingTimeInterval(-86_400))
+                order by received_at desc limit 10
+                """, as: Date.self, String.self, String.self)
+        )
         let pupils = Set(read.pupils.map(\.id))
         let notPupils = Set(read.inside.keys).subtracting(pupils).union(read.visitors.compactMap(\.facts.host))
         let (insiders, hasMoves) = (Array(read.inside.keys), !read.gone.isEmpty)
-        let (others, calendar, leavers, buildings, ungated) = try await database.read { tx in
-            var names: [UUID: String] = [:]
-            var ungated: [ClassName] = []
-            if let record = try Directory.school(school, in: tx), !record.buildings.isEmpty {
-                names = try Presence.buildings(at: record, among: insiders, now: Date(), in: tx).compactMapValues(record.nameOfBuilding)
-                ungated = try Self.classesWithoutGate(of: read.pupils, at: record, in: tx)
-            }
-            let leavers: Set<UUID> = hasMoves ? try Attending.leftEarlier(school, than: today, in: tx) : []
-            return (try Directory.people(Array(notPupils), in: tx), try Directory.schoolDays(of: school, in: tx), leavers, names, ungated)
+        var buildings: [UUID: String] = [:]
+        var ungated: [ClassName] = []
+        if let record = try Directory.school(school, in: tx), !record.buildings.isEmpty {
+            buildings = try Presence.buildings(at: record, among: insiders, now: Date(), in: tx).compactMapValues(record.nameOfBuilding)
+            ungated = try Self.classesWithoutGate(of: read.pupils, at: record, in: tx)
         }
+        let leavers: Set<UUID> = hasMoves ? try Attending.leftEarlier(school, than: today, in: tx) : []
+        let others: [UUID: PersonRecord] = try Directory.people(Array(notPupils), in: tx)
+        let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
         withoutGate = ungated.map(\.description).joined(separator: ", ")
         /// Since when somebody is there, whether a guard says so and no gate, and in which of several buildings.
         func since(_ time: Date, _ person: UUID) -> String {
@@ -175,16 +172,17 @@ struct InsidePage: Page {
 extension InsidePage {
     init(for visit: Visit, _ database: Database) async throws {
         title = visit.tr("Who is inside now")
-        desk = try await GuardDesk(for: visit, database)
-        list = desk.list
         let school = try visit.uuid("school")
+        let (desk, record) = try await database.read { try (GuardDesk(for: visit, in: $0), Directory.school(school, in: $0)) }
+        self.desk = desk
+        list = desk.list
         who = Search(GuardDesk.who, for: visit).field(isFocused: false)
         address = Routes.address("/access/schools/{school}/inside", school)
         liveAddress = Routes.address("/access/schools/{school}/inside/live", school, query: ["who": visit.query(GuardDesk.who)])
         earlyLeave = Routes.address("/access/schools/{school}/early-leave", school)
         visitors = Routes.address("/access/schools/{school}/visitors", school)
         byHand = Routes.address("/access/schools/{school}/by-hand", school)
-        let modules = try await database.read { try Directory.school(school, in: $0)?.modules ?? [] }
+        let modules = record?.modules ?? []
         wardrobe = modules.isEmpty || modules.contains("wardrobe") ? Routes.address("/access/schools/{school}/wardrobe", school) : nil
     }
 }
