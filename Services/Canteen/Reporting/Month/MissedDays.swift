@@ -91,18 +91,4 @@ enum MissedDays {
         }
         return unchecked
     }
-
-    /// Returns the whole days on which these pupils are absent according to their parents' notes.
-    /// A trip is none: a pupil may eat before it.
-    static func byNotes(of pupils: [UUID], in month: SheetMonth, _ transaction: borrowing Transaction) throws -> Set<FedDay.Key> {
-        let notes = try transaction.rows(
-            """
-            select person_id, from_on, until_on from absence_note
-            where person_id = any(\(pupils)) and is_whole and not ended and until_on >= \(month.first) and from_on <= \(month.last)
-                and reason <> \(ToldAbsence.trip)
-            """, as: UUID.self, Day.self, Day.self)
-        return Set(
-            notes.flatMap { pupil, from, until in month.days.filter { from <= $0 && $0 <= until }.map { FedDay.Key(person: pupil, day: $0) }
-            })
-    }
 }

@@ -7,15 +7,10 @@ import Postgres
 extension MonthChecks {
     /// Returns the school days on which a child has a category of compensation without being taught at home, or the reverse (SM-9).
     static func homeMismatches(
-        of booked: BookedMonth, _ roster: MonthRoster, today: Day, in transaction: borrowing Transaction
+        of booked: BookedMonth, _ roster: MonthRoster, entitled: [Period], today: Day, in transaction: borrowing Transaction
     ) throws -> [Finding] {
         let calendar: SchoolDays = try Directory.schoolDays(of: booked.school, in: transaction)
         let periods: [HomePeriod] = calendar.homePeriods.filter { $0.kind == .taughtAtHome }
-        let entitled: [(pupil: UUID, first: Day, last: Day)] = try transaction.rows(
-            """
-            select person_id, greatest(from_on, \(booked.month.first)), least(until_on, \(booked.month.last)) from entitled
-            where school_id = \(booked.school) and kind = 'home' and from_on <= \(booked.month.last) and until_on >= \(booked.month.first)
-            """, as: UUID.self, Day.self, Day.self)
         var found: [Finding] = []
         for pupil in Set(entitled.map(\.pupil) + periods.compactMap(\.pupilID)) {
             for day in booked.month.days where day <= today && roster.isInClass(pupil, on: day) {

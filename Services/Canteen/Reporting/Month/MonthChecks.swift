@@ -63,6 +63,8 @@ struct MonthChecks: Sendable {
         func rate(on day: Day) -> Money? { from <= day && day <= until ? rates.last { $0.from <= day }?.amount : nil }
     }
 
+    typealias Period = (pupil: UUID, first: Day, last: Day)
+
     /// The problems found, ordered by day.
     let findings: [Finding]
 
@@ -72,8 +74,11 @@ struct MonthChecks: Sendable {
         let month = booked.month
         let fed = days.filter { month.contains($0.day) }
         let eaters = Array(Set(fed.map(\.person)))
-        let away = try MissedDays.byRegister(of: eaters, in: month, roster, transaction).union(
-            MissedDays.byNotes(of: eaters, in: month, transaction))
+        let periods: [String: [Period]] = try Self.periods(of: eaters, at: school, in: month, transaction)
+        var away: Set<FedDay.Key> = try MissedDays.byRegister(of: eaters, in: month, roster, transaction)
+        for note in periods["note"] ?? [] {
+            for day in month.days where note.first <= day && day <= note.last { away.insert(FedDay.Key(person: note.pupil, day: day)) }
+        }
         let calendar = try MealCalendar.of(school, from: month.first, through: month.last, in: transaction)
         func isClassAtHome(_ day: FedDay) -> Bool {
             calendar.home(on: day.day, of: roster.seat(of: day.person, on: day.day)?.classID)?.cooking == .forNobody
@@ -86,8 +91,7 @@ struct MonthChecks: Sendable {
         let ofPupils = Dictionary(grouping: holdings, by: \.person)
         let covered = fed.filter { ofPupils[$0.person] != nil || !$0.parts.isEmpty }
         let sales = try MealSales(of: Array(Set(covered.map(\.person))), at: school, in: month, transaction)
-        let begun: [(UUID, Day)] = try transaction.rows(
-            "select person_id, day from \(Directory.begunDays) b where \(Self.begun(at: school, in: month))", as: UUID.self, Day.self)
+        let begun: [(UUID, Day)] = (periods["begun"] ?? []).map { ($0.pupil, $0.first) }
         for day in covered {
             let isBegun: Bool = begun.contains { $0 == (day.person, day.day) }
             let isHere: Bool = roster.isInClass(day.person, on: day.day)
@@ -113,8 +117,27 @@ struct MonthChecks: Sendable {
             found += missed.map { Finding(kind: .unconfirmed, subject: .schoolClass(schoolClass), day: $0) }
         }
         found += try Self.unsettled(at: school, in: month, transaction)
-        found += try Self.homeMismatches(of: booked, roster, today: today, in: transaction)
+        found += try Self.homeMismatches(of: booked, roster, entitled: periods["home"] ?? [], today: today, in: transaction)
         findings = found.sorted { $0.day < $1.day }
+    }
+
+    /// Returns the eaters' whole days of absence by their parents' notes (`note`), the days that pupils began before an order moved
+    /// them (`begun`), and the periods of compensation (`home`). A trip is no absence: a pupil may eat before it.
+    private static func periods(
+        of eaters: [UUID], at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction
+    ) throws -> [String: [Period]] {
+        let rows: [(String, UUID, Day, Day)] = try transaction.rows(
+            """
+            select 'note', person_id, from_on, until_on from absence_note
+            where person_id = any(\(eaters)) and is_whole and not ended and until_on >= \(month.first) and from_on <= \(month.last)
+                and reason <> \(ToldAbsence.trip)
+            union all
+            select 'begun', person_id, day, day from \(Directory.begunDays) b where \(begun(at: school, in: month))
+            union all
+            select 'home', person_id, greatest(from_on, \(month.first)), least(until_on, \(month.last)) from entitled
+            where school_id = \(school) and kind = 'home' and from_on <= \(month.last) and until_on >= \(month.first)
+            """, as: String.self, UUID.self, Day.self, Day.self)
+        return rows.reduce(into: [:]) { $0[$1.0, default: []].append((pupil: $1.1, first: $1.2, last: $1.3)) }
     }
 
     private static func begun(at school: UUID, in month: SheetMonth) -> SQL {
@@ -155,24 +178,28 @@ struct MonthChecks: Sendable {
 
     private static func unsettled(at school: UUID, in month: SheetMonth, _ transaction: borrowing Transaction) throws -> [Finding] {
         let ofMonth: SQL = "school_id = \(school) and day between \(month.first) and \(month.last)"
-        let sales = try transaction.rows(
+        let rows: [(UUID?, Day, Money, String?, [Int64])] = try transaction.rows(
             """
-            select id, person_id, day, amount_kopecks from sale
-            where \(ofMonth) and (state = 'pending' or state = 'completed' and undone_because is not null)
-            union
-            select sale_id, person_id, day, amount_kopecks from sale_difference where \(ofMonth) and settled_at is null and checked_at is null
-            """, as: UUID.self, UUID.self, Day.self, Money.self)
-        let numbers = try transaction.rows(
-            """
-            select till_name, day, array_agg(local_sequence) from sale
+            select person_id, day, amount_kopecks, null::text, '{}'::bigint[] from (
+                select id, person_id, day, amount_kopecks from sale
+                where \(ofMonth) and (state = 'pending' or state = 'completed' and undone_because is not null)
+                union
+                select sale_id, person_id, day, amount_kopecks from sale_difference
+                where \(ofMonth) and settled_at is null and checked_at is null
+            ) unsettled
+            union all
+            select null, day, 0, till_name, array_agg(local_sequence) from sale
             where \(ofMonth) and till_id is not null and local_sequence is not null
             group by till_name, day having max(local_sequence)::numeric - min(local_sequence) >= count(distinct local_sequence)
-            """, as: String.self, Day.self, [Int64].self)
-        let people: [UUID: PersonRecord] = try Directory.people(sales.map(\.1), in: transaction)
-        return sales.map { _, buyer, day, amount -> Finding in
-            let subject: Finding.Subject = people[buyer]?.isPupil == false ? .staff : .pupil(buyer)
-            return Finding(kind: .unsettled, subject: subject, day: day, amount: amount)
+            """, as: UUID?.self, Day.self, Money.self, String?.self, [Int64].self)
+        let people: [UUID: PersonRecord] = try Directory.people(rows.compactMap { $0.0 }, in: transaction)
+        return rows.compactMap { buyer, day, amount, till, numbers -> Finding? in
+            if let buyer {
+                let subject: Finding.Subject = people[buyer]?.isPupil == false ? .staff : .pupil(buyer)
+                return Finding(kind: .unsettled, subject: subject, day: day, amount: amount)
+            }
+            guard let till, !DayReport.missing(among: numbers).isEmpty else { return nil }
+            return Finding(kind: .notSent, subject: .till(till), day: day)
         }
-            + numbers.filter { !DayReport.missing(among: $0.2).isEmpty }.map { Finding(kind: .notSent, subject: .till($0.0), day: $0.1) }
     }
 }

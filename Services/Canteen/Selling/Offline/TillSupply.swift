@@ -65,9 +65,13 @@ struct TillSupply: Encodable, Sendable {
     /// Covers today and the next two days with a menu within a week, since an outage may last until Monday.
     init(school: SchoolRecord, till: Till?, in tx: borrowing Transaction, _ visit: Visit) throws {
         let today = school.zone.day(of: visit.now)
-        let coming = try tx.rows(
-            "select day from menu where school_id = \(school.id) and day > \(today) and day <= \(today + 7) order by day limit 2",
-            as: Day.self)
+        let plan: ([Day], Money?)? = try tx.first(
+            """
+            select array(select day from menu where school_id = \(school.id) and day > \(today) and day <= \(today + 7)
+                    order by day limit 2),
+                (select lend_kopecks from offline_rules where school_id = \(school.id))
+            """, as: [Day].self, Money?.self)
+        let coming: [Day] = plan?.0 ?? []
         let products = try Product.all(of: school.id, in: tx)
         let menus = try MenuOfDay.served(school: school.id, from: today, until: coming.last ?? today, in: tx)
         let lists: [PriceList] = ([today] + coming).map {
@@ -77,7 +81,7 @@ struct TillSupply: Encodable, Sendable {
         let served: [[MenuOfDay.Served]] = lists.map { menus[$0.day] ?? [] }
         let days: [OnDay] = lists.map { OnDay(day: $0.day, prices: $0.id, items: $0.items) }
         let children =
-            try FindBuyer.pupils(of: school.id, at: visit.now, in: tx)
+            try FindBuyer.pupils(of: school.id, on: today, in: tx)
             + StaffAccount.buyers(at: school.id, in: tx)
         let ids = children.map(\.id)
         let cards = try KnownCard.numbers(of: ids, in: tx)
@@ -102,7 +106,7 @@ struct TillSupply: Encodable, Sendable {
         let allMeals = served.flatMap(\.self)
         at = visit.now
         self.till = till.map { Place(till: $0.id, name: $0.name) }
-        lend = try OfflineRules.of(school.id, in: tx).lend
+        lend = plan?.1 ?? OfflineRules().lend
         self.days = days
         pupils = children.map { child in
             let hint = hints[child.id]

@@ -48,8 +48,12 @@ enum FindBuyer {
 
     /// Returns the pupils to whom a school's tills sell: its own, and until night those whom an order took from it that day.
     static func pupils(of school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        try pupils(of: school, on: Directory.zone(of: school, in: tx).day(of: now), in: tx)
+    }
+
+    /// Returns the same pupils for a caller who already knows the school's day.
+    static func pupils(of school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [ChildRecord] {
         let present: [ChildRecord] = try Directory.pupils(ofSchool: school, in: tx)
-        let day: Day = try Directory.zone(of: school, in: tx).day(of: now)
         let begun: [UUID] = try tx.rows(
             "select person_id from \(Directory.begunDays) b where school_id = \(school) and day = \(day)", as: UUID.self)
         let moved: [UUID] = Set(begun).subtracting(present.map(\.id)).sorted()
