@@ -16,7 +16,7 @@ struct PersonSafety: Sendable, Equatable {
 
     static func read(_ personID: UUID, for viewer: UUID, in transaction: borrowing Transaction) throws -> PersonSafety {
         let administered = Set(try SchoolsOf.keeper(viewer, Role.administering, in: transaction))
-        let own = administered.union(try SchoolsOf.keeper(viewer, [.secretary], in: transaction))
+        let own = administered.union(try SchoolsOf.keeper(viewer, [.curator, .secretary], in: transaction))
         return PersonSafety(
             roles: try HeldRole.of(personID, in: transaction).filter { own.contains($0.schoolID) },
             factor: try SecondFactor.read(of: personID, in: transaction),
