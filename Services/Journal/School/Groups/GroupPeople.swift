@@ -36,13 +36,25 @@ package enum GroupPeople {
         package func isThere(on day: Day) -> Bool { (from ?? day) <= day && day <= (until ?? day) }
     }
 
+    /// The memberships that a read has fetched. They also answer a later question about some of the same groups.
+    private final class KnownLearners: ReadMemory {
+        var answers: [(groups: Set<UUID>, learners: [Learner])] = []
+    }
+
     package static func learners(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Learner] {
         guard !groups.isEmpty else { return [] }
-        return try transaction.records(
+        let asked: Set<UUID> = Set(groups)
+        let known: KnownLearners = transaction.memory(KnownLearners.self)
+        if let wider = known.answers.first(where: { asked.isSubset(of: $0.groups) }) {
+            return wider.learners.filter { asked.contains($0.groupID) }
+        }
+        let found: [Learner] = try transaction.records(
             """
             select group_id, person_id, from_on, until_on from study_group_member
             where group_id = any(\(groups)) order by from_on nulls first, person_id
             """, as: Learner.self)
+        known.answers.append((groups: asked, learners: found))
+        return found
     }
 
     package static func teachers(of groups: [UUID], in transaction: borrowing Transaction) throws -> [Teacher] {
