@@ -70,7 +70,11 @@ extension DeskPage {
     /// - Parameters:
     ///   - child: whose account the form is for, when it is shown again after an error.
     ///   - typed: what was typed then.
-    init(for visit: Visit, _ database: Database, child: UUID? = nil, typed: Typed? = nil) async throws {
+    ///   - queues: reads what waits for the reader, unless an account is shown.
+    init(
+        for visit: Visit, _ database: Database, child: UUID? = nil, typed: Typed? = nil,
+        queues: @escaping @Sendable (borrowing Transaction) throws -> [WaitingLine] = { _ in [] }
+    ) async throws {
         let code = visit.query(DeskInputs.account) ?? ""
         let doneID = visit.query(DeskInputs.done)
         let read = try await database.read { tx -> Reading in
@@ -84,7 +88,7 @@ extension DeskPage {
             }
             if let found = account, !schools.contains(found.schoolID) { account = nil }
             return Reading(
-                school: try tx.deskSchools(of: visit.viewer).first,
+                school: try tx.deskSchools(of: visit.viewer).first, waiting: try account == nil ? queues(tx) : [],
                 account: account, receipts: try tx.receipts(of: Array(schools), at: visit.now, visit),
                 taken: try tx.takenToday(of: Array(schools), at: visit.now), left: try LeaverTotals(of: Array(schools), in: tx),
                 done: try doneID.flatMap { id in try schools.compactMap { try DeskReceipt.of(id, at: $0, in: tx) }.first { $0.reversedAt == nil } })
@@ -106,7 +110,7 @@ extension DeskPage {
             shownText: read.receipts.count == read.taken.count
                 ? nil : visit.tr("Shown are the latest %@ of %@ receipts.", read.receipts.count, read.taken.count),
             allPath: Routes.address("/ledger/desk/receipts", query: ["day": visit.today]), leavers: read.left.words(visit),
-            loadPath: read.school.map { ListDoor.registers.address(of: $0) })
+            loadPath: read.school.map { ListDoor.registers.address(of: $0) }, waiting: read.waiting)
     }
 
     private static func formAddress(of account: Account) -> String? {
@@ -118,6 +122,7 @@ extension DeskPage {
 
     private struct Reading: Sendable {
         let school: UUID?
+        let waiting: [WaitingLine]
         let account: Account?
         let receipts: [Receipt]
         let taken: (sum: Money, count: Int)

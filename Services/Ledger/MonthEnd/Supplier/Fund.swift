@@ -44,13 +44,16 @@ extension Shares {
 struct CategoryBudgets: Sendable {
     private let current: [MonthWording.Category]
     private let closed: [Day: [MonthWording.Category]]
+    /// All closed months, each with whether it was signed as one act for all contracts.
+    let closedMonths: [(Day, Bool)]
 
     init(of school: UUID, in tx: borrowing Transaction) throws {
         current = try MonthWording(of: school, in: tx).categories
-        let kept: [(Day, JSON<MonthWording>)] = try tx.rows(
-            "select month, wording from closed_month where school_id = \(school) and wording is not null",
-            as: Day.self, JSON<MonthWording>.self)
-        closed = Dictionary(kept.map { ($0.0, $0.1.value.categories) }, uniquingKeysWith: { $1 })
+        let kept: [(Day, JSON<MonthWording>?, Bool)] = try tx.rows(
+            "select month, wording, wording -> 'holders' is null from closed_month where school_id = \(school) order by month",
+            as: Day.self, JSON<MonthWording>?.self, Bool.self)
+        closed = kept.reduce(into: [:]) { $0[$1.0] = $1.1?.value.categories }
+        closedMonths = kept.map { ($0.0, $0.2) }
     }
 
     /// Returns a category's budget in an accounting month; nil for a category that is not known.

@@ -22,12 +22,11 @@ struct ServedMeals: Sendable {
     /// - Parameter withOpenMonths: false leaves out the months whose sales would have to be read.
     static func all(under terms: SupplyTerms, withOpenMonths: Bool = true, in tx: borrowing Transaction) throws -> [ServedMeals] {
         let school: UUID = terms.school
-        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: tx)
-        let closed: [(Day, Bool)] = try tx.rows(
-            "select month, wording -> 'holders' is null from closed_month where school_id = \(school) order by month",
-            as: Day.self, Bool.self)
         let lastSummed: Day? = try tx.first(
             "select month from told_month where school_id = \(school) and is_closed order by month desc limit 1", as: Day.self)
+        guard withOpenMonths || lastSummed != nil else { return [] }
+        let budgets: CategoryBudgets = try CategoryBudgets(of: school, in: tx)
+        let closed: [(Day, Bool)] = budgets.closedMonths
         let counted: Day = lastSummed.map { Month(of: $0).next.first } ?? SupplyTerms.beginning
         let changes: [Day] = terms.changes
         let open: SQL = withOpenMonths ? "union all (\(openSums(of: school, since: counted)))" : ""

@@ -5,17 +5,20 @@ import Web
 
 /// Counts what waits for an accountant at one school. The cash desk, her first page, lists the lines that are not zero.
 struct AccountantsQueues {
+    private typealias Counts = (cashOuts: Int, cardDifferences: Int, formerStaff: Int, hasCrossingsOrOrders: Bool)
+
     let school: UUID
     let visit: Visit
 
     /// Returns one line for each queue, the most urgent first. Every count reads the school's own rows alone.
     func lines(in tx: borrowing Transaction) throws -> [WaitingLine] {
         var lines: [WaitingLine] = []
-        lines.append(try cashOuts(in: tx))
+        let counts: Counts = try readCounts(in: tx)
+        lines.append(WaitingLine(title: visit.tr("Requests for money back"), count: counts.cashOuts, address: "/ledger/cash-outs"))
         lines += try bankPayments(in: tx)
         lines.append(
             WaitingLine(
-                title: visit.tr("Differences with ЮKassa"), count: try tx.countOfCardDifferences(at: school),
+                title: visit.tr("Differences with ЮKassa"), count: counts.cardDifferences,
                 address: CardDifferencesPage.address(school)))
         lines.append(try refunds(in: tx))
 
@@ -24,8 +27,10 @@ struct AccountantsQueues {
 
         // What is still to be paid.
         lines += try payments(in: tx)
-        lines += try holders(in: tx)
-        lines.append(try formerStaff(in: tx))
+        lines += try holders(counts, in: tx)
+        lines.append(
+            WaitingLine(title: visit.tr("Former staff with money or a debt"), count: counts.formerStaff, address: "/canteen/staff-accounts")
+        )
 
         // Certificates.
         lines.append(
@@ -53,9 +58,11 @@ struct AccountantsQueues {
     }
 
     /// The question about the holder is asked once a school has a supplier or an account for its families' payments.
-    private func holders(in tx: borrowing Transaction) throws -> [WaitingLine] {
+    private func holders(_ counts: Counts, in tx: borrowing Transaction) throws -> [WaitingLine] {
         let terms: SupplyTerms = try SupplyTerms(of: school, in: tx)
-        let debts: [HolderDebt] = try HolderDebt.all(under: terms, on: visit.today, in: tx)
+        let isPaidByAgent: Bool = try tx.supplierPayments(under: terms).contains { $0.dueFrom != nil }
+        let mayOwe: Bool = counts.hasCrossingsOrOrders || terms.hasOutsideHolder || isPaidByAgent
+        let debts: [HolderDebt] = try mayOwe ? HolderDebt.all(under: terms, on: visit.today, in: tx) : []
         let isAsked: Bool = terms.holders.isEmpty && (terms.paidInto != nil || !terms.suppliers.isEmpty)
         let address: String = Routes.address("/ledger/schools/{school}/holders", school)
         return [
@@ -78,16 +85,6 @@ struct AccountantsQueues {
         ]
     }
 
-    private func formerStaff(in tx: borrowing Transaction) throws -> WaitingLine {
-        let count: Int? = try tx.first(
-            """
-            select count(*) from meals_account
-            where school_id = \(school) and is_staff and not is_open and balance <> 0
-            """, as: Int.self)
-        return WaitingLine(
-            title: visit.tr("Former staff with money or a debt"), count: count ?? 0, address: "/canteen/staff-accounts")
-    }
-
     private func refunds(in tx: borrowing Transaction) throws -> WaitingLine {
         let count: Int = try WaitingRefunds.count(for: visit.viewer, at: school, in: tx)
         return WaitingLine(title: visit.tr("Requests for a refund"), count: count, address: "/ledger/refunds")
@@ -100,9 +97,15 @@ struct AccountantsQueues {
             address: RecountPage.address(school, Month(of: visit.today)))
     }
 
-    private func cashOuts(in tx: borrowing Transaction) throws -> WaitingLine {
-        let count: Int? = try tx.first(
-            "select count(*) from cash_out where school_id = \(school) and state = 'asked'", as: Int.self)
-        return WaitingLine(title: visit.tr("Requests for money back"), count: count ?? 0, address: "/ledger/cash-outs")
+    private func readCounts(in tx: borrowing Transaction) throws -> Counts {
+        let rows: [(Int, Int, Int, Bool)] = try tx.rows(
+            """
+            select (select count(*) from cash_out where school_id = \(school) and state = 'asked'),
+                (select count(*) from card_difference where school_id = \(school) and ended_at is null),
+                (select count(*) from meals_account where school_id = \(school) and is_staff and not is_open and balance <> 0),
+                exists (select from school_crossing where from_school_id = \(school) or to_school_id = \(school))
+                    or exists (select from holder_order where school_id = \(school) or other_school_id = \(school))
+            """, as: Int.self, Int.self, Int.self, Bool.self)
+        return rows.first ?? (0, 0, 0, false)
     }
 }

@@ -7,10 +7,7 @@ import Web
 extension DeskPage {
     /// Returns the desk as the accountant's first page: until she looks an account up, it lists what waits for her.
     static func withWaiting(for visit: Visit, _ database: Database) async throws -> DeskPage {
-        var page = try await DeskPage(for: visit, database)
-        guard page.purse == nil else { return page }
-        page.waiting = try await database.read { try waitingLines(for: visit, in: $0) }
-        return page
+        try await DeskPage(for: visit, database) { try waitingLines(for: visit, in: $0) }
     }
 
     /// Adds up the schools' lines that lead to one page. A line that leads to one of several schools names it.

@@ -39,20 +39,6 @@ extension [HolderSetting] {
 
 extension Transaction {
     func holder(of school: UUID, on day: Day) throws -> MoneyHolder { try SupplyTerms(of: school, in: self).holder(on: day) }
-
-    /// Returns a school's entries in the order of their days; of two for one day the later one holds.
-    func holderSettings(of school: UUID) throws -> [HolderSetting] {
-        try records(
-            """
-            select distinct on (starts_on) id, starts_on, kind, agent from money_holder
-            where school_id = \(school) and cancelled_at is null order by starts_on nulls first, number desc
-            """
-        ) { row in
-            try HolderSetting(
-                id: row["id"], startsOn: row["starts_on"], kind: MoneyHolder.Kind(rawValue: row["kind"]) ?? .school,
-                agent: row["agent", as: JSON<BankParty>?.self]?.value)
-        }
-    }
 }
 
 extension Visit {

@@ -29,11 +29,8 @@ struct SupplyTerms: Sendable {
             from supply_party where school_id = \(school) order by number
             """
         ) { try PartyVersion(party: SupplyParty(row: $0), contract: $0["contract_id"], changedAt: $0["changed_at"]) }
-        var rows: [(UUID, Day?, Day?, String?)] = try tx.rows(
-            """
-            select id, starts_on, ends_on, former_inn from supply_contract
-            where school_id = \(school) and not is_cancelled order by starts_on nulls first
-            """, as: UUID.self, Day?.self, Day?.self, String?.self)
+        let entries: [Entry] = try Entry.all(of: school, in: tx)
+        var rows: [(UUID, Day?, Day?, String?)] = entries.compactMap(\.contract)
         if rows.first?.0 != school { rows.insert((school, nil, nil, nil), at: 0) }
         let suppliers: [PartyVersion] = versions.filter { $0.party.side == .supplier }
         let nextDays: [Day?] = rows.dropFirst().map(\.1) + [nil]
@@ -49,8 +46,8 @@ struct SupplyTerms: Sendable {
         self.suppliers = suppliers
         schoolName = try Directory.school(school, in: tx)?.name ?? ""
         payers = versions.filter { $0.party.side == .payer }
-        holders = try tx.holderSettings(of: school)
-        paidInto = try tx.bankDetails(of: school).map {
+        holders = entries.compactMap(\.holder)
+        paidInto = entries.compactMap(\.bank).first.map {
             BankParty(
                 name: $0.payee, inn: $0.inn ?? "", kpp: $0.kpp ?? "", account: $0.account, bank: $0.bank, city: "", bic: $0.bic,
                 correspondent: $0.correspondent == "0" ? "" : $0.correspondent, kbk: $0.kbk ?? "", oktmo: $0.oktmo ?? "")
@@ -118,5 +115,48 @@ struct SupplyTerms: Sendable {
             return nil
         }
         return visit.tr("The families' QR code names another organisation: %@. Change the details for a transfer.", paidInto.name)
+    }
+}
+
+extension SupplyTerms {
+    /// A contract, a holder or the bank details. Many pages need all three, so one statement reads them.
+    private struct Entry: Record {
+        var contract: (UUID, Day?, Day?, String?)?
+        var holder: HolderSetting?
+        var bank: BankDetails?
+
+        init(row: DatabaseRow) throws {
+            switch try row["part", as: String.self] {
+            case "contract":
+                contract = try (
+                    row["id", as: UUID.self], row["starts_on", as: Day?.self], row["ends_on", as: Day?.self],
+                    row["former_inn", as: String?.self]
+                )
+            case "holder":
+                holder = try HolderSetting(
+                    id: row["id"], startsOn: row["starts_on"], kind: MoneyHolder.Kind(rawValue: row["kind"]) ?? .school,
+                    agent: row["agent", as: JSON<BankParty>?.self]?.value)
+            default:
+                bank = try BankDetails(row: row)
+            }
+        }
+
+        /// Returns a school's entries in the order of their days; of two holders for one day the later one holds.
+        static func all(of school: UUID, in tx: borrowing Transaction) throws -> [Entry] {
+            try tx.records(
+                """
+                select e.*, b.payee, b.account, b.bank, b.bic, b.correspondent, b.inn, b.kpp, b.encoding, b.kbk, b.oktmo
+                from (
+                    select 'contract' as part, id, starts_on, ends_on, former_inn, null as kind, null as agent from supply_contract
+                    where school_id = \(school) and not is_cancelled
+                    union all
+                    (select distinct on (starts_on) 'holder', id, starts_on, null::date, null::text, kind, agent from money_holder
+                    where school_id = \(school) and cancelled_at is null order by starts_on nulls first, number desc)
+                    union all
+                    select 'bank', null, null, null, null, null, null from bank_details where school_id = \(school)
+                ) e left join bank_details b on e.part = 'bank' and b.school_id = \(school)
+                order by e.starts_on nulls first
+                """, as: Entry.self)
+        }
     }
 }
