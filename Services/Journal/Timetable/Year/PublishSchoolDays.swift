@@ -19,7 +19,8 @@ package struct PublishSchoolDays {
         // The federal calendar of meals covers a calendar year, and so reaches into the school year before this one.
         let first: Day = calendar.firstDay(ofYearBegunBy: today - 366)
         if let known, known == draft.event(version: known.version, since: first, at: known.at) { return }
-        let days = draft.event(version: (known?.version ?? 0) + 1, since: first, at: now)
+        // A message carries whole milliseconds, and the stored state must equal its copies.
+        let days = draft.event(version: (known?.version ?? 0) + 1, since: first, at: Date(iso8601: now.iso8601) ?? now)
         try transaction.execute(
             """
             insert into school_days (school_id, days) values (\(school), \(JSON(days)))
