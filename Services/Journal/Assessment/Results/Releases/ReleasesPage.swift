@@ -44,6 +44,8 @@ struct ReleasesPage: Page {
             let place: ReleasePlace = try ReleasePlace(visit, in: tx)
             return (place, try place.releases(today: today, in: tx))
         }
+        // A club or a course in which nobody takes a subject has nothing to release from.
+        if place.pupils.isEmpty, let purpose = place.purpose, purpose != .individual { throw Problem.notFound }
         let inputs = ReleaseForms.inputs
         let id: UUID = place.group.id
         let asked: String? = place.subjects.first { $0 == visit.query(inputs.subject) }
