@@ -43,7 +43,8 @@ def pages(demo: Demo) -> list[Page]:
 @pytest.fixture(scope="session")
 def meter(demo: Demo, pages: list[Page]) -> Meter:
     # The planner reads tables as small as these whole, though it has an index. With dear rows it plans as it would for a city.
-    meter = Meter(demo, enable_seqscan="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10")
+    # A Memoize node hides repeated lookups of one row, and the planner adds or drops it with the statistics. Every lookup is counted.
+    meter = Meter(demo, enable_seqscan="off", enable_memoize="off", cpu_tuple_cost="10", cpu_index_tuple_cost="10")
     keep_first_year(demo)
     # All openings of an export that takes seconds have these in common, the more of them the busier the machine is.
     resting = meter.bill(lambda: time.sleep(REST_SECONDS), list(demo.facts["services"]))
