@@ -150,7 +150,7 @@ def test_a_consent_that_was_taken_back_ends_the_letters(visitor, demo, guardian)
     told, letters = evening()
     assert told == []
     page.goto("/")
-    expect(unfold(page).get_by_text("на обработку данных: вы")).to_be_visible()
+    expect(unfold(page).get_by_text("чтобы получать письма")).to_be_visible()
     page.get_by_role("link", name="Открыть согласия").click()
     with page.expect_navigation():
         page.get_by_role("button", name="Дать согласие и получать письма").click()

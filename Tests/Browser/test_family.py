@@ -212,7 +212,7 @@ def test_letters_are_chosen_by_rhythm_and_hour(visitor):
 
 
 def test_a_pupil_finds_his_alerts_in_the_profile(visitor):
-    """NT-03, NT-04, MS-08: copies of messages are switched on «Профиль – Мои данные», and «Подписка» is one press further."""
+    """NT-03, NT-04, MS-08: copies of messages are switched on «Профиль – Мои данные», and «Уведомления» is one press further."""
     page = visitor("pupil", PHONE).go("/identity/profile")
     open_part(page, "Уведомления и копии сообщений")
     copies = page.get_by_label("Присылать копии сообщений на мою почту")
@@ -225,7 +225,7 @@ def test_a_pupil_finds_his_alerts_in_the_profile(visitor):
         expect(copies).to_be_checked(checked=wanted)
     with page.expect_navigation():
         page.get_by_role("link", name="О чём и как сообщать сразу").click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Подписка")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Уведомления")
 
 
 def test_english_is_there_for_who_wants_it(visitor):

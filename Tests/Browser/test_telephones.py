@@ -1,4 +1,4 @@
-"""A browser lets itself be told under «Подписка», and shows what it is told while no page is open."""
+"""A browser lets itself be told under «Уведомления», and shows what it is told while no page is open."""
 
 import json
 from urllib.parse import urlsplit

@@ -90,10 +90,10 @@ extension ConsentPurpose {
                 : "Until it is given, the evening letter does not come; letters about your own access do."
         case .personalData:
             isOfChild
-                ? "Once it is taken back, no letter tells anybody of the child. The cabinet stays open to you."
+                ? "Once it is taken back, no letter tells anybody of the child. Your account stays open to you."
                 : "Once it is taken back, the evening letter does not come any more; letters about your own access still do."
         case .photos, .results:
-            "It is not asked for here any more and changes nothing in the cabinet. The school sees your decision in the list of the class."
+            "It is not asked for here any more and changes nothing for you. The school sees your decision in the list of the class."
         case .health where state == .open:
             "Even without it, nurse, teacher, tutor, cook and cashier read of allergies and diet. To hide them, give it and take it back."
         case .health where state == .withdrawn:

@@ -44,7 +44,7 @@ struct AskedConsents: Sendable, Equatable {
         for (field, asked, given) in [("own-consent", own, ticked), ("child-consent", child, tickedForChild)] {
             guard let asked else { continue }
             if given == nil {
-                wrong[field] = "Without this consent the school may not keep a cabinet."
+                wrong[field] = "The school needs this consent to give you an account."
             } else if given != asked.textID {
                 wrong[field] = "The text has changed meanwhile. Read it before you decide."
             }

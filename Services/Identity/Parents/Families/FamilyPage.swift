@@ -193,7 +193,7 @@ struct FamilySheetPage: Page {
         hasSheets = true
         let link: String = publicAddress + Routes.address("/identity/registration", query: ["code": issued.code.signs])
         message = [
-            visit.tr("An invitation to the school cabinet: %@.", issued.children.map(\.given).joined(separator: ", ")),
+            visit.tr("An invitation to Zvonok: %@.", issued.children.map(\.given).joined(separator: ", ")),
             link,
             visit.tr(
                 "The code %@ is good until %@ and for one registration.", issued.code.text,

@@ -25,7 +25,7 @@ struct KioskRoutes: Sendable {
         book.open(.get, "/identity/kiosk/renewal", inputs: KioskInputs.destination) { try await renew($0) }
         book.open(.post, "/identity/kiosk/exit") { try await leave($0) }
         book.kiosk("/identity/kiosk/cabinet") { visit, guest in
-            KioskHomePage(title: visit.tr("Cabinet"), code: guest.code)
+            KioskHomePage(title: visit.tr("My account"), code: guest.code)
         }
     }
 
@@ -43,7 +43,7 @@ struct KioskRoutes: Sendable {
         guard let terminal = try await terminal(visit) else { return .page(KioskSetupPage(visit)) }
         guard terminal.isSwitchedOn else { return .page(KioskOffPage(visit)).with(.cacheControl, "no-store") }
         if await guest(visit) != nil { return .seeOther("/identity/kiosk/cabinet") }
-        let notice = visit.isAsked(KioskInputs.hasLeft) ? visit.tr("You have left the cabinet.") : nil
+        let notice = visit.isAsked(KioskInputs.hasLeft) ? visit.tr("You have signed out.") : nil
         return .page(KioskPage(visit, notice: notice)).with(.cacheControl, "no-store")
     }
 

@@ -12,7 +12,7 @@ extension ExportOmission {
             )
         case .personal:
             (
-                visit.tr("Messages, appeals, remarks, parents' notes, complaints, ratings, bans and personal settings"),
+                visit.tr("Messages, requests, remarks, parents' notes, complaints, ratings, bans and personal settings"),
                 visit.tr("They are private. Each person takes his own from his profile.")
             )
         case .papers:

@@ -116,7 +116,7 @@ struct StatementRows {
         case .returned(.bankCard): visit.tr("Returned to the bank card")
         case .returned(.cashDesk): visit.tr("Mistaken top-up reversed at the cash desk")
         case .returned: visit.tr("Top-up cancelled by the payment system")
-        case .refusal(let purchase, _): visit.tr("Refused: %@, %@", goods(purchase), visit.money(line.amount))
+        case .refusal(let purchase, _): visit.tr("Not paid: %@, %@", goods(purchase), visit.money(line.amount))
         }
     }
 

@@ -60,7 +60,7 @@ struct ChargebackForm: Sendable {
         // She may have taken a refund in the cabinet for a chargeback.
         if try await settle?.cabinetRefunds.run(payment.orderID ?? id, at: visit.now) ?? 0 > 0 {
             throw FieldErrors([
-                "id": visit.tr("A refund in the shop's cabinet was just found and taken off. Check the sum once more.")
+                "id": visit.tr("A refund in the shop's dashboard was just found and taken off. Check the sum once more.")
             ])
         }
         let chargeback = EnterChargeback(

@@ -14,7 +14,7 @@ extension Visit {
         case "forbidden": tr("The shop may not make refunds. Ask your manager at ЮKassa.")
         case "invalid_credentials": tr("ЮKassa does not accept the shop's secret key. Have the new one entered.")
         case "invalid_request", "not_found":
-            tr("ЮKassa does not take this refund: the payment may be too old or refunded already. See its cabinet.")
+            tr("ЮKassa does not take this refund: the payment may be too old or refunded already. See its dashboard.")
         default: tr("Ask ЮKassa's support what «%@» means.", code)
         }
     }

@@ -12,7 +12,7 @@ struct ShopForm: Inputs {
     static let inputs = ShopForm()
 
     let number: Input<String> = Input.line(
-        "shop", .tr("Number of the shop"), maximumLength: 20, hint: .tr("YooKassa's cabinet calls it shopId.")
+        "shop", .tr("Number of the shop"), maximumLength: 20, hint: .tr("YooKassa's dashboard calls it shopId.")
     )
     .assisted(autocomplete: "off", inputMode: "numeric")
     .converted(.tr("A shop's number has only digits."), read: { $0.groupedDigits }, written: { $0 })

@@ -40,7 +40,7 @@ extension AnnouncementReadersPage {
             announcement: Routes.address("/notifier/announcements/{announcement}", id),
             read: read.count,
             all: people.count,
-            note: announcement.asksConfirmation ? visit.tr("pressed «Read»") : visit.tr("opened it in the cabinet"),
+            note: announcement.asksConfirmation ? visit.tr("pressed «Read»") : visit.tr("opened it in their account"),
             parts: groups.map { group in
                 let missing = group.people.filter { !group.read.contains($0.key) }.map(\.value).sortedByName()
                 return Part(

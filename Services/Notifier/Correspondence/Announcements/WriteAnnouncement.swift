@@ -36,7 +36,7 @@ struct WriteAnnouncement: Sendable {
                 SendCopies.Said(
                     id: id, kind: .announcement, title: title, text: text, from: Directory.school(school, in: tx)?.name ?? "",
                     school: school,
-                    note: { announcement.asksConfirmation ? $0.tr("The school asks you to press «Read» in the cabinet.") : nil }),
+                    note: { announcement.asksConfirmation ? $0.tr("The school asks you to press «Read» in your account.") : nil }),
                 to: announcement.people(on: visit.today, in: tx), at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/notifier/announcements/{announcement}", id, query: ["done": 1]))

@@ -51,7 +51,7 @@ struct SendMessage: Sendable {
                 id: id, kind: .message, title: title, text: words, from: try Self.name(of: visit.viewer.personID, in: tx),
                 school: to.schools.count == 1 ? to.schools.first : nil
             ) {
-                kept.isEmpty ? nil : $0.trn(kept.count, "%d file is in the cabinet.", "%d files are in the cabinet.")
+                kept.isEmpty ? nil : $0.trn(kept.count, "%d file is in your account.", "%d files are in your account.")
             }
             try copies.send(said, to: Array(to.people.keys), at: visit.now, in: tx)
         }

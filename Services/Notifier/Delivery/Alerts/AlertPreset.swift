@@ -32,7 +32,7 @@ enum AlertPreset: String, Sendable, CaseIterable {
         )
         let exception: String = kinds.contains(.lessons) ? " " + calendar : ""
         switch self {
-        case .quiet: return visit.tr("No notifications. The evening letter and the cabinet stay as they are.")
+        case .quiet: return visit.tr("No notifications. The evening letter and your account stay as they are.")
         case .everything: return visit.tr("A notification of every event: there may be many in a day.") + exception
         case .important:
             let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }

@@ -141,7 +141,7 @@ private struct SaidLetter: Sendable {
         note = said.note(words)
         button =
             said.kind == .message || said.answerBy != nil
-            ? words.tr("Answer in the cabinet") : words.tr("Open in the cabinet")
+            ? words.tr("Answer in your account") : words.tr("Open in your account")
         address = site + path
         home = site + "/"
         settings = site + "/notifier/subscription"

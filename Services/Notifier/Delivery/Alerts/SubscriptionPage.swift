@@ -139,7 +139,7 @@ extension SubscriptionPage {
             children.map { ($0.id, Self.kinds(of: $0, modules, sharings)) } + [(reader, AlertKind.ofOneself)]
         let presets: [Preset] = children.isEmpty ? [] : Self.presets(of: kinds, by: offered.all, choices, visit)
         self.init(
-            title: visit.tr("Subscription"), evening: children.isEmpty ? nil : rhythm, presets: presets,
+            title: visit.tr("Notifications"), evening: children.isEmpty ? nil : rhythm, presets: presets,
             isOwnChoice: !presets.contains(where: \.isChosen),
             quietHours: "\(hours.from.hour):00–\(hours.until.hour):00",
             parts: children.map { child in
@@ -267,7 +267,7 @@ extension Visit {
 
     fileprivate func name(of channel: AlertChannel) -> String {
         switch channel {
-        case .cabinet: tr("in the cabinet")
+        case .cabinet: tr("in your account")
         case .email: tr("by mail")
         case .push: tr("on the telephone")
         case .gateway: ""

@@ -197,7 +197,7 @@ extension LetterFatesPage {
 extension Visit {
     fileprivate func name(of kind: LetterKind) -> String {
         switch kind {
-        case .access: tr("A way into the cabinet")
+        case .access: tr("Account access")
         case .alert: tr("News of the child")
         case .announcement: tr("Announcement")
         case .message: tr("A copy of a message")

@@ -23,21 +23,21 @@ struct AccessLetterContent: Sendable {
             subject = words.tr("Confirm your e-mail address")
             paragraphs = [
                 words.tr(
-                    "This address was entered for the school cabinet. Confirm that it is yours: then letters come here, and a forgotten password can be replaced by letter."
+                    "This address was entered for your school account. Confirm it to get e-mails and to reset a forgotten password."
                 )
             ]
             (fact, button) = (nil, words.tr("Confirm the address"))
             closing = words.tr("If you did not enter it, do nothing: no more letters will come.")
         case .addressChanged:
-            subject = words.tr("Another address was entered for your cabinet")
+            subject = words.tr("Another address was entered for your account")
             let new = letter.about.map {
                 words.tr("The new address is %@. It counts as soon as it is confirmed there; until then letters come here.", $0)
             }
-            paragraphs = [new ?? words.tr("Your address was removed from the school cabinet. Letters will not come here any more.")]
+            paragraphs = [new ?? words.tr("Your address was removed from your school account. Letters will not come here any more.")]
             (fact, button) = (nil, words.tr("Look at the profile"))
             closing = words.tr("If it was not you, change your password and tell the curator of the school.")
         case .recoverAccess:
-            subject = words.tr("A new password for the school cabinet")
+            subject = words.tr("A new password for your school account")
             paragraphs = [
                 words.tr("Somebody, probably you, has asked for the way to a new password."),
                 until.map { words.tr("The link is good once, until %@.", $0) },
@@ -45,7 +45,7 @@ struct AccessLetterContent: Sendable {
             (fact, button) = (letter.about.map { words.tr("Your login: %@", $0) }, words.tr("Choose a new password"))
             closing = words.tr("If it was not you, do nothing: your password stays as it is.")
         case .accessChanged where letter.about.flatMap(AccessReset.init) != nil:
-            subject = words.tr("The way into your cabinet was changed")
+            subject = words.tr("Your sign-in settings were changed")
             let what =
                 letter.about == AccessReset.password.rawValue
                 ? words.tr("The curator or the operator has reset your password.")
@@ -54,7 +54,7 @@ struct AccessLetterContent: Sendable {
             (fact, button) = (nil, nil)
             closing = words.tr("If you did not ask for it, tell the director or the operator of the system at once.")
         case .accessChanged:
-            subject = words.tr("The way into your cabinet was changed")
+            subject = words.tr("Your sign-in settings were changed")
             paragraphs = [words.tr("Your password or the second step of signing in was changed, and other sessions were ended.")]
             (fact, button) = (nil, words.tr("Look at the profile"))
             closing = words.tr("If it was not you, tell the curator of the school at once.")

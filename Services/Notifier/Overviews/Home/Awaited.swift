@@ -32,8 +32,8 @@ struct Awaited: Encodable, Sendable {
         let own = missing.filter(\.mayDecide)
         let consents = own.prefix(1).map { first in
             Line(
-                child: nil, text: visit.tr("Letters need a consent"),
-                detail: visit.tr("to data processing: %@", own.map(\.person).joined(separator: ", ")),
+                child: nil, text: visit.tr("Give consent to get e-mails"),
+                detail: visit.tr("The school needs it to process personal data."),
                 action: visit.tr("Open the consents"),
                 address: first.href)
         }

@@ -156,7 +156,7 @@ struct NewYearLetters: Sendable {
             subject: isCorrection
                 ? words.tr("%@: a change for the new school year", all) : words.tr("%@: the new school year", all),
             greeting: words.tr("Hello"), paragraphs: opening + paragraphs, fact: nil,
-            button: words.tr("Open the cabinet"), link: publicAddress + "/",
+            button: words.tr("Open your account"), link: publicAddress + "/",
             closing: words.tr(
                 "To get no more of the school's announcements by mail: %@",
                 publicAddress + Unsubscribing.path(reader.token, .announcement)))

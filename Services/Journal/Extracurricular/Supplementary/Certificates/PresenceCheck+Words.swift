@@ -11,7 +11,7 @@ extension PresenceCheck {
 
     func sentence(_ visit: Visit) -> String {
         switch self {
-        case .forbidden: visit.tr("New applications come from your own cabinet only.")
+        case .forbidden: visit.tr("New applications come from your own account only.")
         case .name: visit.tr("Where you have applied before, the certificate's number and the child's name are enough. Not recommended.")
         case .codeWord: visit.tr("You have to be there and say the word. Recommended.")
         }

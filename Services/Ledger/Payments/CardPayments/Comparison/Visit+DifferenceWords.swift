@@ -6,7 +6,7 @@ extension Visit {
         switch difference.kind {
         case .offsetReceipt where difference.amount < .zero, .offsetRefused where difference.amount < .zero:
             tr("The refund receipt that takes back an offset was not made")
-        case .cabinetRefund: tr("Refunded in the shop's cabinet")
+        case .cabinetRefund: tr("Refunded in the shop's dashboard")
         case .notCredited: tr("Paid, but on no account")
         case .notPaid: tr("Credited, but not paid")
         case .testPayment: tr("Credited from a test shop")
@@ -23,11 +23,11 @@ extension Visit {
     func advice(about kind: CardDifference.Kind) -> String {
         switch kind {
         case .cabinetRefund: tr("What the account had got of it has been taken off, into debt if need be.")
-        case .notCredited: tr("Find it in ЮKassa's cabinet by its number. If it is a top-up, credit it.")
-        case .notPaid: tr("ЮKassa has no such payment, or has cancelled it. Check that in its cabinet first.")
+        case .notCredited: tr("Find it in ЮKassa's dashboard by its number. If it is a top-up, credit it.")
+        case .notPaid: tr("ЮKassa has no such payment, or has cancelled it. Check that in its dashboard first.")
         case .testPayment: tr("It was paid with a test card, so no money has come.")
         case .otherSum, .notRefunded: tr("Settle it with ЮKassa's support.")
-        case .disputed: tr("Refund it in ЮKassa's cabinet, or settle it with its support.")
+        case .disputed: tr("Refund it in ЮKassa's dashboard, or settle it with its support.")
         case .paymentReceipt, .refundReceipt, .offsetReceipt, .offsetRefused:
             tr("Ask ЮKassa's support, or make the receipt by hand on your cash register.")
         }

@@ -82,7 +82,7 @@ struct OrganiseEvening: Sendable {
         let when = "\(visit.format.longDate(day)), \(begins.text)–\(ends.text)."
         let names: [String] = own.classes.filter { places.contains($0.id) }.map(\.name.text)
         let whom: String = names.isEmpty ? "" : " " + visit.tr("For the parents of %@.", names.joined(separator: ", "))
-        let body: String = text ?? visit.tr("Parents book short meetings with teachers in the cabinet.")
+        let body: String = text ?? visit.tr("Parents book short meetings with teachers online.")
         return Evening(
             id: id, schoolID: school, zone: zone, writtenBy: visit.viewer.personID,
             title: title ?? visit.name(of: AnnouncementKind.evening),

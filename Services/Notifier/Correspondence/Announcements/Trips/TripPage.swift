@@ -127,6 +127,6 @@ extension Visit {
         let day: String = format.date(trip.zone.day(of: answer.answeredAt), thisYear: today.year)
         let moment = "\(day), \(trip.zone.timeOfDay(of: answer.answeredAt).text)"
         return answer.isOnPaper
-            ? tr("on paper; entered %@, %@", moment, who) : tr("%@, %@, in the cabinet", who, moment)
+            ? tr("on paper; entered %@, %@", moment, who) : tr("%@, %@, online", who, moment)
     }
 }

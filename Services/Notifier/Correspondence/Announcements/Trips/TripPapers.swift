@@ -94,7 +94,7 @@ struct TripPapers: Sendable {
     private func facts(of pupils: [TripRoll.Pupil]) -> [Paper.Block] {
         let classes: [String] = pupils.map(\.record).filter(trip.asks(about:)).compactMap(\.className?.text)
         return [
-            .heading(trip.announcement.title), .fact(visit.tr("When it is"), .text(trip.plan.when(visit.format))),
+            .heading(trip.announcement.title), .fact(visit.tr("When"), .text(trip.plan.when(visit.format))),
             .fact(visit.tr("Place"), .text(trip.plan.destination)),
             .fact(visit.tr("Class"), .text(classes.withoutRepeats.joined(separator: ", "))),
         ]

@@ -9,7 +9,7 @@ struct RulesPage: Page {
     let term: String
 
     init(for visit: Visit) {
-        title = visit.tr("Rules of use of the cabinet")
+        title = visit.tr("Terms of use")
         term = visit.tr("It is answered within %@ days.", Appeal.term)
     }
 }

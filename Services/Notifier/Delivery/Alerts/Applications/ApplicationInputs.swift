@@ -7,7 +7,7 @@ struct ApplicationInputs: Inputs {
         .converted(phoneError, read: { InformationApplication.phone($0) }, written: { $0 }).explained(phoneError)
     let email = Input.line(
         "email", .tr("E-mail"), maximumLength: 254,
-        hint: .tr("An address that the parent has confirmed in the cabinet goes before this one.")
+        hint: .tr("An address that the parent has confirmed in their account goes before this one.")
     ).assisted(type: "email").converted(emailError, read: { EmailAddress($0)?.text }, written: { $0 }).explained(emailError)
     let day = Input.day("day", .tr("Date of the application")).within(days: -3660...0).explained(.tr("Choose a day up to today."))
     /// The values of the ticked ``ApplicationOption``s; a value that is not offered is ignored.

@@ -84,7 +84,7 @@ extension ApplicationPage {
                 ? nil
                 : Confirmation(
                     id: "end", button: visit.tr("End the application"), heading: visit.tr("End the application?"),
-                    sentence: visit.tr("This telephone and address are forgotten. What the parent has chosen in the cabinet stays."),
+                    sentence: visit.tr("This telephone and address are forgotten. What the parent has chosen in their account stays."),
                     action: Routes.address("/notifier/applications/{person}/end", person), decision: visit.tr("End it")))
     }
 }

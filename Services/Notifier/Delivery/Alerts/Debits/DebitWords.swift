@@ -39,26 +39,26 @@ struct DebitWords: Sendable {
                 words.tr("The balance is low, but one more debit would exceed your limit of %@ a month.", sum),
                 words.tr("Top up the account yourself, or raise the limit."),
             ]
-            button = words.tr("Open in the cabinet")
+            button = words.tr("Open in your account")
         case .paused where news.cause != nil:
             // An order about the pupil or the payer has suspended it.
             headline = words.tr("Automatic top-up is suspended")
             paragraphs = cause + [words.tr("Nothing is taken. If the school cancels its order, it works again, and we warn you first.")]
-            button = words.tr("Open in the cabinet")
+            button = words.tr("Open in your account")
         case .paused where news.intervention != nil:
             headline = words.tr("Automatic top-up waits for your yes")
             paragraphs = cause + [words.tr("That was not a purchase, so we begin no debit until you confirm.")]
-            button = words.tr("Open in the cabinet")
+            button = words.tr("Open in your account")
         case .paused:
             headline = words.tr("Automatic top-up waits for your yes")
             paragraphs = [
                 words.tr("The school's records were restored after a failure. Nothing is taken until you confirm.")
             ]
-            button = words.tr("Open in the cabinet")
+            button = words.tr("Open in your account")
         case .ended:
             headline = words.tr("Automatic top-up is off")
             paragraphs = cause + [words.tr("We will begin no more debits.")]
-            button = words.tr("Open in the cabinet")
+            button = words.tr("Open in your account")
         }
     }
 

@@ -96,7 +96,7 @@ struct TellOtherParents: Sendable {
             brand: words.tr("Zvonok"), subject: child.map { "\($0): \(words.subjectInSentence(subject))" } ?? subject,
             greeting: words.tr("Hello"),
             paragraphs: ["\(words.headline(news)). \(words.detail(news))."] + (news.isCancelled ? [] : [advice]),
-            fact: nil, button: words.tr("Open the cabinet"), link: publicAddress + "/",
+            fact: nil, button: words.tr("Open your account"), link: publicAddress + "/",
             closing: words.tr("If you have questions, ask the school's office."))
     }
 }

@@ -40,8 +40,8 @@ struct PingText: Sendable, Equatable {
     static func line(_ notice: Notice, isWoman: Bool, _ words: Words) -> String {
         switch notice.kind {
         // JR-15: the pupil may hold his mother's telephone. What teachers write to her is read in the cabinet alone.
-        case .remark, .comment: words.tr("A teacher has written to you: read it in the cabinet")
-        case .answer: words.tr("The canteen has answered you: read it in the cabinet")
+        case .remark, .comment: words.tr("A teacher has written to you: read it in your account")
+        case .answer: words.tr("The canteen has answered you: read it in your account")
         case .entered, .left: "\(words.line(notice, isWoman: isWoman, showsMoney: true)), \(words.format.time(notice.at))"
         default: words.lineWithValue(notice, isWoman: isWoman)
         }
