@@ -7,6 +7,7 @@ struct Pagination {
     let words: PaperWords
 
     var sheets: [Sheet] {
+        if paper.binding == .halves, !paper.parts.isEmpty { return HalfSheets(paper: paper, type: type, words: words).sheets }
         let parts = paper.parts.isEmpty ? [Paper.Part(blocks: [])] : paper.parts
         guard case .book(let signature) = paper.binding else {
             let all = joined(parts, after: [])

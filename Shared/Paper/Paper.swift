@@ -27,6 +27,8 @@ public struct Paper: Sendable, Equatable {
 
     public enum Binding: Sendable, Equatable {
         case loose
+        /// Forms to cut apart and hand out: two parts on a sheet, without page numbers.
+        case halves
         case book(certifiedBy: Signature)
     }
 

@@ -26,9 +26,9 @@ struct Sheet {
     /// The line of the contents that leads here.
     var entry: String?
 
-    init(_ orientation: Paper.Orientation, narrowerBy cut: Double = 0) {
+    init(_ orientation: Paper.Orientation, narrowerBy cut: Double = 0, isHalf: Bool = false) {
         width = (orientation == .portrait ? 595.276 : 841.89) - cut
-        height = orientation == .portrait ? 841.89 : 595.276
+        height = (orientation == .portrait ? 841.89 : 595.276) / (isHalf ? 2 : 1)
     }
 
     var innerWidth: Double { width - 2 * Self.side }

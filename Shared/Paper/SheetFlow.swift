@@ -8,14 +8,15 @@ struct SheetFlow {
     var sheet: Sheet
     /// The vertical position of the next block on the current sheet.
     var y: Double
+    var textSize: Double = 10
     /// A blank sheet with only the part's header and signature lines.
     private let empty: Sheet
     private let top: Double
     private let bottom: Double
 
-    init(_ part: Paper.Part, of paper: Paper, _ type: Typesetter, _ words: PaperWords) {
+    init(_ part: Paper.Part, of paper: Paper, on blank: Sheet? = nil, _ type: Typesetter, _ words: PaperWords) {
         (self.type, self.words) = (type, words)
-        var form = SheetForm(sheet: Sheet(part.orientation), type: type)
+        var form = SheetForm(sheet: blank ?? Sheet(part.orientation), type: type)
         top = form.head(of: part, in: paper, words)
         bottom = form.foot(part.signatures)
         (empty, sheet, y) = (form.sheet, form.sheet, top)
@@ -51,10 +52,10 @@ struct SheetFlow {
         case .heading(let text):
             need(90)
             if y > top { y += 6 }
-            paragraph(text, Font(size: 11, isBold: true))
-        case .text(let text): paragraph(text, Font(size: 10))
-        case .notice(let text): paragraph(text, Font(size: 10, isBold: true))
-        case .fact(let label, let value): paragraph("\(label): \(words.text(of: value))", Font(size: 10))
+            paragraph(text, Font(size: textSize + 1, isBold: true))
+        case .text(let text): paragraph(text, Font(size: textSize))
+        case .notice(let text): paragraph(text, Font(size: textSize, isBold: true))
+        case .fact(let label, let value): paragraph("\(label): \(words.text(of: value))", Font(size: textSize))
         case .table(let table) where table.columns.isEmpty: break
         case .table(let table):
             // A class stays on one sheet where a smaller font allows it.
