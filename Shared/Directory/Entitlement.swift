@@ -127,10 +127,12 @@ public struct Entitlement: Sendable {
     /// - Parameter today: the date at the school of a child.
     public func children(for permission: Permission, today: (UUID) -> Day) -> [UUID] {
         guard !sessionHasEnded, let rights, rights.version >= viewer.rightsNumber else { return [] }
-        return rights.children.filter { grant in
+        let allowed: [UUID] = rights.children.filter { grant in
             (grant.until.map { today(grant.childID) <= $0 } ?? true) && isEnough(grant, for: permission)
                 && covers(grant, permission.topic)
         }.map(\.childID)
+        // The token has the order in which a family's children stand on every page.
+        return (viewer.children.map(\.id).filter(allowed.contains) + allowed).withoutRepeats
     }
 
     // MARK: - The cases

@@ -3,18 +3,12 @@ public import Foundation
 import HTTPTypes
 import Kernel
 
-/// A guardian's chosen child is kept from page to page in a cookie. It only orders what he may see anyway.
+/// A guardian's chosen child is kept from page to page in a cookie. It only selects among what he may see anyway.
 extension Visit {
     static let childCookie = "__Host-child"
 
     /// The user's child that the URL names, else the one whose page he opened last; nil without the cookie.
     public var chosenChild: UUID? { ownChildInAddress ?? own(cookie(Self.childCookie).flatMap(UUID.init(uuidString:))) }
-
-    /// The same items with the chosen child's first.
-    public func chosenFirst<Item>(_ items: [Item], by child: (Item) -> UUID?) -> [Item] {
-        guard let chosen = chosenChild else { return items }
-        return items.filter { child($0) == chosen } + items.filter { child($0) != chosen }
-    }
 
     /// Whether a parent who is of the staff was last on a page of his work.
     public var isAtWork: Bool { Signposts.hasBothSides(self) && cookie(Signposts.Side.cookie) == Signposts.Side.work.rawValue }

@@ -22,18 +22,20 @@ def test_the_diary_begins_high_and_the_bar_hides_no_focus(visitor):
 
 
 def test_the_chosen_child_stays_in_every_service(visitor, family):
-    """A page of one child opens for the chosen one, and a page of all begins with him."""
+    """A page of one child opens for the chosen one, and the pages of all keep the order of the home page."""
     one = visitor("guardian", PHONE)
     page = one.go("/journal/diary")
     other = page.locator(".within .kids a:not([aria-current])")
     given = next(child["given"] for child in family if child["given"] in other.inner_text())
     with page.expect_navigation():
         other.click()
+    first = next(child["given"] for child in family if child["given"] != given)
     follow(page, "Главные разделы", "Главная")
+    expect(page.locator(".kid-head h2").first).to_contain_text(first)
     for path in ["/journal/results", "/journal/timetable", "/journal/absence"]:
         expect(one.go(path).locator(".within .kids [aria-current]")).to_contain_text(given)
     for path in ["/canteen/meals", "/ledger/money", "/ledger/services", "/access/attendance", "/access/security"]:
-        expect(one.go(path).locator("main h2").first).to_contain_text(given)
+        expect(one.go(path).locator("main h2").first).to_contain_text(first)
 
 
 def test_a_mother_who_works_at_the_school_has_two_menus(visitor, guardian):

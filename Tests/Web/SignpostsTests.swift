@@ -120,7 +120,7 @@ import Testing
     @Test("The chosen child is one's own: the address names it, else the cookie") func chosenChild() throws {
         let cookie = "__Host-child=\(Self.egor.text)"
         try expect(opening(Self.mother).chosenChild == nil)
-        try expectEqual(opening(Self.mother, cookie: cookie).chosenFirst([Self.masha, Self.egor]) { $0 }, [Self.egor, Self.masha])
+        try expectEqual(opening(Self.mother, cookie: cookie).chosenChild, Self.egor)
         try expectEqual(opening(Self.mother, query: "child=\(Self.masha.text)", cookie: cookie).chosenChild, Self.masha)
         try expectEqual(opening(Self.mother, about: .child(Self.masha), cookie: cookie).chosenChild, Self.masha)
         for stranger in [UUID.v7().text, "x", ""] {

@@ -18,8 +18,8 @@ extension ServicesPage {
     init(for visit: Visit, _ database: Database) async throws {
         let readings = try await database.read(keepingPlans: true) { tx in
             let children = Set(try Directory.children(of: visit.viewer, .seeServices, at: visit.now, in: tx).map(\.id))
-            // In the order of the family's other pages: the chosen child, then that of the token.
-            let order = visit.chosenFirst(visit.viewer.children, by: \.id).map(\.id).filter(children.contains)
+            // In the order of the family's other pages: that of the token.
+            let order = visit.viewer.children.map(\.id).filter(children.contains)
             return try tx.servicesReadings(of: order + children.subtracting(order).sorted { $0.text < $1.text }, at: visit.now)
         }
         self.init(title: visit.tr("Services"), children: readings.map { ChildServices($0, for: visit) }, isEmpty: readings.isEmpty)

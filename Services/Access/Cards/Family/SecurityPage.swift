@@ -66,7 +66,7 @@ extension SecurityPage {
         }
         title = visit.tr("Security")
         done = visit.query(Self.done)?.words(visit)
-        kids = visit.chosenFirst(read.children, by: \.id).map { child in
+        kids = read.children.map { child in
             let cards = read.cards[child.id] ?? []
             return Kid(
                 head: KidHead(

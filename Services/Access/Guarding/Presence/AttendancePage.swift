@@ -171,7 +171,7 @@ extension AttendancePage {
         weeks = Pager(
             visit.tr("Week"), visit.format.days(monday, monday + 6), before: week(monday - 7), visit.tr("The week before"),
             after: monday + 7 <= today ? week(monday + 7) : nil, visit.tr("The week after"))
-        kids = visit.chosenFirst(records, by: \.id).map { child in
+        kids = records.map { child in
             let all = passages.filter { $0.personID == child.id }
             let own = all.filter { !$0.isEnded }
             let zones = Dictionary(own.map { ($0.schoolID, visit.zone) }, uniquingKeysWith: { first, _ in first })

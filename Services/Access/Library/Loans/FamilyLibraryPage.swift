@@ -52,7 +52,7 @@ extension FamilyLibraryPage {
         title = visit.tr("Library")
         done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
         // Whoever has left stays here as long as he has books.
-        kids = visit.chosenFirst(read.children, by: \.id).filter { !$0.hasLeft || read.loans[$0.id] != nil }.map { child in
+        kids = read.children.filter { !$0.hasLeft || read.loans[$0.id] != nil }.map { child in
             let loans = read.loans[child.id] ?? []
             return Kid(
                 head: KidHead(

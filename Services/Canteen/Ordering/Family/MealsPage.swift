@@ -220,7 +220,7 @@ extension MealsPage {
             for child in asked ?? [] where !open.contains(child) {
                 if try Directory.decide(viewer, .seeMeals, about: .child(child), on: visit.today, in: tx) == .allowed { open.insert(child) }
             }
-            let own: [ChildRecord] = visit.chosenFirst(records.filter { open.contains($0.id) }, by: \.id)
+            let own: [ChildRecord] = records.filter { open.contains($0.id) }
             hidesAbsence = Set(allowed[3].map(\.id)).subtracting(allowed[4].map(\.id))
             mayBan = records.isEmpty ? [] : Set(allowed[1].map(\.id))
             mayOrder = viewer.isPupil ? [viewer.personID] : Set(allowed[2].map(\.id))

@@ -226,7 +226,7 @@ struct SignedInPerson: Sendable, Equatable {
                 left join pupil u on u.person_id = c.id left join school s on s.id = u.school_id
             where g.guardian_id = \(id) and not g.ended and (not c.ended or u.class_id is not null)
               and (g.until_on is null or g.until_on >= (now() at time zone coalesce(s.time_zone, 'Europe/Moscow'))::date)
-            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
+            order by \(SQL.familyOrder(of: "c"))
             """
         ) { row in
             try (

@@ -32,7 +32,7 @@ struct DeletionState: Sendable, Equatable {
               and not exists (select from guardianship o join person p on p.id = o.guardian_id
                               where o.child_id = g.child_id and o.guardian_id <> g.guardian_id and not o.ended and not p.ended
                                 and o.source <> 'family')
-            order by \(SQL.nameOrder(of: "c"))
+            order by \(SQL.familyOrder(of: "c"))
             """,
             as: String.self, String.self, String?.self)
         return DeletionState(

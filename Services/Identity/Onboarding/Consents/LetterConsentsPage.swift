@@ -20,7 +20,7 @@ struct LetterConsent: Sendable {
             select p.id, p.surname, p.given_name, p.patronymic from person p
             where not p.ended and p.id = any(\(reader)::uuid || array(
                 select child_id from guardianship where guardian_id = \(reader) and source <> 'family' and not ended))
-            order by p.id <> \(reader), p.birth_on, p.id
+            order by p.id <> \(reader), \(SQL.familyOrder(of: "p"))
             """
         ) { row in try (id: row["id", as: UUID.self], name: row.name()) }
         var missing: [LetterConsent] = []

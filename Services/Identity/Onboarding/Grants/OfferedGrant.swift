@@ -28,7 +28,7 @@ struct OfferedGrant: Sendable, Equatable {
                 join pupil u on u.person_id = c.id and not u.ended join school s on s.id = u.school_id
             where o.invitation_id = any(\(invitations))
               and (o.until_on is null or o.until_on >= (\(now) at time zone s.time_zone)::date)
-            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
+            order by \(SQL.familyOrder(of: "c"))
             """
         ) { row in
             let terms = try GrantTerms(topics: Set(row.topics()), until: row["until_on"])

@@ -67,7 +67,7 @@ struct FamilyAccess: Sendable {
                 left join class k on k.id = u.class_id
             where g.guardian_id = \(reader) and not g.ended
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
-            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
+            order by \(SQL.familyOrder(of: "c"))
             """
         ) { row in
             try Place(

@@ -87,7 +87,7 @@ struct InviteAdult: Sendable {
             from guardianship g join person c on c.id = g.child_id and not c.ended
                 join pupil u on u.person_id = c.id and not u.ended join school s on s.id = u.school_id
             where g.guardian_id = \(giverID) and g.child_id = any(\(children)) and g.source <> 'family' and not g.ended
-            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
+            order by \(SQL.familyOrder(of: "c"))
             for update of g
             """
         ) { row in

@@ -58,7 +58,7 @@ struct OwnProfile: Sendable, Equatable {
                 join school s on s.id = u.school_id left join class k on k.id = u.class_id
             where g.guardian_id = \(id) and not g.ended and (not c.ended or u.class_id is not null)
               and (g.until_on is null or g.until_on >= (\(now) at time zone s.time_zone)::date)
-            order by c.birth_on, \(SQL.nameOrder(text: "c.given_name")), c.id
+            order by \(SQL.familyOrder(of: "c"))
             """
         ) { row in
             try Child(

@@ -30,8 +30,8 @@ extension PursePage {
             let accounts = Dictionary(
                 try tx.accounts(.children(children.map(\.id)), at: visit.now).map { ($0.personID, $0) },
                 uniquingKeysWith: { $1 })
-            // In the order in which the family's other pages show them: the chosen child, then that of the token.
-            let order = visit.chosenFirst(visit.viewer.children, by: \.id).map(\.id)
+            // In the order in which the family's other pages show them: that of the token.
+            let order = visit.viewer.children.map(\.id)
             let outlooks = try tx.outlooks(of: accounts.values.map(\.id), on: visit.today)
             let categories = try ChildCategory.of(
                 Array(accounts.values), titled: allowed[2].map(\.id), represented: allowed[3].map(\.id), visit, in: tx)

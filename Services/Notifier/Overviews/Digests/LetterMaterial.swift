@@ -41,13 +41,7 @@ struct LetterMaterial: Sendable {
             families[guardian, default: []].append(
                 Child(record: record, sharing: Sharing(guardianWith: topics)))
         }
-        // The eldest first, as everywhere.
-        self.families = families.mapValues { family in
-            family.sorted {
-                ($1.record.className?.grade ?? 0, NameOrder(text: $0.record.name?.given, id: $0.record.id))
-                    < ($0.record.className?.grade ?? 0, NameOrder(text: $1.record.name?.given, id: $1.record.id))
-            }
-        }
+        self.families = families.mapValues { family in family.sorted { $0.record.precedes(sibling: $1.record) } }
         let since = guardians.map(\.since).min() ?? until
         if children.isEmpty {
             (changes, days) = ([:], nil)

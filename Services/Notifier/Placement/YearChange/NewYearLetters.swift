@@ -73,6 +73,8 @@ struct NewYearLetters: Sendable {
         let hours: [UUID: QuietHours] = try QuietHours.of(people, in: tx)
         let children: [ChildRecord] = try Directory.childrenBySurname(due.values.flatMap { $0.map(\.child) }, in: tx)
         let names: [UUID: String] = children.reduce(into: [:]) { $0[$1.id] = $1.name?.given }
+        let places: [UUID: Int] = children.sorted { $0.precedes(sibling: $1) }.enumerated()
+            .reduce(into: [:]) { $0[$1.element.id] = $1.offset }
         var letters: [(letter: QueuedLetter, mail: SharedAddresses.Mail)] = []
         var said: [(person: UUID, part: Part, edition: Int)] = []
         for person in people {
@@ -82,8 +84,9 @@ struct NewYearLetters: Sendable {
             else { continue }
             let edition: Int = (told[person]?.map(\.edition).max() ?? 0) + 1
             let id: UUID = .derived(from: change, "letter \(person.text) \(edition)")
+            let ordered: [Part] = parts.sorted { places[$0.child, default: 0] < places[$1.child, default: 0] }
             let content: Letter = letter(
-                parts, names, reader, Words(catalogue: pages.catalogue, language: reader.language, zone: zone))
+                ordered, names, reader, Words(catalogue: pages.catalogue, language: reader.language, zone: zone))
             let queued = QueuedLetter(
                 id: id, personID: person, kind: .announcement, email: address, subject: content.subject,
                 text: pages.render(content, template: "access/text", language: reader.language) ?? "",
@@ -141,7 +144,7 @@ struct NewYearLetters: Sendable {
     private func letter(
         _ parts: [Part], _ names: [UUID: String], _ reader: MailReaders.Reader, _ words: Words
     ) -> Letter {
-        let named: [(name: String, part: Part)] = parts.map { (names[$0.child] ?? "", $0) }.sorted { $0.name < $1.name }
+        let named: [(name: String, part: Part)] = parts.map { (names[$0.child] ?? "", $0) }
         let isCorrection: Bool = parts.contains(where: \.isCorrection)
         let all: String = named.map(\.name).joined(separator: ", ")
         let paragraphs: [String] = named.map { name, part in
