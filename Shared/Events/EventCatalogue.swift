@@ -40,7 +40,7 @@ public enum EventCatalogue {
             service: "canteen",
             facts: [
                 SaleCompleted.self, SaleRefused.self, BansChanged.self, MenuPublished.self, DietTransferred.self, TillChanged.self, MealsCancelled.self,
-                PupilChangedMeal.self,
+                PupilChangedMeal.self, AdultChangedMeal.self,
                 SaleUndone.self, ComplaintAnswered.self, MenuDue.self, ChargesQueried.self, SalesForgotten.self,
                 MealCategoryChanged.self, MealEntitlementChanged.self, MealEntitlementEnding.self, CanteenFollowedYear.self,
                 CompensationChanged.self, CashSaleChanged.self, CashShareChanged.self, NewYearMealsChanged.self,
@@ -61,10 +61,11 @@ public enum EventCatalogue {
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
+                AdultChangedAbsenceNote.self, BusyTimesChanged.self,
             ]),
         Publisher(
             service: "notifier",
-            facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self, TripPlaceChanged.self]),
+            facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self, TripPlaceChanged.self, EveningAnnounced.self]),
     ]
 
     public static let commands: [CommandRoute] = [
@@ -126,14 +127,14 @@ public enum EventCatalogue {
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                TripPlaceChanged.self, CardChanged.self, SilenceChanged.self,
+                TripPlaceChanged.self, CardChanged.self, SilenceChanged.self, EveningAnnounced.self,
             ]
         ),
         (
             "notifier",
             people + [
                 GroupChanged.self, ContactChanged.self, AccountChanged.self, ChargeAccepted.self, ChargeWithdrawn.self,
-                PupilChangedMeal.self,
+                PupilChangedMeal.self, AdultChangedMeal.self, AdultChangedAbsenceNote.self, BusyTimesChanged.self,
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, SaleCompleted.self, SaleRefused.self, SaleUndone.self, MealsCancelled.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self, MoneyMoved.self,
                 PassageRecorded.self, ClassDayChanged.self, LessonRecorded.self, MarkChanged.self,
