@@ -50,6 +50,8 @@ public struct RouteBook: Sendable {
         var awaitedServices: (@Sendable () async throws -> [String])? = nil
         /// Whether it waits for its reader's turn.
         var isHeavy = false
+        /// Whether the log may hold the identifiers in its path.
+        var isLogged: Bool = true
         var file: FileRoute? = nil
         /// The most that a request may weigh.
         var most = Oversize.usual
@@ -71,6 +73,8 @@ public struct RouteBook: Sendable {
     public let prefix: String
     public internal(set) var routes: [Route] = []
     let logFile: FileLog?
+    /// A request whose path contains one of these is not logged.
+    var unloggedParts: [String] = []
 
     /// - Parameter service: the service's name or prefix.
     public init(service: String, logFile: FileLog? = nil) {

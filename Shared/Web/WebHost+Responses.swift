@@ -105,7 +105,7 @@ extension WebHost {
             } catch let problem as Problem {
                 return problem.status == .notFound ? notFound(visit) : problemResponse(problem, visit)
             } catch {
-                logger.error("a form could not be shown again", metadata: ["path": "\(visit.path)", "error": "\(error)"])
+                logger.error("a form could not be shown again", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
                 return problemResponse(.failed, visit)
             }
         }

@@ -258,7 +258,7 @@ public struct WebHost: Sendable {
             if route.isHeavy, problem.status == .tooManyRequests { response.headers[.retryAfter] = "60" }
             return response
         } catch {
-            logger.error("a request failed", metadata: ["path": "\(request.uri.path)", "error": "\(error)"])
+            logger.error("a request failed", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
             return problemResponse(Self.isAway(error) ? .unavailable : .failed, visit)
         }
     }

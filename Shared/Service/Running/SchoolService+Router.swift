@@ -7,14 +7,15 @@ extension SchoolService {
     /// Tests run the very same: `Application(router: try LedgerService.router(parts)).test(.router) { client in … }`.
     public static func router(_ parts: Parts) throws -> Router<BasicRequestContext> {
         let router = Router(context: BasicRequestContext.self)
+        let book: RouteBook = routes(parts)
         router.addMiddleware {
-            TracingMiddleware()
+            RequestTracing(book: book)
             MetricsMiddleware()
         }
         WebHost(
             pages: parts.pages, database: parts.database, publicAddress: parts.publicAddress, logger: parts.logger,
             looks: { [looks = parts.looks] in looks.note($0) }
-        ).register(routes(parts), on: router)
+        ).register(book, on: router)
         return router
     }
 }

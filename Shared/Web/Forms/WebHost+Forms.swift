@@ -23,7 +23,7 @@ extension WebHost {
             return try respond(to: visit, known == nil ? sent.settingCookie(RefusedPages.cookie, reader) : sent)
         } catch {
             // Better with a question at Back than not at all.
-            logger.warning("a refused form could not be kept", metadata: ["path": "\(visit.path)", "error": "\(error)"])
+            logger.warning("a refused form could not be kept", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
             return try respond(to: visit, answer)
         }
     }
@@ -43,7 +43,7 @@ extension WebHost {
                 }
                 guard hasPage else { throw Problem.notFound }
                 return .seeOther(visit.path)
-            })
+            }, isLogged: form.isLogged)
     }
 
     /// Whether a request asks for a refused form.
