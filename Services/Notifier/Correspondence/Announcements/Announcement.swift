@@ -34,6 +34,8 @@ struct Announcement: Sendable, Equatable {
     var absentees: Set<UUID> = []
     /// The pupils whom an order brings into a trip's classes by `day`, each with that class. They are read with `absentees`.
     var newcomers: [UUID: UUID] = [:]
+    /// Whether it is an anonymous poll, of which no reading is kept and no letter depends on who has answered.
+    var isAnonymous: Bool = false
 
     /// Who leads a trip or a parents' evening; the author of anything else.
     var leaderID: UUID { question?.ledBy ?? writtenBy }
@@ -57,11 +59,15 @@ extension Announcement: Record {
             kind: AnnouncementKind(rawValue: row["kind"]) ?? .plain,
             question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"],
             day: row["day"], absentees: Set(row["absentees", as: [UUID].self]),
-            newcomers: Dictionary(zip(row["newcomers", as: [UUID].self], row["newcomer_classes", as: [UUID].self])) { $1 })
+            newcomers: Dictionary(zip(row["newcomers", as: [UUID].self], row["newcomer_classes", as: [UUID].self])) { $1 },
+            isAnonymous: row["is_anonymous"])
     }
 }
 
 extension Announcement {
+    /// The condition that `announcement a` is an anonymous poll.
+    static let isAnonymousPoll: SQL = "coalesce((select p.is_anonymous from poll p where p.announcement_id = a.id), false)"
+
     private static func found(
         _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, withAbsentees: Bool = false, in tx: borrowing Transaction
     ) throws -> [Announcement] {
@@ -74,7 +80,8 @@ extension Announcement {
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
                 a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to, a.kind,
                 \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees,
-                \(newcomers("person_id")) as newcomers, \(newcomers("class_id")) as newcomer_classes
+                \(newcomers("person_id")) as newcomers, \(newcomers("class_id")) as newcomer_classes,
+                \(isAnonymousPoll) as is_anonymous
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
             where \(condition) order by a.published_at desc, a.id limit 200
@@ -106,7 +113,7 @@ extension Announcement {
     ) -> SQL {
         """
         \(family.isReached(through: audiences)) and a.withdrawn_at is null and (a.written_by <> \(reader)
-            and a.last_on >= \(today)
+            and a.last_on >= \(today) and not \(isAnonymousPoll)
             and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end
             or cardinality(\(family.silent)) > 0)
         """

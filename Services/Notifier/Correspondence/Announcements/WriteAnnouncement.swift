@@ -59,10 +59,10 @@ struct WriteAnnouncement: Sendable {
         return (first.schoolID, classes.map(\.id))
     }
 
-    /// Returns an announcement, and marks it as read if the user is an addressee.
+    /// Returns an announcement, and marks it as read if the user is an addressee and it is not an anonymous poll.
     static func open(_ id: UUID, by visit: Visit, _ database: Database) async throws -> AnnouncementPage.Found {
         let found = try await database.read { try AnnouncementPage.Found(id, for: visit, in: $0) }
-        if found.isTold, found.announcement.readAt == nil {
+        if found.isTold, found.announcement.readAt == nil, !found.announcement.isAnonymous {
             try await Announcement.noteOpened(id, by: visit.viewer.personID, at: visit.now, database)
         }
         return found
@@ -71,7 +71,9 @@ struct WriteAnnouncement: Sendable {
     func confirm(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("announcement")
         try await database.transaction { tx in
-            guard try AnnouncementPage.Found(id, for: visit, in: tx).isTold else { throw Problem.notFound }
+            let found = try AnnouncementPage.Found(id, for: visit, in: tx)
+            guard found.isTold else { throw Problem.notFound }
+            guard !found.announcement.isAnonymous else { return }
             try Announcement.note(id, readBy: visit.viewer.personID, isConfirmed: true, at: visit.now, in: tx)
         }
         return .seeOther("/notifier/announcements")
