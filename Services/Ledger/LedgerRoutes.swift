@@ -172,6 +172,10 @@ struct LedgerRoutes {
             inputs: CardInputs.amount.and(CardInputs.share).and(CardInputs.way),
             again: { try await CardPage(for: $0, database, shops, wrong: $1) }
         ) { try await cards.pay($0) }
+        book.file(
+            "/ledger/children/{child}/top-up/code.png", .topUpByCard, about: .child(parameter: "child"), holding: .noNames,
+            inputs: CardInputs.amount
+        ) { try await TransferCodePicture(database: database).download($0) }
         book.get("/ledger/children/{child}/payments/{payment}", .topUpByCard, about: .child(parameter: "child")) {
             try await cards.show($0)
         }

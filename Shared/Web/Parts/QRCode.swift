@@ -7,6 +7,8 @@ public struct QRCode: Equatable, Sendable {
     public let width: Int
     /// Path data of the dark modules, one unit each, shifted by the quiet zone of four.
     public let path: String
+    /// Whether each module is dark, row by row and without the quiet zone.
+    let modules: [[Bool]]
     /// The side of the drawing with its quiet zone, for a `viewBox`.
     public var side: Int { width + 8 }
 
@@ -22,12 +24,13 @@ public struct QRCode: Equatable, Sendable {
         guard let code = QRcode_encodeData(Int32(bytes.count), bytes, 0, QR_ECLEVEL_M) else { throw QRCodeTooLong(text: text) }
         defer { QRcode_free(code) }
         let width = Int(code.pointee.width)
+        modules = (0..<width).map { row in (0..<width).map { code.pointee.data[row * width + $0] & 1 == 1 } }
         var path = ""
         for y in 0..<width {
             var x = 0
             while x < width {
                 var run = 0
-                while x + run < width, code.pointee.data[y * width + x + run] & 1 == 1 { run += 1 }
+                while x + run < width, modules[y][x + run] { run += 1 }
                 if run > 0 { path += "M\(x + 4) \(y + 4)h\(run)v1h-\(run)z" }
                 x += max(run, 1)
             }

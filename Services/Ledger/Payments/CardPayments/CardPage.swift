@@ -72,6 +72,10 @@ struct CardPage: Page {
     let transferCode: TransferCode?
     /// What the typed sums will pay: a paragraph for each child who owes something.
     var uses: [String] = []
+    /// Whether the school's shop takes payments through СБП now.
+    var takesSBP: Bool = false
+    /// The address of ``transferCode`` as a picture to save.
+    var picturePath: String?
 }
 
 extension CardPage {
@@ -144,6 +148,8 @@ extension CardPage {
             hasWaiting: !read.waiting.isEmpty,
             transferCode: account.isOpen ? try read.details.map { try TransferCode($0, account: account, sum: sum, for: visit) } : nil)
         if let sum { uses = Self.uses(of: sum, parts, read, visit) }
+        takesSBP = isTaken && read.shop?.takesSBP == true
+        if transferCode != nil { picturePath = TransferCodePicture.address(of: child, sum: sum) }
     }
 
     private static func uses(of sum: Money, _ parts: [StartCardPayment.Part], _ read: Reading, _ visit: Visit) -> [String] {
@@ -194,6 +200,8 @@ struct CardPaymentPage: Page {
     let title: String
     let section = "money"
     let payment: UUID
+    /// When the payment was begun.
+    let when: String
     let state: String
     let isWaiting: Bool
     /// Whether the payer may have paid already, and the bank has not confirmed it yet.
@@ -239,7 +247,7 @@ extension CardPaymentPage {
         let isTrouble = [.refused, .cancelled, .disputed].contains(payment.state)
         self.init(
             title: payment.isBySBP ? visit.tr("Top-up through SBP") : visit.tr("Top-up by bank card"),
-            payment: payment.id, state: payment.state.rawValue,
+            payment: payment.id, when: visit.format.moment(payment.madeAt, now: visit.now), state: payment.state.rawValue,
             isWaiting: !payment.state.isEnd, isChecking: isChecking, isCredited: payment.state == .credited, isTrouble: isTrouble, heading: heading,
             sentence: sentence, amount: payment.amount, fee: payment.fee, total: payment.total,
             payAt: payment.state == .open && seesAll ? payment.payAt : nil,
@@ -279,7 +287,8 @@ extension Visit {
         case .refused: (tr("The bank did not accept the payment"), tr("No money was taken. Please try again later."))
         case .returning: (tr("The money goes back to you"), tr("The account was closed before you paid. The bank returns %@.", money(payment.total)))
         case .returned: (payment.isBySBP ? tr("Returned through SBP") : tr("The money went back to the card"), tr("The account was closed before you paid. The bank has returned %@.", money(payment.total)))
-        case .disputed: (tr("The school must look at this payment"), tr("The bank's answer does not fit. Tell the accountant of the school the number below."))
+        case .disputed:
+            (tr("The school must look at this payment"), tr("The bank's reply does not match. Give the accountant your account number."))
         }
     }
 }
