@@ -83,9 +83,10 @@ extension Directory {
     /// `school_id, days`: each school's calendar, as the JSON of `SchoolDaysChanged`.
     public static let calendars: SQL = "(select id as school_id, days from directory_school_days where not ended)"
 
-    /// `person_id, listed`: everybody by surname and name, for lists in the order of people.
+    /// `person_id, listed, full_name`: everybody by surname and name, for lists in the order of people.
     public static let names: SQL = """
-        (select id as person_id, surname || ' ' || given_name as listed from directory_person)
+        (select id as person_id, surname || ' ' || given_name as listed, concat_ws(' ', surname, given_name, patronymic) as full_name
+        from directory_person)
         """
 
     /// `person_id, school_id, role, class_id, time_zone`: every role that somebody holds. Ask by person, or by school.
