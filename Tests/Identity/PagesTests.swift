@@ -96,11 +96,17 @@ import Web
                 let seen = try await letter.get(link)
                 #expect(seen.status == .ok && seen.body.contains("o…a@example.org") && !seen.body.contains("olga@example.org"))
             }
+            // The address from the school's list recovers nothing until its link is pressed, and the link is no way to a password.
+            _ = try await letter.post("/identity/recovery", ["text": "olga"])
+            try await expectEqual(story.school.askedLetters().filter { $0.kind == .recoverAccess }.count, 0)
+            try await expectEqual(letter.get(link.replacing("confirmation", with: "recovery")).status, .gone)
             try await expect(letter.post(link).body.contains("Адрес подтверждён"))
             try await expectEqual(letter.get(link).status, .gone)
             try await expect(browser.get("/identity/profile").body.contains("Этот адрес подтверждён."))
 
-            try await expect(letter.get("/identity/sign-in").body.contains("Забыли пароль?"))
+            try await expectEqual(letter.get("/identity/profile").status, .seeOther)
+            let refused: String = try await story.signIn(letter, "olga", "mistaken1").body
+            #expect(refused.contains(/Войти<\/button>\s*<a [^>]*>Забыли пароль/))
             let known = try await letter.post("/identity/recovery", ["text": "olga@example.org"])
             let unknown = try await letter.post("/identity/recovery", ["text": "nobody@example.org"])
             #expect(known == unknown && known.body.contains("Спам"))

@@ -299,7 +299,7 @@ extension HomePage {
             missing: read.missing,
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
             isAwaited: !(read.missing.isEmpty && waits.isEmpty && read.news.isEmpty),
-            awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
+            awaited: Awaited(waits: waits, missing: read.missing, news: read.news, offer: read.unreached.addressOffer(visit), rows: 4, visit),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),

@@ -7,19 +7,36 @@ struct Unreached: Sendable {
     var address: ReturnedAddresses.Stopped?
     /// The names of the devices whose subscription is gone.
     var devices: [String] = []
+    /// The address from the school's list, which cannot recover a password until its owner confirms it.
+    var unconfirmedAddress: String?
 
     static func of(_ person: UUID, in tx: borrowing Transaction) throws -> Unreached {
         let rows = try tx.rows(
             """
-            select false as is_device, address, reason, stopped_at from (\(ReturnedAddresses.stoppedRows(of: [person]))) as stopped
+            select 'stopped' as kind, address, reason, stopped_at from (\(ReturnedAddresses.stoppedRows(of: [person]))) as stopped
             union all
-            select true, name, '', max(gone_at) from push_device where person_id = \(person) and gone_at is not null group by name
+            select 'device', name, '', max(gone_at) from push_device where person_id = \(person) and gone_at is not null group by name
+            union all
+            select 'unconfirmed', email, '', 'epoch' from contact
+            where person_id = \(person) and email_from_school and not email_confirmed and email <> '' and new_email is null
             order by stopped_at
-            """, as: Bool.self, String.self, String.self, Date.self)
+            """, as: String.self, String.self, String.self, Date.self)
         return rows.reduce(into: Unreached()) { found, row in
-            let (isDevice, name, reason, since) = row
-            if isDevice { found.devices.append(name) } else { found.address = .init(address: name, reason: reason, since: since) }
+            let (kind, name, reason, since) = row
+            switch kind {
+            case "device": found.devices.append(name)
+            case "unconfirmed": found.unconfirmedAddress = name
+            default: found.address = .init(address: name, reason: reason, since: since)
+            }
         }
+    }
+
+    /// Returns the offer to confirm the school's address; nil if there is none, or if e-mails to it come back.
+    func addressOffer(_ visit: Visit) -> Awaited.Line? {
+        guard let unconfirmedAddress, address == nil else { return nil }
+        return Awaited.Line(
+            child: nil, text: visit.tr("Is %@ your e-mail?", unconfirmedAddress), detail: visit.tr("You need it to reset your password."),
+            action: visit.tr("Confirm"), address: "/identity/profile/confirmation")
     }
 
     func linesOfDevices(_ visit: Visit) -> [WaitsForReader] {

@@ -310,9 +310,11 @@ import Testing
         try await story { scene in
             let school = scene.school
             let mother = try await scene.cabinet.mother()
-            try await expect(mother.get(scene.topUp + "?amount=100").body.contains("Через СБП"))
+            try await expect(mother.get(scene.topUp + "?amount=100").body.contains(/Через СБП<\/button> <button/))
             let payment = try await scene.begin(["amount": "100", "way": "sbp"])
             try await expectEqual(scene.pay(payment)?.isBySBP, true)
+            let receipt: String = try await mother.get("/ledger/children/\(school.masha.text)/payments/\(payment.id.text)").body
+            #expect(receipt.contains("Платёж: сегодня") && !receipt.contains(payment.id.text + "<"))
             _ = try await scene.cabinet.accountant().post(
                 "/ledger/schools/\(school.school.text)/card-payments/\(payment.id.text)/refunds",
                 ["id": UUID.v7().text, "amount": "40", "reason": "Ошиблись суммой"])

@@ -27,6 +27,22 @@ import Web
 
     private var evening: Date { SchoolZone.moscow.date(SchoolZone.moscow.day(of: Date()), TimeOfDay(hour: 23, minute: 59) ?? .midnight) }
 
+    @Test("ID-15: the home page offers the school's address to its owner until she confirms or replaces it") func offer() async throws {
+        try await school.open()
+        let address: String = "listed@example.org"
+        let states: [(isConfirmed: Bool, new: String?, isOffered: Bool)] = [
+            (false, nil, true), (false, "own@example.org", false), (true, nil, false),
+        ]
+        try await school.withClient { client in
+            for (version, state) in zip(Int64(2)..., states) {
+                try await contact(address, confirmed: state.isConfirmed, fromSchool: true, new: state.new, version: version)
+                let home: String = try await school.get(client, "/notifier/home", school.mother).1
+                #expect(home.contains(address) == state.isOffered && home.contains("/identity/profile/confirmation") == state.isOffered)
+                try await expect(!school.get(client, "/notifier/home", school.masha).1.contains(address))
+            }
+        }
+    }
+
     @Test("ID-14, AX-07: letters go to a confirmed address or the school's, never to one that was only typed", arguments: [
         (true, false, 1), (false, true, 1), (false, false, 0),
     ])
