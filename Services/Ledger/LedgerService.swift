@@ -76,6 +76,7 @@ import Web
         .of(BankDetailsChanged.self, revision: 3) { try $1.bankDetails($0) },
         .of(DayBooked.self, PublishBookedDays.told),
         .of(UnpaidDuesChanged.self, UnpaidDues.told),
+        .of(AutoTopUpPauseChanged.self, PublishPauses.told),
         .of(TripPaymentChanged.self, TripPlace.payments),
         .facts(ChargesBooked.self, ListBookedCharges.told),
     ]

@@ -18,7 +18,7 @@ extension NotifierService {
             """,
             .settings: "school_page",
             .working: """
-            notice class_day lesson_record child_account child_dues contact digest staff_notice consent letter alert ping
+            notice class_day lesson_record child_account child_dues paused_top_up contact digest staff_notice consent letter alert ping
             returned_address mail_domain turn absence_note homework_task homework_task_pupil staff_errand
             child_certificate school_hours published_menu child_average digest_due mail_relay mail_pause meal_category meal_entitlement
             unclear_return certificate_heard year_change class_word unusual_days_told mailed

@@ -34,7 +34,7 @@ public enum EventCatalogue {
                 CertificateChanged.self, ChargesReported.self, BooksRewound.self, FundingChanged.self,
                 CertificateAccountChanged.self, CertificateTermsChanged.self, LedgerFollowedYear.self, SupplyAccountChanged.self,
                 MealsRecounted.self, AutoTopUpStepped.self, NewYearServicesChanged.self, TripPaymentChanged.self,
-                UnpaidDuesChanged.self,
+                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self,
             ]),
         Publisher(
             service: "canteen",
@@ -148,7 +148,7 @@ public enum EventCatalogue {
                 PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
-                UnpaidDuesChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,
+                UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,
             ]
         ),
     ]

@@ -100,6 +100,33 @@ public struct AutoTopUpStepped: Event {
     }
 }
 
+/// An automatic top-up has begun or ceased to wait for its payer's confirmation.
+public struct AutoTopUpPauseChanged: VersionedEvent {
+    public static let name = "ledger.auto-top-up-pause.changed.v1"
+
+    public let autoTopUpID: UUID
+    public let version: Int64
+    /// The child.
+    public let personID: UUID
+    public let payerID: UUID
+    /// Whether the wait is over: the payer has confirmed, or the top-up is suspended or has ended.
+    public let ended: Bool
+
+    public init(autoTopUpID: UUID, version: Int64, personID: UUID, payerID: UUID, ended: Bool = false) {
+        self.autoTopUpID = autoTopUpID
+        self.version = version
+        self.personID = personID
+        self.payerID = payerID
+        self.ended = ended
+    }
+
+    public var aggregate: UUID { autoTopUpID }
+
+    public static var example: AutoTopUpPauseChanged {
+        AutoTopUpPauseChanged(autoTopUpID: Example.topUp, version: 1, personID: Example.child, payerID: Example.guardian)
+    }
+}
+
 /// Notifier has queued the warning of a debit for its payer, in time and by at least one channel.
 public struct DebitWarningQueued: Event {
     public static let name = "notifier.debit-warning.queued.v1"

@@ -28,10 +28,12 @@ public struct MoneyMoved: Event {
     public let account: AccountState
     /// True for a `cancelledTopUp` by which the accountant took off a bank payment that was not meant for this child.
     public let isMisdirected: Bool?
+    /// True for a `cardReturn` that the payer has forced by disputing the payment at the bank.
+    public let isChargeback: Bool?
 
     public init(
         movementID: UUID, personID: UUID, kind: MovementKind, amount: Money, by: UUID? = nil, at: Date, account: AccountState,
-        isMisdirected: Bool? = nil
+        isMisdirected: Bool? = nil, isChargeback: Bool? = nil
     ) {
         self.movementID = movementID
         self.personID = personID
@@ -41,6 +43,7 @@ public struct MoneyMoved: Event {
         self.at = at
         self.account = account
         self.isMisdirected = isMisdirected
+        self.isChargeback = isChargeback
     }
 
     public var aggregate: UUID { account.accountID }
@@ -48,6 +51,6 @@ public struct MoneyMoved: Event {
     public static var example: MoneyMoved {
         MoneyMoved(
             movementID: Example.topUp, personID: Example.child, kind: .familyTransfer, amount: Money(kopecks: -20_000),
-            by: Example.guardian, at: Example.moment, account: .example, isMisdirected: false)
+            by: Example.guardian, at: Example.moment, account: .example, isMisdirected: false, isChargeback: false)
     }
 }

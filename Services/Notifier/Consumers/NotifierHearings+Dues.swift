@@ -14,4 +14,16 @@ extension NotifierHearings {
             """)
         LiveFeed.touch([heard.event.personID])
     }
+
+    /// Keeps whose confirmation an automatic top-up waits for.
+    static func remember(pause heard: Received<AutoTopUpPauseChanged>, in tx: borrowing Transaction) throws {
+        let waiting: AutoTopUpPauseChanged? = heard.event.ended ? nil : heard.event
+        try tx.execute(
+            """
+            insert into paused_top_up as known (id, child_id, payer_id, version)
+            values (\(heard.event.autoTopUpID), \(waiting?.personID), \(waiting?.payerID), \(heard.version))
+            on conflict (id) do update set child_id = excluded.child_id, payer_id = excluded.payer_id, version = excluded.version
+            where excluded.version > known.version
+            """)
+    }
 }

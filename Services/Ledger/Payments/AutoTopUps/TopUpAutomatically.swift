@@ -38,6 +38,10 @@ struct TopUpAutomatically: RepeatedWork {
             try await round.each("account", of: accounts, id: \.account) { due in
                 try await database.transaction { try review.run(for: due.child, in: $0, at: moment ?? Date()) }
             }
+            let changed: [UUID] = try await database.rows("select id from auto_top_up where \(PublishPauses.isDue)", as: UUID.self)
+            try await round.each("automatic top-up", of: changed) { id in
+                try await database.transaction { try PublishPauses.publish(id, in: $0, settle.outbox) }
+            }
         }
     }
 }

@@ -39,7 +39,7 @@ struct OutsideRefund {
         try tx.pauseAutoTopUps(of: account.id, because: intervention)
         try tx.postReturn(transferID, share.amount, of: payment, from: account, by: by, at: now)
         let kind: MovementKind = origin == .unpaid ? .cancelledTopUp : .cardReturn
-        try tx.say(kind, transferID, of: payment.child, -share.amount, by: by, outbox, at: now)
+        try tx.say(kind, transferID, of: payment.child, -share.amount, by: by, isChargeback: origin == .chargeback, outbox, at: now)
         try tx.tell(payment.child, outbox, at: now)
     }
 }

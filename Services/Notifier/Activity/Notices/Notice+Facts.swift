@@ -38,7 +38,7 @@ extension Notice {
         /// A mistaken charge was paid back (AC-12). `goods` is empty for a reader who may not see purchases.
         case refund(amount: Money, goods: String)
         /// Money moved without a purchase; the amount is negative when it left the account.
-        case movement(MovementKind, amount: Money, isMisdirected: Bool = false)
+        case movement(MovementKind, amount: Money, isMisdirected: Bool = false, isChargeback: Bool = false)
         /// The accountant has recounted who pays for meals; the amount is negative when the family was charged more.
         case recount(amount: Money, causes: [RecountCause], firstDay: Day, lastDay: Day)
         /// The account fell below the threshold that the guardians have set.

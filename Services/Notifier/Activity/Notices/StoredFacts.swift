@@ -37,6 +37,7 @@ struct StoredFacts: Codable, Sendable {
     private var method: TopUpMethod?
     private var movement: MovementKind?
     private var isMisdirected: Bool?
+    private var isChargeback: Bool?
     private var minutes: Int?
     private var below: Money?
     private var movedOn: Day?
@@ -109,7 +110,8 @@ struct StoredFacts: Codable, Sendable {
             (self.meal, until, self.isStanding, self.isWanted) = (meal, day, isStanding, isWanted)
         case .topUp(let amount, let method): (self.amount, self.method) = (amount, method)
         case .refund(let amount, let goods): (self.amount, text) = (amount, goods)
-        case .movement(let kind, let amount, let isMisdirected):
+        case .movement(let kind, let amount, let isMisdirected, let isChargeback):
+            self.isChargeback = isChargeback ? true : nil
             (movement, self.amount, self.isMisdirected) = (kind, amount, isMisdirected ? true : nil)
         case .recount(let amount, let causes, let firstDay, let lastDay):
             (self.amount, self.causes, since, until) = (amount, causes, firstDay, lastDay)
@@ -216,7 +218,9 @@ struct StoredFacts: Codable, Sendable {
         case .topUp: try .topUp(amount: required(amount), method: required(method))
         case .movement where causes != nil:
             try .recount(amount: required(amount), causes: required(causes), firstDay: required(since), lastDay: required(until))
-        case .movement: try .movement(required(movement), amount: required(amount), isMisdirected: isMisdirected ?? false)
+        case .movement:
+            try .movement(
+                required(movement), amount: required(amount), isMisdirected: isMisdirected ?? false, isChargeback: isChargeback ?? false)
         case .lowBalance: try .lowBalance(available: required(amount), threshold: required(below))
         case .service where category != nil: try .documentEnds(category: required(category), lastDay: required(until))
         case .service where isWanted != nil:

@@ -199,7 +199,9 @@ enum WhenSomethingHappens {
         Notice(
             id: .derived(from: moved.movementID, "moved.\(moved.personID.text)"), childID: moved.personID, schoolID: moved.account.schoolID,
             day: moved.account.day, at: moved.at, audience: .guardians, topic: .money,
-            facts: .movement(moved.kind, amount: moved.amount, isMisdirected: moved.isMisdirected ?? false), version: version)
+            facts: .movement(
+                moved.kind, amount: moved.amount, isMisdirected: moved.isMisdirected ?? false, isChargeback: moved.isChargeback ?? false),
+            version: version)
     }
 
     /// One notice for all days of a recount; none where the child's account did not move. It names no category.
