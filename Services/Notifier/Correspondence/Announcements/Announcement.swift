@@ -30,6 +30,7 @@ struct Announcement: Sendable, Equatable {
     var silent: [UUID] = []
     /// The day of a trip or a parents' evening.
     var day: Day?
+    var tripTimes: TripTimes?
     /// The pupils whom an order takes out of its audiences before `day`. Only `one` and `published` read them.
     var absentees: Set<UUID> = []
     /// The pupils whom an order brings into a trip's classes by `day`, each with that class. They are read with `absentees`.
@@ -58,7 +59,8 @@ extension Announcement: Record {
             confirmedAt: row["confirmed_at"], saidTo: row["said_to", as: [String]?.self].map { Set($0.compactMap(Audience.init(key:))) },
             kind: AnnouncementKind(rawValue: row["kind"]) ?? .plain,
             question: row["question_id", as: UUID?.self] == nil ? nil : Question(row: row), silent: row["silent"],
-            day: row["day"], absentees: Set(row["absentees", as: [UUID].self]),
+            day: row["day"], tripTimes: row["trip_times", as: JSON<TripTimes>?.self]?.value,
+            absentees: Set(row["absentees", as: [UUID].self]),
             newcomers: Dictionary(zip(row["newcomers", as: [UUID].self], row["newcomer_classes", as: [UUID].self])) { $1 },
             isAnonymous: row["is_anonymous"])
     }
@@ -80,6 +82,7 @@ extension Announcement {
             select a.id, a.school_id, a.written_by, a.title, a.body, a.audiences, a.asks_confirmation, a.published_at, a.last_on,
                 a.withdrawn_at is not null as is_withdrawn, r.read_at, r.confirmed_at, a.said_to, a.kind,
                 \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees,
+                \(TripTimes.ofAnnouncement) as trip_times,
                 \(newcomers("person_id")) as newcomers, \(newcomers("class_id")) as newcomer_classes,
                 \(isAnonymousPoll) as is_anonymous
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)

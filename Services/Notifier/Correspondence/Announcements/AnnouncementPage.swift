@@ -37,7 +37,7 @@ extension AnnouncementPage {
         self.init(
             title: told.title,
             note: [visit.posted(told.publishedAt), found.authors.line(told, visit)].joined(separator: " · "),
-            people: found.people, text: told.text,
+            people: found.people, text: told.localizedText(visit.format),
             confirmation: isAsked && told.confirmedAt == nil
                 ? Routes.address("/notifier/announcements/{announcement}/confirmation", id) : nil,
             read: visit.words(catalogue).tr(found.isWoman ? "Read (she)" : "Read (he)"),

@@ -57,7 +57,7 @@ struct AskFamilies: Sendable {
         let said: SendCopies.Said = letter.said(
             question.news(ofReminder: question.reminders + 1), asks: true,
             heading: { $0.tr("Your answer is awaited: %@", $1) }, note: nil)
-        try copies.send(said, to: parents, at: now, in: tx)
+        try send(said, of: letter, to: parents, in: tx)
         return .reminded(children: silent.count)
     }
 
@@ -71,6 +71,12 @@ struct AskFamilies: Sendable {
         guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
         try tx.execute("delete from question_answered where announcement_id = \(id)")
         try Question.close(id, at: closesAt, in: tx)
+        try tellOfChange(after: before, heading: { $0.tr("It has changed: %@", $1) }, note: note, at: now, in: tx)
+    }
+
+    /// Tells everybody of an edit and leaves the answers as they are. Store the announcement's new title and text first.
+    func tellOfCorrection(_ id: UUID, at now: Date, note: (@Sendable (Words) -> String)? = nil, in tx: borrowing Transaction) throws {
+        guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
         try tellOfChange(after: before, heading: { $0.tr("It has changed: %@", $1) }, note: note, at: now, in: tx)
     }
 
@@ -122,16 +128,25 @@ struct AskFamilies: Sendable {
         in tx: borrowing Transaction
     ) throws {
         let people: [UUID] = try letter.announcement.people(on: letter.today, withAbsentees: false, in: tx)
+        // The letters of a poll must not show who has answered.
+        let answered: Set<UUID> = try letter.announcement.kind == .trip ? Question.answered(letter.question.id, in: tx) : []
+        let silent: [UUID] = try letter.children(in: tx).filter { !answered.contains($0) }
         let asked: Set<UUID> =
             try letter.question.isOpen(at: letter.now)
-            ? Set(Question.answerers(for: letter.children(in: tx), on: letter.dayOfRights, in: tx)) : []
+            ? Set(Question.answerers(for: silent, on: letter.dayOfRights, in: tx)) : []
         // Those who answer come first: where two share an address, the first one's letter serves both.
         for asks in [true, false] {
             let readers: [UUID] = people.filter { asked.contains($0) == asks }
             guard !readers.isEmpty else { continue }
-            try copies.send(
-                letter.said(id, asks: asks, heading: heading, note: note), to: readers, at: letter.now, in: tx)
+            try send(letter.said(id, asks: asks, heading: heading, note: note), of: letter, to: readers, in: tx)
         }
+    }
+
+    private func send(_ said: SendCopies.Said, of letter: Letter, to people: [UUID], in tx: borrowing Transaction) throws {
+        guard let cards = try TripLetters(about: letter.announcement, at: letter.now, in: tx) else {
+            return try copies.send(said, to: people, at: letter.now, in: tx)
+        }
+        try cards.send(said, to: people, by: copies, at: letter.now, in: tx)
     }
 }
 

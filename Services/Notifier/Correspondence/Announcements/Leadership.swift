@@ -65,6 +65,7 @@ enum Leadership {
         var said: SendCopies.Said = try SendCopies.Said(
             id: .v7(at: visit.now), kind: .announcement, title: told.title, text: told.text,
             from: Directory.school(told.schoolID, in: tx)?.name ?? "", school: told.schoolID, place: told.address)
+        said.body = { SendCopies.Body(text: told.localizedText($1.format)) }
         said.heading = { $0.tr("You are named to lead it: %@", $1) }
         if leader != visit.viewer.personID { try copies.send(said, to: [leader], at: visit.now, in: tx) }
         return true

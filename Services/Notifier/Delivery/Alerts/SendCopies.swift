@@ -11,6 +11,18 @@ struct SendCopies: Sendable {
     let pages: Pages
     let publicAddress: String
 
+    /// The text of an e-mail as it is worded for one recipient.
+    struct Body: Sendable {
+        let text: String
+        var links: [Link] = []
+    }
+
+    /// A link below an e-mail's button.
+    struct Link: Sendable {
+        let label: String
+        let path: String
+    }
+
     struct Said: Sendable {
         let id: UUID
         let kind: LetterKind
@@ -26,6 +38,8 @@ struct SendCopies: Sendable {
         var note: @Sendable (Words) -> String? = { _ in nil }
         /// Words the title anew in the recipient's language, as for a reminder.
         var heading: (@Sendable (Words, _ title: String) -> String)?
+        /// Words the text anew for each recipient.
+        var body: (@Sendable (_ recipient: UUID, Words) -> Body)?
         /// The deadline, if the recipient is asked for an answer; no copy is sent after it.
         var answerBy: Date?
         /// Whether it goes out in quiet hours too.
@@ -91,7 +105,7 @@ struct SendCopies: Sendable {
             guard let reader = readers[person], let email = addresses[person]?.of(said.school) else { return nil }
             let zone = zones[person] ?? .moscow
             let words = Words(catalogue: pages.catalogue, language: reader.language, zone: zone)
-            let sheet = SaidLetter(said, path: said.path, site: publicAddress, reader.token, words)
+            let sheet = SaidLetter(said, body: said.body?(person, words), path: said.path, site: publicAddress, reader.token, words)
             return QueuedLetter(
                 id: Self.letter(of: said.id, to: person), personID: person, kind: said.kind, email: email,
                 subject: "\(said.from): \(sheet.title)",
@@ -128,16 +142,18 @@ private struct SaidLetter: Sendable {
     let note: String?
     let button: String
     let address: String
+    let links: [SendCopies.Link]
     let home: String
     let settings: String
     let unsubscribe: String
 
-    init(_ said: SendCopies.Said, path: String, site: String, _ token: UUID, _ words: Words) {
-        lines = said.text.textLines
+    init(_ said: SendCopies.Said, body: SendCopies.Body?, path: String, site: String, _ token: UUID, _ words: Words) {
+        text = body?.text ?? said.text
+        lines = text.textLines
+        links = (body?.links ?? []).map { SendCopies.Link(label: $0.label, path: site + $0.path) }
         title = said.subject(words)
         subject = title
         from = said.from
-        text = said.text
         note = said.note(words)
         button =
             said.kind == .message || said.answerBy != nil

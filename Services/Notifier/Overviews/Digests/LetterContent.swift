@@ -147,7 +147,7 @@ struct LetterContent: Sendable, Codable {
         self.count = count + comings.count + announced.count
         self.announced = announced.map {
             Announced(
-                title: words.title(of: $0), time: words.tr("posted %@", words.moment($0.publishedAt)), text: $0.text,
+                title: words.title(of: $0), time: words.tr("posted %@", words.moment($0.publishedAt)), text: $0.localizedText(words.format),
                 path: $0.address,
                 asksConfirmation: $0.asksConfirmation)
         }

@@ -71,7 +71,7 @@ struct AnswerTrip: Sendable {
         let reader: FormReader = try await visit.formReader()
         let id: UUID = try visit.uuid("trip")
         let inputs: TripPaperInputs = Self.paperInputs
-        try await database.transaction { tx in
+        let isOverruled: Bool = try await database.transaction { tx in
             guard let trip = try Trip.locked(id, in: tx), let staff = try TripStaff(visit.viewer, of: trip, in: tx)
             else {
                 throw Problem.notFound
@@ -87,14 +87,14 @@ struct AnswerTrip: Sendable {
                     visit.tr("The date, place or price changed while this page was open. Read it and answer again."))
             }
             try places.settle(trip, at: visit.now, in: tx)
+            let known: TripAnswer? = try TripConsent.all(of: trip, for: [pupil], in: tx)[pupil]?.answer(of: nil)
+            if verdict == .yes, known?.isYes == false, !reader.has(inputs.isByRefuser) {
+                throw FieldErrors(
+                    inputs.isByRefuser, visit.tr("This pupil has a refusal on paper. Only the parent who signed it can take it back."))
+            }
             if verdict == .remove {
-                try tx.execute(
-                    """
-                    update trip_answer set state = 'void'
-                    where trip_id = \(id) and child_id = \(pupil) and terms = \(trip.terms) and is_on_paper
-                    """)
+                try TripAnswer.removePapers(of: pupil, on: trip, keepingRefusal: known?.isYes == true, in: tx)
             } else {
-                let known: TripAnswer? = try TripConsent.all(of: trip, for: [pupil], in: tx)[pupil]?.answer(of: nil)
                 let paper = TripAnswer(
                     childID: pupil, isYes: verdict == .yes, answeredBy: visit.viewer.personID, isOnPaper: true,
                     answeredAt: visit.now, consent: trip.plan.consent)
@@ -106,7 +106,8 @@ struct AnswerTrip: Sendable {
                 }
             }
             try places.settle(trip, at: visit.now, in: tx)
+            return try verdict == .yes && TripConsent.all(of: trip, for: [pupil], in: tx)[pupil]?.standing == .refused
         }
-        return TripPage.after(.saved, id)
+        return TripPage.after(isOverruled ? .stillRefused : .saved, id)
     }
 }

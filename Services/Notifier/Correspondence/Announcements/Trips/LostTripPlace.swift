@@ -32,6 +32,7 @@ struct LostTripPlace: Sendable {
         var said = SendCopies.Said(
             id: news(version), kind: .announcement, title: told.title, text: told.text, from: school.name,
             school: school.id, place: isStillInClass ? told.address : "/")
+        said.body = { SendCopies.Body(text: told.localizedText($1.format)) }
         said.heading = { $0.tr("%@ does not take part: %@", name, $1) }
         said.note = { words in
             guard isStillInClass else { return words.tr("The child has left the class that goes.") }

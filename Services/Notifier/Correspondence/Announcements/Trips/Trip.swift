@@ -19,36 +19,10 @@ struct TripPlan: Sendable, Equatable {
     let notes: String
     let consent: String
 
-    /// A change after which the parents are asked again.
-    enum Change: Sendable {
-        case date, place, price
-
-        func sentence(_ words: Words) -> String {
-            switch self {
-            case .date: words.tr("The date has changed.")
-            case .place: words.tr("The place has changed.")
-            case .price: words.tr("The price has changed.")
-            }
-        }
-    }
-
-    func changes(after earlier: TripPlan) -> [Change] {
-        var changes: [Change] = []
-        if from != earlier.from || until != earlier.until { changes.append(.date) }
-        if destination.lowercased() != earlier.destination.lowercased() { changes.append(.place) }
-        if price != earlier.price { changes.append(.price) }
-        return changes
-    }
-
-    /// Whether the answers that were given to `earlier` no longer count (PO-3).
-    func asksAgain(after earlier: TripPlan) -> Bool { !changes(after: earlier).isEmpty }
+    var times: TripTimes { TripTimes(from: from, until: until, leavesAt: leavesAt, returnsAt: returnsAt) }
 
     /// «Пятница, 20 ноября, 9:00–14:00», or «20 ноября, 9:00 — 22 ноября, 18:00».
-    func when(_ format: Format) -> String {
-        from == until
-            ? "\(format.longDate(from)), \(leavesAt.text)–\(returnsAt.text)"
-            : "\(format.date(from)), \(leavesAt.text) — \(format.date(until)), \(returnsAt.text)"
-    }
+    func when(_ format: Format) -> String { times.text(format, withWeekday: true) }
 
     /// The text of its announcement. Pupils read it too, so it names no price (AC-06).
     func announced(_ format: Format) -> String {
@@ -91,8 +65,10 @@ struct Trip: Sendable {
     let announcement: Announcement
     let question: Question
     let plan: TripPlan
-    /// The number of its present dates, place and price.
+    /// The number of its present terms, which grows with each edit that asks the parents again.
     let terms: Int
+    /// Oldest first.
+    let revisions: [TripRevision]
     let zone: SchoolZone
     /// The children to whom the rights of the reader for whom it was read end before its first day.
     var lostChildren: Set<UUID> = []
@@ -112,7 +88,10 @@ struct Trip: Sendable {
 
     func hasBegun(at now: Date) -> Bool { zone.date(plan.from, plan.leavesAt) <= now }
 
-    /// Whether the staff may still change it and enter papers.
+    /// Whether its plan may be edited, which ends with the hour of the return.
+    func mayEdit(at now: Date) -> Bool { mayChange(at: now) && now < zone.date(plan.until, plan.returnsAt) }
+
+    /// Whether the staff may still enter papers and name a leader.
     func mayChange(at now: Date) -> Bool {
         !isCancelled && !announcement.isWithdrawn && zone.day(of: now) <= plan.until
     }
@@ -127,17 +106,18 @@ struct Trip: Sendable {
 
     /// Returns a trip, without a check that the reader may see it.
     static func one(_ id: UUID, by reader: UUID = UUID(), in tx: borrowing Transaction) throws -> Trip? {
-        let stored: [(plan: TripPlan, terms: Int, lost: [UUID])] = try tx.records(
+        let stored: [(plan: TripPlan, terms: Int, revisions: JSON<[TripRevision]>, lost: [UUID])] = try tx.records(
             """
-            select \(TripPlan.columns), t.terms, \(Invitation.lostChildren(of: "\(reader)", by: "t.from_on")) as lost_children
+            select \(TripPlan.columns), t.terms, t.revisions,
+                \(Invitation.lostChildren(of: "\(reader)", by: "t.from_on")) as lost_children
             from trip t where t.announcement_id = \(id)
             """
-        ) { row in try (TripPlan(row: row), row["terms"], row["lost_children"]) }
+        ) { row in try (TripPlan(row: row), row["terms"], row["revisions"], row["lost_children"]) }
         guard let own = stored.first, let announcement = try Announcement.one(id, by: reader, in: tx),
             let question = announcement.question
         else { return nil }
         return Trip(
-            announcement: announcement, question: question, plan: own.plan, terms: own.terms,
+            announcement: announcement, question: question, plan: own.plan, terms: own.terms, revisions: own.revisions.value,
             zone: try Directory.zone(of: announcement.schoolID, in: tx), lostChildren: Set(own.lost))
     }
 

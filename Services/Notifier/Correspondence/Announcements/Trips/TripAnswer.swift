@@ -11,7 +11,9 @@ struct TripAnswer: Sendable, Equatable {
         case lapsed
         /// The trip no longer asks about the pupil.
         case away
-        /// A paper that was entered by mistake, or a lapsed answer after which the family has answered anew.
+        /// A lapsed refusal after which the family has answered anew. It holds again if its parent's rights come back.
+        case dormant
+        /// A paper that was entered by mistake, or any other lapsed answer after which the family has answered anew.
         case void
     }
 
@@ -30,7 +32,7 @@ struct TripAnswer: Sendable, Equatable {
     func add(to trip: Trip, in tx: borrowing Transaction) throws {
         try tx.execute(
             """
-            update trip_answer set state = 'void'
+            update trip_answer w set state = case when \(Self.isLastRefusal) then 'dormant' else 'void' end
             where trip_id = \(trip.id) and child_id = \(childID) and state = 'lapsed'
             """)
         try tx.execute(
@@ -38,6 +40,33 @@ struct TripAnswer: Sendable, Equatable {
             insert into trip_answer (trip_id, child_id, terms, is_yes, answered_by, is_on_paper, answered_at, consent)
             values (\(trip.id), \(childID), \(trip.terms), \(isYes), \(answeredBy), \(isOnPaper), \(answeredAt),
                 \(consent))
+            """)
+    }
+
+    /// The condition that `trip_answer w` is a refusal and the last word of its voice.
+    private static let isLastRefusal: SQL = """
+        not w.is_yes and not exists (
+            select from trip_answer later
+            where later.trip_id = w.trip_id and later.child_id = w.child_id and later.id > w.id and later.state <> 'void'
+                and later.is_on_paper = w.is_on_paper and (w.is_on_paper or later.answered_by = w.answered_by))
+        """
+
+    /// Carries the standing refusals over to the trip's next terms, which void only consents (PO-3).
+    static func carryRefusals(of trip: Trip, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update trip_answer w set terms = terms + 1
+            where w.trip_id = \(trip.id) and w.terms = \(trip.terms) and w.state <> 'void' and \(isLastRefusal)
+            """)
+    }
+
+    /// Voids a child's papers as entered by mistake. Removing a consent brings back the refusal that it lifted.
+    static func removePapers(of child: UUID, on trip: Trip, keepingRefusal: Bool, in tx: borrowing Transaction) throws {
+        let isPaper: SQL = "trip_id = \(trip.id) and child_id = \(child) and terms = \(trip.terms) and is_on_paper and state <> 'void'"
+        try tx.execute(
+            """
+            update trip_answer set state = 'void'
+            where \(isPaper) and id > all (select id from trip_answer where \(isPaper) and not is_yes and \(keepingRefusal))
             """)
     }
 
@@ -55,7 +84,7 @@ struct TripAnswer: Sendable, Equatable {
             join \(Directory.representatives) r using (guardian_id, child_id)
             where g.guardian_id = w.answered_by and g.child_id = w.child_id and (g.until_on is null
                 or g.until_on >= greatest(t.from_on, (\(now)::timestamptz at time zone g.time_zone)::date))) then 'holds'
-        else 'lapsed' end
+        when w.state = 'dormant' then 'dormant' else 'lapsed' end
         """
     }
 }

@@ -28,6 +28,8 @@ struct TripAnswersView: Encodable, Sendable {
         let pupil: Field
         let verdict: Field
         let contact: Field
+        /// Why the form asks who signed the consent; nil while it does not.
+        let standingRefusal: String?
         let warning: String?
         let isUnfolded: Bool
     }
@@ -70,7 +72,7 @@ extension TripAnswersView {
             paper: trip.mayChange(at: visit.now) && !roll.pupils.isEmpty ? Self.paper(for: roll, form) : nil,
             consents: prints ? Routes.address("/notifier/trips/{trip}/consents.pdf", trip.id) : nil,
             list: prints ? Routes.address("/notifier/trips/{trip}/list.pdf", trip.id) : nil,
-            change: roll.staff.leads && trip.mayChange(at: visit.now)
+            change: roll.staff.leads && trip.mayEdit(at: visit.now)
                 ? Routes.address("/notifier/trips/{trip}/edit", trip.id) : nil,
             cancellation: roll.staff.leads && trip.mayCancel(at: visit.now)
                 ? Confirmation(
@@ -122,7 +124,7 @@ extension TripAnswersView {
             address: Routes.address("/notifier/trips/{trip}/paper", trip.id),
             pupil: form.field(inputs.pupil, among: pupils.map { (value: $0.record.id, title: $0.name) }, blank: "—"),
             verdict: form.field(inputs.verdict, among: verdicts),
-            contact: form.field(inputs.contact),
+            contact: form.field(inputs.contact), standingRefusal: form.errors[inputs.isByRefuser],
             warning: trip.plan.price > .zero
                 ? visit.tr(
                     "A consent charges %@ to the child's account. After the deadline a refusal does not return it.",

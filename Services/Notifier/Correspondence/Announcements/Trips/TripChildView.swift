@@ -15,7 +15,7 @@ struct TripFamily: Sendable {
     }
 
     private(set) var children: [Child] = []
-    private(set) var payments: [UUID: TripPayment] = [:]
+    private(set) var cards: [TripCard] = []
     private(set) var contacts: [UUID: String] = [:]
     private(set) var people: [UUID: PersonRecord] = [:]
 
@@ -33,8 +33,8 @@ struct TripFamily: Sendable {
                 record: $0, consent: consents[$0.id] ?? TripConsent(), mayAnswer: answerable.contains($0.id),
                 seesMoney: paying.contains($0.id))
         }
-        if trip.terms > 1 || trip.plan.price > .zero, children.contains(where: \.seesMoney) {
-            payments = try TripPayment.all(of: trip.id, in: tx)
+        if trip.terms > 1 || !trip.revisions.isEmpty || trip.plan.price > .zero, children.contains(where: \.seesMoney) {
+            cards = try TripCard.all(of: [trip.id], for: own.map(\.id), at: now, in: tx)
         }
         if children.contains(where: \.mayAnswer) {
             contacts = try TripContact.offered(to: viewer.personID, for: own.map(\.id), on: trip.id, in: tx)
@@ -68,12 +68,15 @@ struct TripChildView: Encodable, Sendable {
     let voices: [String]
     let explanation: String?
     let payment: String?
+    /// The address of the page of payment, where the money is short.
+    let topUp: String?
+    let balanceAfterConsent: String?
     let wrong: String?
     let buttons: Buttons?
 }
 
 extension TripChildView {
-    init(_ child: TripFamily.Child, of family: TripFamily, on trip: Trip, _ form: FormRenderer) {
+    init(_ child: TripFamily.Child, of family: TripFamily, on trip: Trip, _ form: FormRenderer, _ words: Words) {
         let visit: Visit = form.visit
         let consent: TripConsent = child.consent
         let went: Bool = trip.hasBegun(at: visit.now) && consent.standing == .agreed
@@ -83,6 +86,13 @@ extension TripChildView {
             case .refused: visit.tr("Does not take part")
             case .silent: visit.tr("No answer yet")
             }
+        let buttons: Buttons? = Buttons(for: child, offering: family.contacts[child.record.id], on: trip, form)
+        var card: TripCard? = family.cards.first { $0.childID == child.record.id }
+        card?.owed = consent.owed(for: trip)
+        // Whoever has refused reads what a consent would leave only beside its button.
+        card?.offersConsent = buttons?.consent != nil && consent.standing == .silent
+        let text: TripCard.Text? = card?.text(words, seesMoney: child.seesMoney)
+        card?.offersConsent = true
         self.init(
             name: child.record.name?.given ?? "", accent: child.record.accent.rawValue,
             standing: trip.isCancelled || !trip.asks(about: child.record) && !went ? visit.tr("Does not take part") : standing,
@@ -91,10 +101,9 @@ extension TripChildView {
                 return $0.isYes ? visit.tr("Consent: %@", signature) : visit.tr("Refusal: %@", signature)
             },
             explanation: Self.explanation(child, trip, visit),
-            payment: child.seesMoney
-                ? Self.payment(family.payments[child.record.id], consent.owed(for: trip), visit) : nil,
-            wrong: form.errors[AnswerTrip.inputs.isYes],
-            buttons: Buttons(for: child, offering: family.contacts[child.record.id], on: trip, form))
+            payment: text?.money, topUp: text?.topUp,
+            balanceAfterConsent: child.seesMoney && buttons?.consent != nil && consent.standing == .refused ? card?.balance(words) : nil,
+            wrong: form.errors[AnswerTrip.inputs.isYes], buttons: buttons)
     }
 
     private static func explanation(_ child: TripFamily.Child, _ trip: Trip, _ visit: Visit) -> String? {
@@ -118,21 +127,11 @@ extension TripChildView {
         if consent.standing != .agreed, !trip.question.isOpen(at: visit.now) {
             return visit.tr("The last day for answers has passed. If the child is to go after all, ask the teacher.")
         }
+        if consent.standing == .refused, trip.terms > 1 { return visit.tr("The refusal stands until whoever gave it takes it back.") }
         guard consent.standing == .silent else { return nil }
         return trip.terms > 1
-            ? visit.tr("The date, place or price has changed, so earlier answers no longer count.")
+            ? visit.tr("The new terms need a new consent.")
             : visit.tr("Without an answer the child does not go.")
-    }
-
-    private static func payment(_ payment: TripPayment?, _ owed: Money, _ visit: Visit) -> String? {
-        let paid: Money = payment?.paid ?? .zero
-        if paid > owed { return visit.tr("%@ will return to the account.", visit.format.money(paid - owed)) }
-        guard owed > .zero else { return nil }
-        if paid == owed { return visit.tr("%@ is paid from the account.", visit.format.money(paid)) }
-        return payment?.unpaid ?? .zero > .zero
-            ? visit.tr(
-                "Money was short: %@ is charged within five minutes of a top-up.", visit.format.money(owed - paid))
-            : visit.tr("%@ will be charged to the account.", visit.format.money(owed - paid))
     }
 }
 

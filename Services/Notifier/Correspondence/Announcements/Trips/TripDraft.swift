@@ -9,6 +9,10 @@ struct TripDraft: Sendable {
     let plan: TripPlan
     /// The end of the last day for answers, or the trip's start if that is earlier.
     let closesAt: Date
+    /// Nil for a new trip, and for an edit that the families are not told of.
+    let revision: TripRevision?
+    /// Whether the teacher has yet to say if the place's new text is a correction, on which the consents depend.
+    let needsSecondStep: Bool
 
     /// So many days before a trip the answers close, unless the teacher names a day.
     private static let usualLead = 2
@@ -31,7 +35,12 @@ struct TripDraft: Sendable {
         let today: Day = school.zone.day(of: visit.now)
         let deadline: Day = named ?? Self.usualDeadline(before: from, today: today)
         let beginsAt: Date = school.zone.date(from, leavesAt)
-        let isAsked: Bool = before.map { plan.asksAgain(after: $0.plan) } ?? true
+        let rewording: TripRevision.Rewording? = try reader.read(inputs.rewording)
+        let isUndecided: Bool = rewording == nil && reader.has(inputs.allowsSecondStep)
+        let revision: TripRevision? = before.flatMap {
+            TripRevision(from: $0.plan, to: plan, isCorrection: isUndecided || rewording == .correction, at: visit.now)
+        }
+        let isAsked: Bool = before == nil || revision?.asksAgain == true
         var errors = FieldErrors()
         if beginsAt <= visit.now, isAsked || before?.hasBegun(at: visit.now) == false {
             errors[inputs.from.name] = visit.tr("This day and hour have passed.")
@@ -51,6 +60,8 @@ struct TripDraft: Sendable {
         try errors.throwIfAny()
         self.title = title
         self.plan = plan
+        self.revision = revision
+        needsSecondStep = isUndecided && !isAsked && revision?.rewordsPlace == true
         closesAt = min(school.zone.start(of: deadline + 1), beginsAt)
     }
 }

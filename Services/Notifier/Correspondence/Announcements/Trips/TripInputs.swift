@@ -26,6 +26,9 @@ struct TripInputs: Inputs {
     ).or("")
     /// Left empty, the ready text.
     let consent: Input<String?> = Input.text("consent", .tr("Text of the consent"), maximumLength: 1_000).optional
+    /// Sent by a form that can show the second step. Without it, a new text of the place counts as a move.
+    let allowsSecondStep: Input<Bool> = .box("review")
+    let rewording: Input<TripRevision.Rewording?> = Input.choice("rewording", of: TripRevision.Rewording.allCases).optional
 
     /// The most days between the first day and the last.
     static let longest = 30
@@ -52,6 +55,8 @@ struct TripPaperInputs: Inputs {
 
     let pupil: Input<UUID> = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil of this trip."))
     let verdict: Input<Verdict> = Input.choice("paper", .tr("What the paper says"), of: Verdict.allCases)
+    /// Whether a consent is signed by whoever refused on paper.
+    let isByRefuser: Input<Bool> = .box("refuser")
     let terms: Input<Int> = Input.whole("terms", in: 1...1_000_000)
     let contact: Input<String?> = Input<String>.emergencyContact.optional
 }

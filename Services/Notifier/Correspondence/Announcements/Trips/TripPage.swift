@@ -10,7 +10,7 @@ import Web
 struct TripPage: Page {
     /// What the form before this page has done.
     enum Outcome: String, Sendable, CaseIterable {
-        case published, saved, askedAgain, answered, reminded
+        case published, saved, askedAgain, answered, reminded, corrected, stillRefused
     }
 
     static let template = "trips/show"
@@ -28,6 +28,8 @@ struct TripPage: Page {
     let deadline: String?
     let cancelsMeals: Bool
     let notes: String
+    /// What was changed and when, oldest first.
+    let changes: [String]
     /// The number of the dates, place and price, which an answer sends back.
     let terms: Int
     let children: [TripChildView]
@@ -74,7 +76,7 @@ extension TripPage {
         }
     }
 
-    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+    init(for visit: Visit, _ database: Database, _ catalogue: Catalogue, errors: FieldErrors? = nil) async throws {
         let read: Reading = try await database.read { try Reading(for: visit, in: $0) }
         let trip: Trip = read.trip
         let reader: UUID = visit.viewer.personID
@@ -88,6 +90,10 @@ extension TripPage {
         let isOfLeader: Bool = sent.errors[Leadership.input] != nil
         let seesPrice: Bool = read.roll != nil || read.family.children.contains { $0.mayAnswer || $0.seesMoney }
         let price: Money = trip.plan.price
+        let words: Words = visit.words(catalogue, zone: trip.zone)
+        let changes: [String] = trip.revisions.map {
+            "\(words.format.date(trip.zone.day(of: $0.madeAt))). " + $0.sentences(words, showsPrice: seesPrice).joined(separator: " ")
+        }
         self.init(
             title: trip.announcement.title,
             note: [visit.posted(trip.announcement.publishedAt), read.author].compactMap(\.self).joined(
@@ -99,9 +105,9 @@ extension TripPage {
             when: trip.plan.when(visit.format), destination: trip.plan.destination,
             price: seesPrice ? price > .zero ? visit.format.money(price) : visit.tr("free of charge") : nil,
             deadline: visit.viewer.isPupil ? nil : trip.closing(visit.format),
-            cancelsMeals: trip.plan.cancelsMeals && !trip.isCancelled, notes: trip.plan.notes, terms: trip.terms,
+            cancelsMeals: trip.plan.cancelsMeals && !trip.isCancelled, notes: trip.plan.notes, changes: changes, terms: trip.terms,
             children: read.family.children.map {
-                TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh)
+                TripChildView($0, of: read.family, on: trip, $0.record.id == refused ? sent : fresh, words)
             },
             answers: read.roll.map { TripAnswersView($0, refused == nil && !isOfLeader ? sent : fresh) }, leader: read.leader,
             leaderForm: read.leaders.map {
@@ -114,6 +120,8 @@ extension TripPage {
         case .published: visit.tr("It is published, and the parents are asked.")
         case .saved: visit.tr("It is saved.")
         case .askedAgain: visit.tr("It is saved, and the parents are asked again.")
+        case .corrected: visit.tr("It is saved. The answers still count, and the families are told what has changed.")
+        case .stillRefused: visit.tr("The paper is entered, but the child does not go until the parent who refused changes that answer.")
         case .answered: visit.tr("Your answer is saved.")
         case .reminded: visit.tr("Those who have not answered are reminded.")
         }

@@ -29,12 +29,12 @@ struct TripPapers: Sendable {
         }
     }
 
-    /// A blank sheet for each silent family, then a filled one for each consent that is not on paper yet.
+    /// A blank form for each silent family, then a filled one for each consent that is not on paper yet.
     func consents() async throws -> Answer {
         let agreed: [TripRoll.Pupil] = roll.pupils(.agreed).filter { $0.consent.answer(of: nil) == nil }
         let sheets: [Paper.Part] = (roll.pupils(.silent) + agreed).map(sheet(for:))
         let nothing = Paper.Part(blocks: [.text(visit.tr("Every family has refused or answered on paper."))])
-        return try await answer(visit.tr("Consent of the parents"), sheets.isEmpty ? [nothing] : sheets)
+        return try await answer(visit.tr("Consent of the parents"), sheets.isEmpty ? [nothing] : sheets, binding: .halves)
     }
 
     private func sheet(for pupil: TripRoll.Pupil) -> Paper.Part {
@@ -44,7 +44,7 @@ struct TripPapers: Sendable {
         let price: String = plan.price > .zero ? visit.format.money(plan.price) : visit.tr("free of charge")
         var blocks: [Paper.Block] = facts(of: [pupil]) + [.fact(visit.tr("Price for one pupil"), .text(price))]
         if given == nil { blocks.append(.fact(visit.tr("Answer by"), .text(trip.closing(visit.format)))) }
-        blocks += plan.notes.textLines.filter { !$0.isEmpty }.map { .text($0) }
+        if !plan.notes.isEmpty { blocks.append(.text(plan.notes.textLines.filter { !$0.isEmpty }.joined(separator: " · "))) }
         if plan.cancelsMeals {
             blocks.append(.text(visit.tr("School meals of these days are cancelled for those who go.")))
         }
@@ -63,8 +63,7 @@ struct TripPapers: Sendable {
             blocks.append(.fact(visit.tr("The parent's full name"), .text(line + line)))
         }
         let contact: String = pupil.contacts.isEmpty ? line : pupil.contacts.joined(separator: "; ")
-        blocks.append(.fact(visit.tr("Emergency telephone"), .text(contact)))
-        blocks.append(.fact(visit.tr("Date"), .text(line)))
+        blocks.append(.fact(visit.tr("Emergency telephone"), .text("\(contact) · \(visit.tr("Date")): \(line.prefix(14))")))
         let signer: String = given.flatMap { roll.people[$0.answeredBy]?.name.initials } ?? ""
         return Paper.Part(
             pupil.name, blocks: blocks,
@@ -100,9 +99,9 @@ struct TripPapers: Sendable {
         ]
     }
 
-    private func answer(_ title: String, _ parts: [Paper.Part]) async throws -> Answer {
+    private func answer(_ title: String, _ parts: [Paper.Part], binding: Paper.Binding = .loose) async throws -> Answer {
         let period = "\(visit.format.date(trip.plan.from)) \(trip.plan.from.year)"
-        let paper = Paper(title: title, school: school, period: period, asOf: visit.today, parts: parts)
+        let paper = Paper(title: title, school: school, period: period, asOf: visit.today, binding: binding, parts: parts)
         return try await paper.answer(.pdf, visit).about(school: trip.announcement.schoolID)
     }
 }

@@ -27,7 +27,9 @@ struct TripPayment: Sendable, Equatable {
             insert into trip_payment as known (place_id, child_id, paid_kopecks, unpaid_kopecks, version)
             values (\(payment.placeID), \(payment.personID), \(payment.paid), \(payment.unpaid), \(heard.version))
             on conflict (place_id) do update set paid_kopecks = excluded.paid_kopecks,
-                unpaid_kopecks = excluded.unpaid_kopecks, version = excluded.version
+                unpaid_kopecks = excluded.unpaid_kopecks, version = excluded.version,
+                returned_kopecks = case when excluded.paid_kopecks = known.paid_kopecks then known.returned_kopecks
+                    else greatest(0, known.paid_kopecks - excluded.paid_kopecks) end
             where excluded.version > known.version
             """)
     }

@@ -11,6 +11,7 @@ struct TripRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let writing: WriteTrip = writing
         let database: Database = writing.database
+        let catalogue: Catalogue = writing.asking.copies.pages.catalogue
         let answering = AnswerTrip(database: database, places: writing.places)
         book.page("/notifier/trips/new", .writeAnnouncements, about: .anySchool) {
             try await WriteTripPage(for: $0, database)
@@ -22,7 +23,7 @@ struct TripRoutes: Sendable {
             of: ["access", "canteen", "journal", "ledger"], to: "0.7.0", at: "/notifier/trips",
             otherPage: "/notifier/trips/new", database)
         book.page("/notifier/trips/{trip}", .readMessages, about: .oneself, inputs: TripPage.done) {
-            try await TripPage(for: $0, database)
+            try await TripPage(for: $0, database, catalogue)
         }
         book.page("/notifier/trips/{trip}/edit", .writeAnnouncements, about: .anySchool) {
             try await WriteTripPage(changing: $0.uuid("trip"), for: $0, database)
@@ -37,13 +38,13 @@ struct TripRoutes: Sendable {
         }
         book.form(
             "/notifier/trips/{trip}/leader", .writeAnnouncements, about: .anySchool, inputs: Leadership.input,
-            again: { try await TripPage(for: $0, database, errors: $1) }, { try await writing.nameLeader($0) })
+            again: { try await TripPage(for: $0, database, catalogue, errors: $1) }, { try await writing.nameLeader($0) })
         book.form(
             "/notifier/trips/{trip}/paper", .writeAnnouncements, about: .anySchool, inputs: AnswerTrip.paperInputs,
-            again: { try await TripPage(for: $0, database, errors: $1) }, { try await answering.enterPaper($0) })
+            again: { try await TripPage(for: $0, database, catalogue, errors: $1) }, { try await answering.enterPaper($0) })
         book.form(
             "/notifier/children/{child}/trips/{trip}/answer", .answerQuestions, about: .child(parameter: "child"),
-            inputs: AnswerTrip.inputs, again: { try await TripPage(for: $0, database, errors: $1) },
+            inputs: AnswerTrip.inputs, again: { try await TripPage(for: $0, database, catalogue, errors: $1) },
             { try await answering.answer($0) })
         book.file(
             "/notifier/trips/{trip}/consents.pdf", .writeAnnouncements, about: .anySchool, holding: .names(.tripPapers)

@@ -55,53 +55,39 @@ struct WriteTrip: Sendable {
     func change(_ visit: Visit) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
         let id: UUID = try visit.uuid("trip")
-        let isAskedAgain: Bool = try await database.transaction { tx in
+        let outcome: TripPage.Outcome? = try await database.transaction { tx -> TripPage.Outcome? in
             let before: Trip = try Self.led(id, by: visit, in: tx)
-            guard before.mayChange(at: visit.now) else { throw Problem.tripIsOver }
+            guard before.mayEdit(at: visit.now) else { throw Problem.tripIsOver }
             guard let school = try Directory.school(before.announcement.schoolID, in: tx) else {
                 throw Problem.notFound
             }
             let draft = try TripDraft(reader, at: school, changing: before)
-            let plan: TripPlan = draft.plan
-            let asksAgain: Bool = plan.asksAgain(after: before.plan)
-            try plan.store(id, terms: before.terms + (asksAgain ? 1 : 0), zone: before.zone, in: tx)
-            try tx.execute(
-                """
-                update announcement set title = \(draft.title), body = \(plan.announced(visit.format)),
-                    last_on = \(plan.until)
-                where id = \(id)
-                """)
-            if asksAgain {
-                let note: @Sendable (Words) -> String = { words in
-                    let changes: [String] = plan.changes(after: before.plan).map { $0.sentence(words) }
-                    return (changes + [words.tr("Earlier answers no longer count.")]).joined(separator: " ")
-                }
-                try asking.askAgain(id, until: draft.closesAt, at: visit.now, note: note, in: tx)
-            } else {
-                try Question.close(id, at: draft.closesAt, in: tx)
-            }
-            guard let trip = try Trip.one(id, in: tx) else { throw Problem.notFound }
-            if !asksAgain, plan.leavesAt != before.plan.leavesAt || plan.returnsAt != before.plan.returnsAt {
-                try tellOfNewHours(of: trip, from: school, at: visit.now, in: tx)
-            }
-            let isChanged: Bool = plan != before.plan || draft.title != before.announcement.title
-            try places.settle(trip, isChanged: isChanged, at: visit.now, in: tx)
-            return asksAgain
+            guard !draft.needsSecondStep else { return nil }
+            try store(draft, over: before, for: visit, in: tx)
+            return draft.revision.map { $0.asksAgain ? .askedAgain : .corrected } ?? .saved
         }
-        return TripPage.after(isAskedAgain ? .askedAgain : .saved, id)
+        guard let outcome else { return .page(try await WriteTripPage(changing: id, for: visit, database, isSecondStep: true)) }
+        return TripPage.after(outcome, id)
     }
 
-    /// New hours ask nobody again, but a family must know when to bring and fetch the child.
-    private func tellOfNewHours(of trip: Trip, from school: SchoolRecord, at now: Date, in tx: borrowing Transaction)
-        throws
-    {
-        let told: Announcement = trip.announcement
-        try tx.execute("delete from announcement_reading where announcement_id = \(trip.id)")
-        let said = SendCopies.Said(
-            id: .v7(at: now), kind: .announcement, title: told.title, text: told.text, from: school.name,
-            school: school.id, place: told.address,
-            note: { $0.tr("The hours have changed. Answers that were given still count.") })
-        try asking.copies.send(said, to: told.people(on: trip.zone.day(of: now), withAbsentees: false, in: tx), at: now, in: tx)
+    private func store(_ draft: TripDraft, over before: Trip, for visit: Visit, in tx: borrowing Transaction) throws {
+        let id: UUID = before.id
+        let plan: TripPlan = draft.plan
+        let asksAgain: Bool = draft.revision?.asksAgain == true
+        // A place that an order has just ended gets its own letter first.
+        try places.settle(before, at: visit.now, in: tx)
+        if asksAgain { try TripAnswer.carryRefusals(of: before, in: tx) }
+        try plan.store(id, terms: before.terms + (asksAgain ? 1 : 0), zone: before.zone, in: tx)
+        try draft.revision?.add(to: id, in: tx)
+        try tx.execute(
+            """
+            update announcement set title = \(draft.title), body = \(plan.announced(visit.format)), last_on = \(plan.until)
+            where id = \(id)
+            """)
+        try Question.close(id, at: draft.closesAt, in: tx)
+        guard let trip = try Trip.one(id, in: tx) else { throw Problem.notFound }
+        try places.settle(trip, isChanged: plan != before.plan || draft.title != before.announcement.title, at: visit.now, in: tx)
+        if draft.revision != nil { try asking.tellOfCorrection(id, at: visit.now, in: tx) }
     }
 
     func cancel(_ visit: Visit) async throws -> Answer {

@@ -35,6 +35,9 @@ struct WriteTripPage: Page {
     let notes: Field
     let consent: Field
     let isUnfolded: Bool
+    /// The place as it is stored, while the page asks whether its new text is a correction.
+    let formerPlace: String?
+    let newPlace: String?
 }
 
 extension WriteTripPage {
@@ -50,7 +53,7 @@ extension WriteTripPage {
                 guard let found = try Trip.one(id, in: tx),
                     try TripStaff(visit.viewer, of: found, in: tx)?.leads == true
                 else { throw Problem.notFound }
-                guard found.mayChange(at: visit.now) else { throw Problem.tripIsOver }
+                guard found.mayEdit(at: visit.now) else { throw Problem.tripIsOver }
                 trip = found
                 schools = try Directory.schools([found.announcement.schoolID], in: tx)
             } else {
@@ -75,8 +78,11 @@ extension WriteTripPage {
         }
     }
 
-    init(changing id: UUID? = nil, for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
-        let form = try await FormRenderer(for: visit, errors: errors)
+    init(changing id: UUID? = nil, for visit: Visit, _ database: Database, errors: FieldErrors? = nil, isSecondStep: Bool = false)
+        async throws
+    {
+        let form: FormRenderer =
+            try await isSecondStep ? FormRenderer(for: visit, typed: visit.formReader().form) : FormRenderer(for: visit, errors: errors)
         let inputs: TripInputs = WriteTrip.inputs
         let choices: Choices = try await database.read { try Choices(changing: id, for: visit, in: $0) }
         let plan: TripPlan? = choices.trip?.plan
@@ -107,6 +113,7 @@ extension WriteTripPage {
             asksContact: form.reader?.has(inputs.asksContact) ?? plan?.asksContact ?? false,
             until: form.field(inputs.until, until), notes: form.field(inputs.notes, plan?.notes),
             consent: form.field(inputs.consent, plan?.consent ?? visit.readyConsent),
-            isUnfolded: until != nil || folded.contains { form.errors[$0] != nil })
+            isUnfolded: until != nil || folded.contains { form.errors[$0] != nil },
+            formerPlace: isSecondStep ? plan?.destination : nil, newPlace: isSecondStep ? form.text(inputs.destination) : nil)
     }
 }

@@ -1,0 +1,122 @@
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// What a trip means for one child: its day and price, what has changed, and the balance afterwards (PO-1 to PO-3).
+///
+/// The home page, the trip's page, its e-mails and the digests all take their words from here.
+struct TripCard: Sendable {
+    /// The card in a reader's language, without the child's name.
+    struct Text: Sendable, Equatable {
+        /// «10 января, 9:00–14:00 · 450 ₽».
+        let facts: String
+        let changes: [String]
+        let money: String?
+        /// The address of the page of payment, where the money is short.
+        let topUp: String?
+
+        var detail: String {
+            let sentences: [String] = changes + [money].compactMap(\.self)
+            return sentences.isEmpty ? facts : "\(facts). \(sentences.joined(separator: " "))"
+        }
+    }
+
+    let tripID: UUID
+    let childID: UUID
+    let isCancelled: Bool
+    let isAnswered: Bool
+    let goes: Bool
+    /// What the family owes for the place in all.
+    var owed: Money
+    /// Whether the reader is asked for a consent, so that the card says what it would cost.
+    var offersConsent: Bool
+    private let plan: TripPlan
+    /// The edits since the family last answered, and at least the latest one.
+    private let revisions: [TripRevision]
+    private let paid: Money
+    private let unpaid: Money
+    private let returned: Money
+    /// Nil while Ledger has told nothing of the account.
+    private let free: Money?
+
+    var day: Day { plan.from }
+    var price: Money { plan.price }
+    var address: String { AnnouncementKind.trip.address(of: tripID) }
+
+    /// The balance once the trip is paid or refunded; negative where the money is short.
+    private var balanceAfterwards: Money? { free.map { $0 + paid - cost } }
+    private var cost: Money { offersConsent ? price : owed }
+
+    /// Returns a card for every pair of a trip and a child, in one statement. The caller checks who may see which.
+    static func all(of trips: [UUID], for children: [UUID], at now: Date, in tx: borrowing Transaction) throws -> [TripCard] {
+        guard !trips.isEmpty, !children.isEmpty else { return [] }
+        return try tx.records(
+            """
+            select t.announcement_id, child.id as child_id, \(TripPlan.columns), t.revisions, q.is_cancelled,
+                q.closes_at > \(now) and not q.is_cancelled as is_open, coalesce(p.goes, false) as goes,
+                case when q.is_cancelled then 0 else coalesce(p.owed_kopecks, 0) end as owed,
+                coalesce(m.paid_kopecks, 0) as paid, coalesce(m.unpaid_kopecks, 0) as unpaid,
+                coalesce(m.returned_kopecks, 0) as returned,
+                (select balance_kopecks - held_kopecks from child_account where child_id = child.id) as free,
+                exists (select from question_answered where announcement_id = t.announcement_id and child_id = child.id) as is_answered,
+                (select max(answered_at) from trip_answer where trip_id = t.announcement_id and child_id = child.id) as answered_at
+            from trip t join question q on q.announcement_id = t.announcement_id
+            cross join unnest(\(children.withoutRepeats)::uuid[]) with ordinality as child (id, number)
+            left join trip_place p on p.trip_id = t.announcement_id and p.child_id = child.id
+            left join trip_payment m on m.place_id = p.id
+            where t.announcement_id = any(\(trips)) order by t.begins_at, t.announcement_id, child.number
+            """, as: TripCard.self)
+    }
+
+    /// - Parameter mayAnswer: whoever answers is told the price, even if the account is closed to him (AC-06).
+    func text(_ words: Words, seesMoney: Bool, mayAnswer: Bool = false) -> Text {
+        let showsPrice: Bool = (seesMoney || mayAnswer) && !isCancelled
+        let sum: String = price > .zero ? words.format.money(price) : words.tr("free of charge")
+        let shortBalance: Money? = balanceAfterwards.flatMap { seesMoney && cost > paid && $0 < .zero ? $0 : nil }
+        let money: [String] = seesMoney ? [payment(words), balance(words)].compactMap(\.self) : []
+        return Text(
+            facts: plan.times.text(words.format) + (showsPrice ? " · \(sum)" : ""),
+            changes: isCancelled ? [] : revisions.flatMap { $0.sentences(words, showsPrice: showsPrice) },
+            money: money.isEmpty ? nil : money.joined(separator: " "),
+            topUp: shortBalance.map { TopUpOffer(child: childID, free: $0, forecast: nil).path })
+    }
+
+    /// Says what was charged or returned, or is about to be.
+    private func payment(_ words: Words) -> String? {
+        let format: Format = words.format
+        if paid > owed { return words.tr("%@ will return to the account.", format.money(paid - owed)) }
+        if paid < owed {
+            return unpaid > .zero
+                ? words.tr("Money was short: %@ is charged within five minutes of a top-up.", format.money(owed - paid))
+                : words.tr("%@ will be charged to the account.", format.money(owed - paid))
+        }
+        let sentences: [String] = [
+            paid > .zero ? words.tr("%@ is paid from the account.", format.money(paid)) : nil,
+            returned > .zero ? words.tr("%@ was returned to the account.", format.money(returned)) : nil,
+        ].compactMap(\.self)
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
+    }
+
+    /// Says what the account holds once the trip is paid or refunded.
+    func balance(_ words: Words) -> String? {
+        guard let after = balanceAfterwards, cost > .zero || paid > .zero || returned > .zero else { return nil }
+        let sum: String = words.format.money(after)
+        if cost > paid, after < .zero { return words.tr("The account is %@ short of the price.", words.format.money(-after)) }
+        if cost > min(paid, owed) { return words.tr("After the payment, %@ will be left for meals and other costs.", sum) }
+        return paid > owed ? words.tr("The balance will be %@.", sum) : words.tr("The account now holds %@.", sum)
+    }
+}
+
+extension TripCard: Record {
+    init(row: DatabaseRow) throws {
+        let all: [TripRevision] = try row["revisions", as: JSON<[TripRevision]>.self].value
+        let answeredAt: Date = try row["answered_at", as: Date?.self] ?? .distantPast
+        let isAnswered: Bool = try row["is_answered"]
+        try self.init(
+            tripID: row["announcement_id"], childID: row["child_id"], isCancelled: row["is_cancelled"], isAnswered: isAnswered,
+            goes: row["goes"], owed: row["owed"], offersConsent: row["is_open", as: Bool.self] && !isAnswered, plan: TripPlan(row: row),
+            revisions: Array(all.suffix(max(1, all.count { $0.madeAt >= answeredAt }))), paid: row["paid"], unpaid: row["unpaid"],
+            returned: row["returned"], free: row["free"])
+    }
+}
