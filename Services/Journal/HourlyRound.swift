@@ -31,6 +31,7 @@ struct HourlyRound: ScheduledJob {
     private func serve(_ school: UUID, at now: Date) async throws -> Int {
         try await database.transaction { try FollowTimetable(school: school).run(at: now, in: $0) }
         let count = try await database.transaction { try AnnounceClassDays(school: school).run(at: now, in: $0, outbox: outbox) }
+        try await database.transaction { try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: $0), in: $0) }
         try await database.transaction { _ = try WaitingLines.apply(school: school, at: now, in: $0, outbox: outbox) }
         try await database.transaction { _ = try RemindOfOwed(school: school).run(at: now, in: $0, outbox: outbox) }
         return count

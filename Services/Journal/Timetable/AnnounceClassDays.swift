@@ -6,10 +6,15 @@ import Messaging
 import Postgres
 
 /// Tells what lessons the classes of a school have in the last and the next seven days; only what is new.
+///
+/// A class without lessons in the next seven days also has its first day back told, because homework is due on it.
 package struct AnnounceClassDays {
     let school: UUID
 
     package init(school: UUID) { self.school = school }
+
+    /// How many days ahead the first day after holidays is looked for.
+    private static let longestBreak: Int = 21
 
     /// A day as it was last published.
     private struct Published {
@@ -27,7 +32,7 @@ package struct AnnounceClassDays {
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: transaction)
         let timetable = snapshot.timetable()
         let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
-        let (from, to) = (today - 6, today + 7)
+        let (from, to) = (today - 6, today + Self.longestBreak)
         let stored = try transaction.records(
             """
             select id, version, lessons, term_name, moves from class_day
@@ -43,8 +48,12 @@ package struct AnnounceClassDays {
         let works = Dictionary(grouping: try ControlWork.planned(at: school, from: from, to: to, in: transaction), by: \.day)
         var changed: [ClassDayChanged] = []
         for schoolClass in try Directory.classes(ofSchool: school, in: transaction) {
+            // After a summer the class has other pupils.
+            let next: Day? =
+                (6...8).contains(today.month) ? nil : ((today + 1)...to).first { !timetable.slots(of: schoolClass.id, on: $0).isEmpty }
             for day in from...to {
                 let id = UUID.derived(from: schoolClass.id, "day \(day)")
+                guard day <= today + 7 || day == next || known[id] != nil else { continue }
                 let lessons = timetable.lessons(of: schoolClass.id, on: day, names).map { lesson in
                     lesson.with(work: works[day]?.first { $0.isPlanned(for: lesson, of: schoolClass.id, on: day) }?.title)
                 }

@@ -246,7 +246,8 @@ enum NotifierHearings {
             select * from unnest(\(events.map(\.homeworkID)), \(events.map(\.classID)), \(events.map(\.groupID)), \(events.map(\.subject)),
                 \(events.map(\.text)), \(events.map(\.due)), \(events.map(\.isForAll)), \(events.map(\.ended)), \(newest.map(\.version)),
                 \(events.map { JSON($0.files ?? []) }))
-            on conflict (id) do update set ended = excluded.ended, version = excluded.version where excluded.version > known.version
+            on conflict (id) do update set due_on = excluded.due_on, ended = excluded.ended, version = excluded.version
+            where excluded.version > known.version
             """)
         let pupils = events.flatMap { task in task.personIDs.map { (task: task.homeworkID, person: $0) } }
         try tx.execute(

@@ -120,6 +120,38 @@ package struct ExtraHomework: Sendable, Equatable {
         return try told("id = any(\(ids))", in: transaction)
     }
 
+    /// Moves a school's tasks "for the next lesson" to the day on which that lesson now is, and returns their events.
+    package static func followNextLessons(at school: UUID, now: Date, in transaction: borrowing Transaction) throws -> [HomeworkChanged] {
+        let today: Day = try Directory.zone(of: school, in: transaction).day(of: now)
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
+        let journals: [UUID] = try Directory.classes(ofSchool: school, in: transaction).map(\.id) + timetable.clubs.groups.map(\.id)
+        // A lesson may be cancelled some days after it should have been held.
+        let moved: [(id: UUID, due: Day)] = try transaction.records(
+            """
+            select id, class_id, group_id, day, number, subject, told_for from homework_task
+            where class_id = any(\(journals)) and day >= \(today - farthest) and due_on is null
+                and (told_for is null or told_for >= \(today - 14))
+            order by id for no key update
+            """
+        ) { row -> (id: UUID, due: Day)? in
+            let key: LessonKey = try LessonKey(classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"])
+            let subject: String = try row["subject"]
+            let told: Day? = try row["told_for"]
+            let next: LessonKey? = timetable.step(from: key, by: 1) { $0.subject == subject && $0.part?.id == key.groupID }
+            // After a summer the class has other pupils, whom a task for everybody would reach.
+            guard let due = next?.day, due != told, (told ?? key.day).month >= 7 || due.month < 7 else { return nil }
+            return try (id: row["id"], due: due)
+        }.compactMap(\.self)
+        guard !moved.isEmpty else { return [] }
+        // The version keeps its parity, which says whether the task is set aside.
+        try transaction.execute(
+            """
+            update homework_task set told_for = moved.due, told_version = told_version + 2
+            from unnest(\(moved.map(\.id))::uuid[], \(moved.map(\.due))::date[]) as moved (id, due) where homework_task.id = moved.id
+            """)
+        return try told("id = any(\(moved.map(\.id)))", in: transaction)
+    }
+
     /// Downloads a task's file for a pupil's family; throws `notFound` unless the task is set for that pupil.
     static func download(_ file: UUID, of task: UUID, for child: UUID, in transaction: borrowing Transaction) throws -> Answer {
         guard let task = try found("id = \(task)", in: transaction).first, try task.isFor(child, in: transaction) else {

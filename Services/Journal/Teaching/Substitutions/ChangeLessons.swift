@@ -29,6 +29,7 @@ struct ChangeLessons {
             try change.save(school: school, by: person, at: now, in: transaction)
         }
         try AnnounceClassDays(school: school).run(at: now, in: transaction, outbox: outbox)
+        try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: transaction), in: transaction)
         if changes.contains(where: { $0.held.number >= ClubLessons.number }) {
             try AnnounceClubDays(school: school).run(at: now, in: transaction, outbox: outbox)
         }

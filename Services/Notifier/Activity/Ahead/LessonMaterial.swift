@@ -43,6 +43,8 @@ struct LessonMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// By child, his class on that day.
     private let homes: [UUID: UUID]
+    /// By child, the day after which a lesson must lie for its homework to be still due.
+    private let homeworkSince: [UUID: Day]
 
     /// - Parameter isPast: a child may have been in another class then, and his present one may have held other children.
     /// - Parameter topicsSince: the first day of `taught(to:)`; the day itself unless one is named.
@@ -69,6 +71,8 @@ struct LessonMaterial: Sendable {
         let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
+        let since: [UUID: Day] = Self.homeworkSince(for: children, homes: homes, on: day, published)
+        homeworkSince = since
         var homework: [UUID: [String: [Written]]] = [:]
         var taught: [UUID: [Written]] = [:]
         let written: [(group: UUID, isLast: Bool, one: Written)] = try tx.records(
@@ -77,7 +81,7 @@ struct LessonMaterial: Sendable {
                 select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
                     subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for
                 from lesson_record
-                where \(isTheirs) and day <= \(day) and day > \(day.adding(days: -14))
+                where \(isTheirs) and day <= \(day) and day > \(since.values.min() ?? day)
                 order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
             ) latest
             union all
@@ -104,10 +108,21 @@ struct LessonMaterial: Sendable {
         tasks = try Self.tasks(of: ids, after: day, isTheirs: isTheirs, offFor: offFor, summer, in: tx)
     }
 
+    /// Homework holds for two weeks, and during holidays for as much longer as they may last.
+    private static func homeworkSince(
+        for children: [ChildRecord], homes: [UUID: UUID], on day: Day, _ published: PublishedDays
+    ) -> [UUID: Day] {
+        children.reduce(into: [:]) { since, child in
+            let unusual: [UnusualDay] = published.unusualDays(of: child, in: homes[child.id], from: day) { _ in nil }
+            let isOnHoliday: Bool = unusual.contains { if case .firstDayBack = $0 { true } else { false } }
+            since[child.id] = day - (isOnHoliday ? 7 + WhatComes.longestBreak : 14)
+        }
+    }
+
     private static func tasks(
         of ids: [UUID], after day: Day, isTheirs: SQL, offFor: SQL, _ summer: SummerHomework, in tx: borrowing Transaction
     ) throws -> [Task] {
-        let isDue: SQL = "due_on > \(day) and due_on < \(day.adding(days: 15))"
+        let isDue: SQL = "due_on > \(day) and due_on <= \(day + WhatComes.longestBreak)"
         let isComing: SQL = "not ended and \(isDue)"
         let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]', '{}'::uuid[]"
         // A lesson's homework for a named day is a task like those beside it.
@@ -266,7 +281,8 @@ struct LessonMaterial: Sendable {
         let due: Day = nextSchoolDay(of: child) ?? day
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let set: [Written] = places.flatMap { place in
-            published.isSubject(subject, of: child.id, in: place, on: due) ? homework[place]?[subject] ?? [] : []
+            let all: [Written] = published.isSubject(subject, of: child.id, in: place, on: due) ? homework[place]?[subject] ?? [] : []
+            return all.filter { place == child.id || $0.lesson.day > homeworkSince[child.id] ?? day }
         }
         let had: [Written] = set.filter { !isAmong($0.offFor, child, on: due) }
         return had.filter { !isTaughtToday || $0.lesson.day == day }

@@ -45,12 +45,14 @@ struct WhatComes: Sendable {
 
     /// How many days ahead unusual days are told.
     static let reach = 7
+    /// How many days ahead the first day after holidays may lie for its homework to be told.
+    static let longestBreak: Int = 21
     /// From when on a family looks at the next day.
     static let evening: TimeOfDay = TimeOfDay.midnight.adding(minutes: 17 * 60)
 
     /// The day from which it is seen.
     let today: Day
-    /// Nil while Journal has published no later lesson: it publishes seven days ahead.
+    /// Nil while Journal has published no later lesson: it publishes seven days ahead, and the first day after holidays.
     let nextDay: SchoolDay?
     /// The changed lessons after today and through the next school day, so of a day that is cancelled whole too.
     let changes: [Change]

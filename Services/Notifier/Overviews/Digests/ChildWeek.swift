@@ -171,7 +171,8 @@ struct ChildWeek: Sendable {
     private static func coming(
         of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
     ) -> [Coming] {
-        let planned = ((material.week.lowerBound - 7)...material.ahead.upperBound).flatMap { day in
+        let days: ClosedRange<Day> = material.homeworkDays(of: child)
+        let planned = ((material.week.lowerBound - 7)...days.upperBound).flatMap { day in
             material.lessons(of: child, on: day, forHomework: true).map {
                 (day: day, number: $0.number, subject: $0.subject, work: $0.work)
             }
@@ -196,7 +197,7 @@ struct ChildWeek: Sendable {
             Coming(day: task.due, subject: task.subject, text: task.text, files: task.files.map { (task.id, $0) })
         }
         // The sort is stable: a day begins with its control works.
-        return (works + homework + material.homeworkOfComingClasses(for: child) + extra).filter { material.ahead.contains($0.day) }.sorted {
+        return (works + homework + material.homeworkOfComingClasses(for: child) + extra).filter { days.contains($0.day) }.sorted {
             $0.day < $1.day
         }
     }
@@ -216,7 +217,7 @@ struct ChildWeek: Sendable {
         plans += cancelled.map(\.day).withoutRepeats.compactMap { day in
             Matter.cancellation(of: cancelled.filter { $0.day == day }.map(\.lesson), on: day, beside: notices, words)
         }
-        plans += coming.filter(\.isWork).map { Matter.work($0.text, in: $0.subject, on: $0.day, leads: true, words) }
+        plans += coming.filter(\.isWork).map { Matter.work($0.text, in: $0.subject, on: $0.day, leads: $0.day <= day + 7, words) }
         return ChildReport(notices.filter { !$0.repeatsCalendar }, background, plans: plans, words)
     }
 }

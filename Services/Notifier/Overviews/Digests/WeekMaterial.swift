@@ -65,6 +65,7 @@ struct WeekMaterial: Sendable {
         let first = week.lowerBound
         let from = week.upperBound + 1
         let until = day + 7
+        let lastDue: Day = day + WhatComes.longestBreak
         ahead = from...until
         let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
         self.groups = groups
@@ -95,7 +96,7 @@ struct WeekMaterial: Sendable {
             from lesson_record where \(isTheirs) and day between \(first - 7) and \(until)
             union
             select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor) from lesson_record
-            where \(isTheirs) and due_on between \(from) and \(until) and day >= \(summer.july)
+            where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row -> (place: UUID, record: Record) in
@@ -105,7 +106,7 @@ struct WeekMaterial: Sendable {
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
-        own = try Self.own(of: children, groups, coming, ahead: from...until, sentOn: day, readers: readers, in: tx)
+        own = try Self.own(of: children, groups, coming, ahead: from...lastDue, sentOn: day, readers: readers, in: tx)
     }
 
     /// Returns the classes to which a child comes soon enough for their present homework to be his.
@@ -169,6 +170,14 @@ struct WeekMaterial: Sendable {
     }
 
     func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
+
+    /// Returns the days whose homework is listed: `ahead`, and on to the first day back if holidays fill the next week.
+    func homeworkDays(of child: ChildRecord) -> ClosedRange<Day> {
+        let next: Day? = ((day + 1)...(day + WhatComes.longestBreak)).first { later in
+            lessons(of: child, on: later, forHomework: true).contains { !$0.isClub }
+        }
+        return ahead.lowerBound...max(ahead.upperBound, next ?? day)
+    }
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }
 

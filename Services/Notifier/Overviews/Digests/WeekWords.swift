@@ -175,7 +175,8 @@ struct WeekWords {
 
     private func byDay<Value>(_ values: [Value], _ day: (Value) -> Day, items: ([Value]) -> [LetterWeek.Item]) -> [LetterWeek.Dated] {
         Dictionary(grouping: values, by: day).sorted { $0.key < $1.key }.map { day, own in
-            LetterWeek.Dated(day: day < week.week.lowerBound ? format.date(day) : words.shortDay(day), items: items(own))
+            let isNear: Bool = week.week.lowerBound <= day && day <= week.week.upperBound + 8
+            return LetterWeek.Dated(day: isNear ? words.shortDay(day) : format.date(day), items: items(own))
         }
     }
 

@@ -20,6 +20,7 @@ package enum WhenSchoolDaysChange {
             try HomeReasons.follow(timetable, in: transaction, outbox: outbox)
             let today: Day = try Directory.zone(of: school, in: transaction).day(of: now)
             try endDiscrepancies(in: classes, since: today - back, timetable.schoolDays, in: transaction, outbox)
+            try outbox.publish(try ExtraHomework.followNextLessons(at: school, now: now, in: transaction), in: transaction)
             try outbox.publish(try ExtraHomework.followHomePeriods(in: classes, timetable, today: today, in: transaction), in: transaction)
         }
     }
