@@ -115,6 +115,26 @@ import Web
         }
     }
 
+    @Test("A task for the next lesson follows it, and the first day after long holidays is published") func nextLesson() async throws {
+        try await school.story { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            let tasks: String = "/journal/classes/\(school.schoolClass.text)/lessons/2026-11-20/2/homework"
+            try await expectEqual(deputy.post(tasks, ["text": "Корни измерить"]).status, .seeOther)
+            let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
+            for action in ["cancellation", "return"] {
+                try await expectEqual(deputy.post("\(root)/substitutions/2026-11-25/\(lesson.text)/\(action)").status, .seeOther)
+            }
+            let dues: [String] = try await school.database.rows(
+                "select convert_from(body, 'UTF8')::jsonb #>> '{data,due}' from outbox where type = \(HomeworkChanged.name) order by seq",
+                as: String.self)
+            #expect(dues == ["2026-11-25", "2026-11-27", "2026-11-25"])
+            try await save(deputy, fields(.holidays, "2026-11-21", "2026-12-01"))
+            let later: [String] = try await school.database.rows(
+                "select day::text from class_day where class_id = \(school.schoolClass) and day > '2026-11-27'", as: String.self)
+            #expect(later == ["2026-12-02"])
+        }
+    }
+
     @Test("HM-10: a late period keeps the lessons that were held, and takes those that were only prepared", arguments: [true, false])
     func late(isHolidays: Bool) async throws {
         try await school.story { [self] client in

@@ -278,7 +278,7 @@ struct Words: Sendable {
         parts.compactMap { $0 }.filter { !$0.isEmpty }.joined(separator: ", ")
     }
 
-    private func reason(_ reason: DeclineReason, bannedGoods: String?) -> String {
+    func reason(_ reason: DeclineReason, bannedGoods: String?) -> String {
         switch reason {
         case .banned: tr("the parents have banned: %@", bannedGoods ?? "")
         case .notEnoughMoney: tr("not enough money")

@@ -72,6 +72,16 @@ struct ChildReport: Sendable {
 
     func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.weight.rank == rank } }
 
+    /// What comes, in the order of days. A day begins with its hours.
+    var ahead: [Matter] {
+        let dated: [(matter: Matter, day: Day)] = matters(of: .coming).compactMap { matter in
+            if case .unusualDay(let unusual)? = matter.only?.facts { return (matter, unusual.day) }
+            return (matter.begins ?? matter.day ?? matter.only?.homeDaysNews?.days.first).map { (matter, $0) }
+        }
+        return dated.sorted { ($0.day, $0.matter.weight == .nextDay ? 0 : 1) < ($1.day, $1.matter.weight == .nextDay ? 0 : 1) }
+            .map(\.matter)
+    }
+
     /// The weight of what `headlines` begins with.
     var weight: Matter.Weight {
         min(matters.first { $0.headline != nil }?.weight ?? .payment, weightOfMarks == .mark ? .payment : .failingMarks)

@@ -24,7 +24,7 @@ extension Matter {
         let headline: String =
             outing.kind == .trip
             ? words.tr("an event with the class on %@", day) : words.tr("meetings with teachers on %@", day)
-        return Matter(weight: .calendar, headline: leads ? headline : nil, line: words.line(outing))
+        return Matter(weight: .calendar, headline: leads ? headline : nil, line: words.line(outing), day: words.zone.day(of: outing.begins))
     }
 
     /// What comes after a day: unusual days, which lead when they are near, and the next school day with its changes.
@@ -43,11 +43,12 @@ extension Matter {
             let days: String = words.dates(untold.changes.map(\.day).withoutRepeats)
             let headline: String = words.tr("the timetable of %@ has changed", days)
             let changes: String = words.changes(in: untold).joined(separator: ". ")
-            plans.append(Matter(weight: .plannedChange, headline: headline, line: headline.asSentence, note: changes))
+            let first: Day? = untold.changes.first?.day
+            plans.append(Matter(weight: .plannedChange, headline: headline, line: headline.asSentence, note: changes, day: first))
         }
         if let next = comes.nextDay, !next.isExcused, !comes.unusual.contains(where: { $0.day <= next.day }) {
             let line = "\(words.title(of: next, seenFrom: comes.today)): \(words.hours(of: next))"
-            plans.append(Matter(weight: .nextDay, headline: nil, line: line))
+            plans.append(Matter(weight: .nextDay, headline: nil, line: line, day: next.day))
         }
         return plans
     }
@@ -58,7 +59,7 @@ extension Matter {
         let name: String = words.subjectInSentence(subject)
         return Matter(
             weight: .work, headline: leads ? "\(test) (\(name))" : nil, line: "\(test.asSentence): \(name)",
-            note: title.isEmpty ? nil : title)
+            note: title.isEmpty ? nil : title, day: day, subject: subject)
     }
 
     /// The lessons of a day that will not be held, but for those of which a notice tells; nil without any.
@@ -71,7 +72,8 @@ extension Matter {
         let headline: String =
             lines.count > 1
             ? words.tr("the timetable of %@ has changed", words.format.date(day)) : words.subjectInSentence(first)
-        return Matter(weight: .plannedChange, headline: headline, line: lines.joined(separator: ". "))
+        let subject: String? = lines.count == 1 ? lessons.first { !told.contains($0.lessonID) }?.subject : nil
+        return Matter(weight: .plannedChange, headline: headline, line: lines.joined(separator: ". "), day: day, subject: subject)
     }
 }
 

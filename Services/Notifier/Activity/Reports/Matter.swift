@@ -52,6 +52,10 @@ struct Matter: Sendable, Equatable {
     var notices: [Notice] = []
     /// The first day of planned days at home, holidays or other bells.
     var begins: Day?
+    /// The day of any other plan.
+    var day: Day?
+    /// The subject of a planned test, or of the one lesson that is cancelled.
+    var subject: String?
     /// The planned days at home or holidays that it tells.
     var homeDays: HomeDays?
 

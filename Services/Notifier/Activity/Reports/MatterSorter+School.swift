@@ -47,11 +47,20 @@ extension MatterSorter {
             .map { words.subjectInSentence($0.subject) + words.inBrackets(correction($0)) }.joined(separator: ", ")
     }
 
-    /// «5 — алгебра, физика; 4 — история».
+    /// «Пятёрки: алгебра, физика. Четвёрка: история. Поведение — зачёт».
     private func byValue(_ marks: [Notice.Mark]) -> String {
-        let values: [String] = marks.map(\.value).withoutRepeats.sorted(by: >)
-        return values.map { value in "\(value)\u{A0}— " + subjects(of: marks.filter { $0.value == value }) }
-            .joined(separator: "; ")
+        let titles: [(value: String, one: String, many: String)] = [
+            ("5", words.tr("A five"), words.tr("Fives")), ("4", words.tr("A four"), words.tr("Fours")),
+            ("3", words.tr("A three"), words.tr("Threes")), ("2", words.tr("A two"), words.tr("Twos")),
+        ]
+        let graded: [String] = titles.compactMap { title in
+            let own: [Notice.Mark] = marks.filter { $0.value == title.value }
+            return own.isEmpty ? nil : "\(own.count == 1 ? title.one : title.many): \(subjects(of: own))"
+        }
+        let others: [String] = Set(marks.map(\.value)).subtracting(titles.map(\.value)).sorted().map { value in
+            subjects(of: marks.filter { $0.value == value }).asSentence + "\u{A0}— " + words.spelledOut(mark: value)
+        }
+        return (graded + others).joined(separator: ". ")
     }
 
     private func failed(_ notices: [Notice]) -> Matter? {
@@ -83,7 +92,7 @@ extension MatterSorter {
         }
         let headline: String = words.tr("marks %@", words.forPeriod(first.mark?.work))
         return Matter(
-            weight: .result, headline: headline, line: "\(headline.asSentence): \(byValue(marks))", notices: notices)
+            weight: .result, headline: headline, line: "\(headline.asSentence). \(byValue(marks))", notices: notices)
     }
 
     /// One matter of the lessons missed without a reason, and one of those missed with one.

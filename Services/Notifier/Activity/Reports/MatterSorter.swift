@@ -124,7 +124,7 @@ struct MatterSorter {
             return danger + words.inBrackets(risk.subject)
         case .unusualDay(let unusual): return words.headline(unusual)
         case .homeDays(let news): return words.headline(news)
-        case .complaintAnswer: return words.tr("the canteen has answered")
+        case .complaintAnswer: return words.tr("the canteen has answered your complaint")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .studyCertificateReady: return words.tr("the certificate of study is ready")
         case .newYear: return words.tr("the new school year")

@@ -43,6 +43,20 @@ extension Words {
         return among.count == 1 ? among[0] : "\(all) (\(list(among)))"
     }
 
+    /// Returns the word for a mark that the gradebook abbreviates, and any other mark as it is.
+    func spelledOut(mark value: String) -> String {
+        switch value {
+        case "зач": tr("pass")
+        case "незач": tr("fail")
+        case "обр": tr("exemplary")
+        case "уд": tr("satisfactory")
+        case "неуд": tr("unsatisfactory")
+        case "осв": tr("exempt")
+        case "н/а": tr("not assessed")
+        default: value
+        }
+    }
+
     /// Whether a result's title names a quarter or the like, and not the year or an exam.
     func isPartOfYear(_ title: String?) -> Bool {
         ["четверть", "полугодие", "триместр", "модуль", "семестр"].contains { title?.lowercased().contains($0) == true }

@@ -5,7 +5,7 @@ import Kernel
 import Web
 
 /// A child's part of the daily letter.
-extension LetterContent.Kid {
+extension LetterContent.Draft {
     /// Money for fewer school days than these is told as running out.
     private static let daysToLast = 3
 
@@ -15,7 +15,7 @@ extension LetterContent.Kid {
     ///   - changed: what changed since the last letter.
     ///   - since: up to when that letter told.
     init?(
-        _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, isAlone: Bool, _ words: Words
+        _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, card: ReportCard?, _ words: Words
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
@@ -44,7 +44,7 @@ extension LetterContent.Kid {
         let due: String? = story.nextSchoolDay.map {
             $0 == today + 1 ? words.tr("Homework for tomorrow") : words.tr("Homework for %@", words.format.date($0))
         }
-        self.init(
+        var kid: LetterContent.Kid = LetterContent.Kid(
             childID: story.child.id, sharing: story.sharing, childName: story.name,
             className: story.child.className?.text, status: status, accent: story.child.accent,
             balance: story.account.map { words.format.money($0.balance) },
@@ -52,30 +52,24 @@ extension LetterContent.Kid {
             groups: report.groups(today: today, words),
             homeworkTitle: story.homework.isEmpty ? nil : due,
             homework: story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". "), files: files)
-        topUpPath = background.topUp?.path
+        kid.topUpPath = background.topUp?.path
         let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
-        self.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
-        line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)
-        lead = LetterContent.Lead(
-            report.weight.isRoutine ? Self.routine(of: story, report, words) : Array(report.headlines.prefix(3)),
-            weight: report.weight, isAlone: isAlone)
-        cancelled = story.comes.changes.filter { $0.kind == .cancelled }.map {
+        kid.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
+        kid.line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)
+        kid.cancelled = story.comes.changes.filter { $0.kind == .cancelled }.map {
             words.cancelled($0.number, $0.subject, on: $0.day)
         }
         let spent: String? = Spending(changed, beside: report, namesGoods: true, words).text
         let isOfToday: Bool = report.matters.allSatisfy { $0.weight != .payment || $0.notices.last?.day == today }
-        told = LetterContent.Told(
+        kid.told = LetterContent.Told(
             actions: report.actions(words), unusual: report.lines(today: today, words) { $0.rank == .unusual },
-            coming: report.lines(today: today, words) { $0.rank == .coming },
+            coming: report.ahead.map { LetterContent.Line($0, today: today, words) },
             marks: report.lines(today: today, words) { $0 == .mark }, topics: topics,
             others: report.lines(today: today, words) { $0.rank == .rest && $0 != .mark && !$0.isRoutine },
             spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last letter: %@.", $0) })
-    }
-
-    /// What leads when nothing but routine has happened: the hours at school, or else what was paid.
-    private static func routine(of story: ChildDay, _ report: ChildReport, _ words: Words) -> [String] {
-        if story.presence != .unknown || story.isExcused || story.homeKind != nil { return [status(of: story, words)] }
-        return report.headlines.isEmpty ? [words.tr("an ordinary day")] : Array(report.headlines.prefix(2))
+        var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: today, words)
+        opening.routine = opening.routine(of: story, changed)
+        self.init(kid: kid, opening: opening)
     }
 
     /// «в школе 8:09–16:36». Never «has not arrived yet»: a letter is read later, and a school may have no gate.

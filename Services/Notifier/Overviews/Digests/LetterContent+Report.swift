@@ -10,47 +10,66 @@ extension LetterContent {
         /// Orders the leads of one letter, the lowest first.
         let weight: Int
         let headline: String
+        /// One or two sentences without the last full stop.
         let sentence: String
+        /// The child's name as the sentence spells it. A child's lead that is stored without it follows the name and a colon.
+        var name: String?
+    }
+
+    /// A child's part before its opening is worded, which depends on the other children's.
+    struct Draft: Sendable {
+        let kid: Kid
+        let opening: ChildOpening
     }
 
     /// The leads with whom they are about, the weightiest first. They are read from the parts, so a part that is
     /// withheld later takes its lead along.
     var leads: [(kid: Kid?, lead: Lead)] {
         let ofKids: [(kid: Kid?, lead: Lead)] = kids.compactMap { kid in kid.lead.map { (kid, $0) } }
-        let ofSchool: [(kid: Kid?, lead: Lead)] = lead.map { [(nil, $0)] } ?? []
-        return (ofKids + ofSchool).sorted { $0.lead.weight < $1.lead.weight }
+        let ofFamily: [Lead] = kids.flatMap { $0.commonLeads ?? [] }.withoutRepeats + [lead].compactMap(\.self)
+        return (ofKids + ofFamily.map { (kid: nil, lead: $0) }).sorted { $0.lead.weight < $1.lead.weight }
     }
 
-    /// The mail's subject: each child's name with its weightiest thing (BY-11).
+    /// The mail's subject: the weightiest thing of each child and of the family (BY-11).
     var mailSubject: String {
         let leads: [(kid: Kid?, lead: Lead)] = leads
-        // Children to whom the same happens share a headline.
-        let parts: [String] = leads.map(\.lead.headline).withoutRepeats.map { headline in
-            let names: [String] = leads.filter { $0.lead.headline == headline }.compactMap(\.kid?.childName)
-            return names.isEmpty ? headline : "\(names.joined(separator: ", ")): \(headline)"
-        }
+        let ofFamily: Lead? = leads.first { $0.kid == nil }?.lead
+        let parts: [String] = leads.filter { $0.kid != nil || $0.lead == ofFamily || $0.lead.weight == Matter.Weight.calendar.rawValue }
+            .map { kid, lead in lead.prefix(for: kid) + lead.headline }
         guard !parts.isEmpty else { return subject }
         let isWeekly: Bool = kids.contains { $0.week != nil }
         return (parts + (isWeekly ? [heading] : [])).joined(separator: ". ")
     }
 
     /// The letter's first lines in one, which a list of letters shows beside the subject.
-    var firstLines: [String] {
-        leads.map { kid, lead in kid.map { "\($0.childName): \(lead.sentence)" } ?? lead.sentence }
+    var firstLines: [String] { leads.map { kid, lead in lead.prefix(for: kid) + lead.sentence } }
+
+    /// Gives each child its sentences, and says once what holds for all.
+    ///
+    /// - Parameter familySize: the reader's children, those without news included.
+    static func opened(_ parts: [Draft], familySize: Int) -> [Kid] {
+        let candidates: [Clause] = parts.count == familySize ? parts.first?.opening.clauses ?? [] : []
+        let common: [Lead] = candidates.filter { $0.isOfCalendar || familySize > 1 }.compactMap(\.common).filter { lead in
+            parts.allSatisfy { $0.opening.clauses.contains { $0.common == lead } }
+        }
+        return parts.map { part in
+            var kid: Kid = part.kid
+            let lead: Lead = part.opening.lead(without: common)
+            kid.lead = lead
+            kid.week?.summary = lead.sentence
+            kid.commonLeads = Array(common.prefix(2))
+            return kid
+        }
     }
 }
 
 extension LetterContent.Lead {
-    /// - Parameters:
-    ///   - clauses: the weightiest first.
-    ///   - isAlone: whether the letter has no other child, so that the subject has room for two.
-    init(_ clauses: [String], weight: Matter.Weight, isAlone: Bool) {
-        let pair: String = clauses.prefix(2).joined(separator: "; ")
-        self.init(
-            weight: weight.rawValue,
-            headline: (isAlone && pair.count <= 60 ? pair : clauses.first ?? "").shortened(to: 90),
-            sentence: clauses.joined(separator: "; "))
+    /// The lead of something that the school says or asks.
+    init(_ text: String, weight: Matter.Weight) {
+        self.init(weight: weight.rawValue, headline: text.shortened(to: 90), sentence: text)
     }
+
+    func prefix(for kid: LetterContent.Kid?) -> String { kid.flatMap { name == nil ? "\($0.childName): " : nil } ?? "" }
 }
 
 extension LetterContent.Line {

@@ -69,6 +69,8 @@ struct LetterContent: Sendable, Codable {
         /// What a weekly letter shows. The fields above then say the same as a list, for programs.
         var week: LetterWeek?
         var lead: Lead?
+        /// What the opening says of all children at once. Each part keeps it, so that it goes with the last of them.
+        var commonLeads: [Lead]?
         var told: Told?
         /// The page of payment with a sum filled in; nil in weekly letters, and in those stored without it.
         var topUpPath: String?
@@ -115,7 +117,7 @@ struct LetterContent: Sendable, Codable {
     init?(for guardian: DueGuardian, from material: LetterMaterial, now: Date, _ words: Words) {
         let (choice, day) = (guardian.choice, guardian.day)
         let children = material.children(of: guardian.personID).filter { guardian.hears(of: $0.record.schoolID) }
-        var kids: [Kid] = []
+        var drafts: [Draft] = []
         var count = 0
         var schoolDays: Set<Day> = []
         for child in children {
@@ -127,19 +129,20 @@ struct LetterContent: Sendable, Codable {
             case .day(let days):
                 let story = ChildDay(child.record, for: child.sharing, at: now, from: days)
                 let isLegal = days.representatives(of: child.record.id).contains(guardian.personID)
-                let kid = Kid(
+                let draft: Draft? = Draft(
                     story, changed, since: guardian.since, reader: guardian.personID, isRepresentative: isLegal,
-                    isAlone: children.count == 1, own)
-                guard let kid else { continue }
-                kids.append(kid)
+                    card: material.cards[child.record.id], own)
+                guard let draft else { continue }
+                drafts.append(draft)
             case .week(let days):
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
                 guard !week.isEmpty else { continue }
-                kids.append(Kid(week, sentOn: day, isAlone: children.count == 1, own))
+                drafts.append(Draft(week, sentOn: day, card: material.cards[child.record.id], own))
                 schoolDays.formUnion(week.schoolDays)
             }
             count += changed.count
         }
+        let kids: [Kid] = Self.opened(drafts, familySize: children.count)
         let news = guardian.tellsSchoolNews ? guardian.since : .distantFuture
         let comings = material.comings(for: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
         let announced = material.announced(to: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
@@ -174,11 +177,11 @@ struct LetterContent: Sendable, Codable {
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
         let unconfirmed = asking.map(\.title) + announced.filter(\.asksConfirmation).map(\.title)
         if let title = questions.first?.text {
-            lead = Lead([words.tr("Your answer is awaited: %@", title)], weight: .confirmation, isAlone: false)
+            lead = Lead(words.tr("Your answer is awaited: %@", title), weight: .confirmation)
         } else if let title = unconfirmed.first {
-            lead = Lead([words.tr("Confirm that you have read «%@»", title)], weight: .confirmation, isAlone: false)
+            lead = Lead(words.tr("Confirm that you have read «%@»", title), weight: .confirmation)
         } else if let title = self.announced?.last?.title, kids.isEmpty, comings.isEmpty {
-            lead = Lead([words.tr("The school announces: %@", title)], weight: .other, isAlone: false)
+            lead = Lead(words.tr("The school announces: %@", title), weight: .other)
         }
         preview = ""
         school = material.schools(of: children, and: comings)
@@ -208,9 +211,17 @@ extension LetterContent.File {
     }
 }
 
-extension LetterContent.Kid {
-    fileprivate init(_ story: ChildWeek, sentOn day: Day, isAlone: Bool, _ words: Words) {
+extension LetterContent.Draft {
+    fileprivate init(_ story: ChildWeek, sentOn day: Day, card: ReportCard?, _ words: Words) {
         let report = story.report(sentOn: day, words)
+        var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: day, week: story.week, words)
+        opening.asides = opening.asides(of: story)
+        self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)
+    }
+}
+
+extension LetterContent.Kid {
+    fileprivate init(_ story: ChildWeek, _ report: ChildReport, sentOn day: Day, _ words: Words) {
         let worded = WeekWords(story, report, words)
         let week = worded.letter
         self.week = week
@@ -224,9 +235,8 @@ extension LetterContent.Kid {
         homeworkTitle = next.first.map { words.tr("Homework for %@", words.format.date($0.day)) }
         homework = next.map { "\($0.subject): \($0.text)" }.joined(separator: ". ")
         files = next.flatMap(\.files).map { task, file in LetterContent.File(file, of: task, for: story.child.id) }
-        lead = LetterContent.Lead(worded.clauses, weight: report.weight, isAlone: isAlone)
         told = LetterContent.Told(
             actions: week.actions, unusual: report.lines(today: day, words) { $0.rank == .unusual },
-            coming: report.lines(today: day, words) { $0.rank == .coming }, repeats: worded.repeats)
+            coming: report.ahead.map { LetterContent.Line($0, today: day, words) }, repeats: worded.repeats)
     }
 }

@@ -19,6 +19,8 @@ struct LetterMaterial: Sendable {
 
     /// Nil when the readers have no children.
     let days: Days?
+    /// The report cards of the children who have a new mark for a period.
+    let cards: [UUID: ReportCard]
     private let families: [UUID: [Child]]
     private let changes: [UUID: [(notice: Notice, changedAt: Date)]]
     private let schools: [UUID: SchoolRecord]
@@ -54,6 +56,7 @@ struct LetterMaterial: Sendable {
                 grouping: try Notice.changes(of: children.map(\.id), after: since, upTo: until, in: tx), by: \.notice.childID)
             days = .day(try DayMaterial(of: children, on: day, lettersTo: guardians.map(\.personID), in: tx))
         }
+        cards = try ReportCard.of(changes.values.joined().map(\.notice), on: day, in: tx)
         staffRoles = try Directory.roles(of: Set(guardians.filter(\.hasRoles).map(\.personID)), in: tx).filter { !$0.value.isEmpty }
         let staffSchools = Array(Set(staffRoles.values.joined().map(\.schoolID)))
         let moves = staffSchools.isEmpty ? [] : try StaffNotice.changes(at: staffSchools, after: since, upTo: until, in: tx)

@@ -52,6 +52,8 @@ struct LetterSheet: Encodable, Sendable {
         let accent: String
         let unusual: [Line]
         let coming: [Line]
+        /// `coming` without what the summaries say.
+        let shownComing: [Line]
         let daily: DayPart?
         let weekly: LetterWeek?
         /// `weekly` without what stands in the lines above it.
@@ -70,6 +72,22 @@ struct LetterSheet: Encodable, Sendable {
         var link: LetterWeek.Link?
         /// Whether this line has the digest's first link, which is drawn as a button.
         var isFirst = false
+        /// A summary as it is shown.
+        var sentence: Sentence?
+    }
+
+    /// A sentence split around the child's name, which is drawn in the child's colour.
+    struct Sentence: Encodable, Sendable {
+        let before: String
+        let name: String
+        let after: String
+
+        init(_ text: String, name: String?) {
+            let place: Range<String.Index> = name.flatMap { text.firstRange(of: $0) } ?? text.startIndex..<text.startIndex
+            before = String(text[..<place.lowerBound])
+            self.name = String(text[place])
+            after = String(text[place.upperBound...]) + (text.last.map { ".!?…".contains($0) } == true ? "" : ".")
+        }
     }
 
     struct Announced: Encodable, Sendable {
@@ -90,6 +108,8 @@ struct LetterSheet: Encodable, Sendable {
     let actions: [Lead]
     /// The bells and holidays that all children have in common; their own parts leave those out.
     let calendar: [Line]
+    /// `calendar` without what the summaries say.
+    let shownCalendar: [Line]
     let kids: [Kid]
     let staff: [Line]
     /// The announcements, shown above the children's parts because they concern the whole family.
@@ -106,10 +126,14 @@ struct LetterSheet: Encodable, Sendable {
     init(content: LetterContent, language: Language, site: String, unsubscribe: String?) {
         (subject, heading, preview) = (content.mailSubject, content.heading, content.preview)
         let leads: [Lead] = content.leads.map { kid, lead in
-            Lead(childName: kid?.childName, accent: kid?.accent.rawValue ?? "", text: lead.sentence)
+            let sentence: Sentence = Sentence(lead.prefix(for: kid) + lead.sentence, name: lead.name ?? kid?.childName)
+            return Lead(childName: kid?.childName, accent: kid?.accent.rawValue ?? "", text: lead.sentence, sentence: sentence)
         }
         let stored: [Lead] = content.kids.compactMap { kid in
-            kid.week?.summary.map { Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0) }
+            kid.week?.summary.map { text in
+                let sentence: Sentence = Sentence("\(kid.childName): \(text)", name: kid.childName)
+                return Lead(childName: kid.childName, accent: kid.accent.rawValue, text: text, sentence: sentence)
+            }
         }
         summaries = leads.isEmpty ? stored : leads
         var actions = content.kids.sorted { $0.lead?.weight ?? 0 < $1.lead?.weight ?? 0 }.flatMap { kid in
@@ -124,8 +148,10 @@ struct LetterSheet: Encodable, Sendable {
             line.isOfCalendar == true
                 && content.kids.allSatisfy { $0.told?.coming.contains { $0.line == line.line } == true }
         }
+        let opened: [String] = leads.map(\.text)
         calendar = common.map(Line.init)
-        kids = content.kids.map { Kid($0, without: common.map(\.line)) }
+        shownCalendar = calendar.filter { !opened.contains($0.line) }
+        kids = content.kids.map { Kid($0, without: common.map(\.line), opened: opened) }
         staff = content.staff.map(Line.init)
         announced = (content.announced ?? []).map {
             Announced(title: $0.title, time: $0.time, lines: $0.text.textLines, path: $0.path, asksConfirmation: $0.asksConfirmation)
@@ -136,11 +162,12 @@ struct LetterSheet: Encodable, Sendable {
 }
 
 extension LetterSheet.Kid {
-    fileprivate init(_ kid: LetterContent.Kid, without common: [String]) {
+    fileprivate init(_ kid: LetterContent.Kid, without common: [String], opened: [String]) {
         (childName, className, status, accent, shownWeek) = (kid.childName, kid.className, kid.status, kid.accent.rawValue, kid.week)
         weekly = kid.week?.with(kid.told?.repeats)
         unusual = (kid.told?.unusual ?? []).map(LetterSheet.Line.init)
         coming = (kid.told?.coming ?? []).filter { !common.contains($0.line) }.map(LetterSheet.Line.init)
+        shownComing = coming.filter { $0.detail != nil || !opened.contains($0.line) }
         daily = kid.week == nil ? LetterSheet.DayPart(kid) : nil
         picture = (kid.week?.columns ?? []).map { column in
             let looks = column.bars.map { ["there", "club"].contains($0) ? "z-\($0)-\(kid.accent.rawValue)" : "z-\($0)" }

@@ -87,8 +87,8 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let others: [Dated]
     }
 
-    /// The week in a sentence; it follows the child's name and a colon, so that no name is declined.
-    let summary: String?
+    /// The week in one or two sentences.
+    var summary: String?
     let actions: [Action]
     let columns: [Column]
     let legend: String

@@ -20,7 +20,7 @@ struct WeekWords {
 
     var letter: LetterWeek {
         LetterWeek(
-            summary: clauses.joined(separator: "; "), actions: report.actions(words), columns: columns, legend: legend,
+            actions: report.actions(words), columns: columns, legend: legend,
             averageTitle: averageTitle, subjects: week.subjects.map(subject), results: [], topics: topics,
             missed: missed, quotes: quotes(of: [.mark]),
             hasNoRemarks: week.sharing.remarks && !notices.contains { $0.kind == .remark },
@@ -42,45 +42,21 @@ struct WeekWords {
 
     private func count(_ kind: ChildWeek.OneDay.Lesson) -> Int { week.days.flatMap(\.lessons).count { $0 == kind } }
 
-    /// «была на 31 уроке из 33», of those of which something is known; empty where the reader may not know.
+    /// «была на 31 уроке из 33». While a lesson is unaccounted for, only the missed ones are counted.
     var status: String {
         let there: Int = count(.there)
-        let known: Int = there + count(.missed)
-        guard known > 0 else { return "" }
-        let unknown: String = count(.unknown) > 0 ? ", " + words.tr("%@ more without an entry", count(.unknown)) : ""
-        guard there > 0 else { return words.trn(known, "%d lesson missed", "%d lessons missed") + unknown }
+        let missed: Int = count(.missed)
+        let isKnown: Bool = there > 0 && count(.unknown) == 0
+        guard isKnown, week.child.gender != nil else {
+            return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : isKnown ? words.tr("no lesson missed") : ""
+        }
         var lessons: String = words.trn(there, "at %d lesson", "at %d lessons")
-        if there < known {
-            lessons += " " + words.tr("out of %@", known)
-        } else if there > 1, unknown.isEmpty {
-            lessons = words.trn(known, "at all %d lesson", "at all %d lessons")
+        if missed > 0 {
+            lessons += " " + words.tr("out of %@", there + missed)
+        } else if there > 1 {
+            lessons = there % 10 == 1 ? words.tr("at every lesson") : words.trn(there, "at all %d lesson", "at all %d lessons")
         }
-        return (week.isWoman ? words.tr("she was %@", lessons) : words.tr("he was %@", lessons)) + unknown
-    }
-
-    /// The week in a few words each: the weightiest things, then marks, averages and attendance.
-    var clauses: [String] {
-        let foremost: [Matter] = Array(report.matters.filter { $0.weight < .lateness && $0.headline != nil }.prefix(2))
-        let rose: [String] = week.subjects.filter { $0.movement > 0 }.map(\.name)
-        let fell: [String] = week.subjects.filter { $0.movement < 0 }.map(\.name)
-        let movement: [String] = [
-            rose.isEmpty ? nil : words.tr("rose in %@", words.named(subjects: rose)),
-            fell.isEmpty ? nil : words.tr("fell in %@", words.named(subjects: fell)),
-        ].compactMap(\.self)
-        var clauses: [String] = foremost.compactMap(\.headline)
-        if clauses.isEmpty, report.weight == .lateness { clauses += report.headlines.prefix(1) }
-        if let marks = report.marksInShort {
-            let before: Int = foremost.count { $0.weight < .failingMarks }
-            clauses.insert(marks, at: report.weightOfMarks == .mark ? clauses.count : before)
-        }
-        if !movement.isEmpty { clauses.append(words.tr("the average %@", words.list(movement))) }
-        if count(.missed) > 0 {
-            clauses.append(words.trn(count(.missed), "%d lesson missed", "%d lessons missed"))
-        } else if count(.there) > 0, count(.unknown) == 0 {
-            clauses.append(words.tr("no lesson missed"))
-        }
-        if clauses.isEmpty, !report.weight.isRoutine { clauses += report.headlines.prefix(1) }
-        return clauses.isEmpty ? [words.tr("an ordinary week")] : clauses.withoutRepeats
+        return week.isWoman ? words.tr("she was %@", lessons) : words.tr("he was %@", lessons)
     }
 
     // MARK: - The days at school
@@ -92,11 +68,9 @@ struct WeekWords {
             let left = one.left.map(format.time)
             let all = one.lessons.count { $0 != .club }
             let missed = one.lessons.count { $0 == .missed }
-            let unknown: Int = one.lessons.count { $0 == .unknown }
             let parts = [
                 all > 0 ? words.trn(all, "%d lesson", "%d lessons") : words.tr("no lessons"),
                 missed > 0 ? words.tr("%@ of them missed", missed) : nil,
-                unknown > 0 ? words.tr("%@ without an entry", unknown) : nil,
                 one.lessons.contains(.club) ? words.tr("a club") : nil,
                 entered.map { words.tr("in at %@", $0) }, left.map { words.tr("out at %@", $0) },
             ]

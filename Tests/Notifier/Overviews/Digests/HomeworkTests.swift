@@ -49,6 +49,18 @@ import Testing
         try await expectEqual(homework(of: school.masha), [])
     }
 
+    @Test("a task moves to the day for which Journal publishes it again") func moved() async throws {
+        try await school.open()
+        let id: UUID = .v7()
+        for (version, due) in [(Int64(1), school.day - 2), (3, school.day), (1, school.day - 2)] {
+            let task: HomeworkChanged = HomeworkChanged(
+                homeworkID: id, version: version, classID: school.schoolClass, subject: "Биология", text: "Доклад", due: due,
+                isForAll: true, personIDs: [])
+            try await school.database.transaction { try NotifierHearings.remember(tasks: [Received(task)], in: $0) }
+        }
+        try await expectEqual(homework(of: school.masha), ["Биология: Доклад"])
+    }
+
     @Test("YR-3: what a class was set in May for September goes with its pupils, and not to those who come into it")
     func overTheSummer() async throws {
         try await school.open()

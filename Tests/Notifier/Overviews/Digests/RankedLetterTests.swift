@@ -90,7 +90,10 @@ import Web
     {
         try await ordinaryWeek()
         let daily: QueuedLetter = try await letters(named: "ordinary").daily
-        #expect(daily.subject.unbound == "Егор: физика — 5, литература — 4. Маша: алгебра — 5, биология — 4")
+        let sentences: [String] = [
+            "Егор получил 5 по физике и 4 по литературе", "Маша получила 5 за контрольную по алгебре и 4 по биологии",
+        ]
+        #expect(daily.subject.unbound == sentences.joined(separator: ". "))
         for form in daily.forms {
             for topic in ["Линейные уравнения", "Строение листа", "Измерение плотности", "Причастный оборот"] {
                 #expect(form.ranges(of: topic).count == 2, "\(topic)")
@@ -110,8 +113,8 @@ import Web
         try await add(subjects.map { notice(.mark(.init(subject: $0, value: "2", work: "2 четверть"))) })
         let both = try await letters(named: "bad")
         for letter in [both.daily, both.weekly] {
-            let lead = "Маша: «2» за 2-ю четверть по 12 предметам"
-            #expect(letter.subject.unbound.hasPrefix("\(lead). Егор: на питание не хватает 90 ₽"))
+            let lead = "Маша получила за 2-ю четверть «2» по 12 предметам"
+            #expect(letter.subject.unbound.hasPrefix("\(lead). У Егора на питание не хватает 90 ₽"))
             #expect(letter.text.unbound.split(separator: "\n")[1].hasPrefix(lead))
             for form in letter.forms {
                 #expect(form.ranges(of: "география").count == 1 && form.contains("повлияет на годовую"))
@@ -138,12 +141,13 @@ import Web
         try await school.database.transaction { tx in
             try Directory.apply([Told(days)], in: tx)
             try WhatSchoolsTell.remember(hours: [Received(hours)], in: tx)
-            try tx.execute("delete from class_day where day > \(friday)")
+            try tx.execute("delete from class_day where day > \(friday + 3)")
+            try tx.execute("update class_day set day = \(friday + 10) where day = \(friday + 3)")
         }
         let both = try await letters(named: "eve")
         for letter in [both.daily, both.weekly] {
-            #expect(letter.subject.unbound.hasPrefix("Егор, Маша: каникулы с 21 ноября"))
-            #expect(letter.text.unbound.ranges(of: "Впереди\n- Каникулы").count == 1)
+            #expect(letter.subject.unbound.hasPrefix("Каникулы с 21 ноября. Егор получил"))
+            #expect(letter.forms.allSatisfy { $0.ranges(of: "аникулы").count == 1 && $0.contains("Алгебра: № 240, 242") })
         }
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 1))
         #expect(!tuesday.subject.contains("аникул") && tuesday.text.contains("Впереди\n- Каникулы"))
@@ -161,8 +165,8 @@ import Web
         try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(note)], in: $0) }
         let text: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
         // Monday by the gate, and the one lesson of Tuesday that is written without an absence.
-        #expect(text.contains("Егор, 7 «Б»: был на 6 уроках из 10, ещё о 16 нет сведений"))
-        #expect(text.contains("Маша, 7 «Б»: была на 1 уроке, ещё о 25 нет сведений") && !text.contains("без пропусков"))
+        #expect(text.contains("Егор, 7 «Б»: пропущено 4 урока"))
+        #expect(text.contains("Маша, 7 «Б» ==") && !text.contains("ропусков") && !text.contains("нет сведений"))
     }
 
     @Test("marks of different days stand apart, and a correction names its mark once") func marksApart() async throws {
@@ -187,7 +191,7 @@ import Web
         let others: [Notice] = [notice(.complaintAnswer(saleID: .v7(), items: [], text: "Да")), notice(.unusualDay(holidays))]
         let report = ChildReport(alerts: others + marks, about: nil, try await words)
         let headlines: [String] = [
-            "4 оценки (2 двойки, 1 тройка и 1 пятёрка) за 17–20 ноября", "каникулы с 21 ноября", "столовая ответила",
+            "4 оценки (2 двойки, 1 тройка и 1 пятёрка) за 17–20 ноября", "каникулы с 21 ноября", "столовая ответила на вашу жалобу",
         ]
         #expect(report.headlines.map(\.unbound) == headlines && report.weight == .failingMarks)
     }
@@ -232,7 +236,7 @@ import Web
             ).publish(in: tx)
         }
         let daily: QueuedLetter = try await letters().daily
-        #expect(daily.subject.hasPrefix("Подтвердите, что прочитали «Едем в музей». Егор: "))
+        #expect(daily.subject.hasPrefix("Подтвердите, что прочитали «Едем в музей». Егор получил"))
         #expect(daily.forms.allSatisfy { $0.contains("опубликовано 20 ноября, 12:00") })
         let page: String = try await school.withClient { [school] in
             try await school.get($0, "/notifier/announcements", school.mother).1

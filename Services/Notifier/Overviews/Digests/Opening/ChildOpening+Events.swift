@@ -1,0 +1,131 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// Attendance, plans and all other news.
+extension ChildOpening {
+    /// Words a matter; nil for those that are told together with others of their kind, and for what only asks something.
+    ///
+    /// - Parameter today: the day that needs no date.
+    func clause(of matter: Matter, today: Day?) -> Clause? {
+        guard let headline = matter.headline else { return nil }
+        switch matter.weight {
+        case .failingResult, .result, .mark, .failingTerm, .remark, .praise, .lateness: return nil
+        case .unexplainedAbsence, .excusedAbsence: return absence(matter, today: today)
+        case .calendar, .changedLesson, .plannedChange, .work: return plan(matter, headline)
+        case .lackOfMoney, .lowMoney: return maker.circumstance(matter.weight, headline)
+        default:
+            let main: Notice? = matter.notices.first { if case .enrolment = $0.facts { true } else { false } } ?? matter.notices.first
+            let text: String = words.language == .english ? headline.prefix(1).lowercased() + headline.dropFirst() : headline
+            guard let main, !main.isEnded else { return maker.event(matter.weight, text) }
+            return atDoors(main, matter.weight) ?? news(main, matter.weight, headline: text)
+        }
+    }
+
+    func lateness(_ notices: [Notice]) -> Clause? {
+        let entries: [Notice.Attendance] = notices.compactMap(\.attendance)
+        guard let first = entries.first else { return nil }
+        let minutes: String = first.minutesLate.map { " " + words.trn($0, "by %d minute", "by %d minutes") } ?? ""
+        let what: String = lessons(entries) + (entries.count == 1 ? minutes : "")
+        return maker.deed(
+            .lateness, he: words.tr("was (he) late for %@", what), she: words.tr("was (she) late for %@", what),
+            noun: words.tr("a late arrival for %@", what))
+    }
+
+    /// Returns «урок по алгебре» or «3 урока».
+    private func lessons(_ entries: [Notice.Attendance]) -> String {
+        switch entries.count {
+        case 0: words.tr("some lessons")
+        case 1: words.tr("a lesson %@", words.inSubjects(entries.map(\.subject)))
+        default: words.trn(entries.count, "%d lesson", "%d lessons")
+        }
+    }
+
+    private func absence(_ matter: Matter, today: Day?) -> Clause {
+        let entries: [Notice.Attendance] = matter.notices.compactMap(\.attendance)
+        let days: [Day] = Set(matter.notices.filter { $0.topic != .meals }.map(\.day)).sorted()
+        let isAccepted: Bool = !entries.isEmpty && entries.allSatisfy { $0.state == .excused }
+        let explained: String = isAccepted ? words.tr("for a valid reason") : words.tr("with a note from home")
+        let preposition: String = words.language == .english ? "on " : ""
+        let date: String = days.allSatisfy { $0 == today } || days.count > 2 ? "" : "\(preposition)\(words.dates(days)) "
+        let why: String = date + (matter.weight == .excusedAbsence ? explained : words.tr("with no reason given"))
+        let what: String = "\(lessons(entries)) \(why)"
+        let noun: String =
+            entries.count > 1
+            ? words.trn(entries.count, "%d lesson missed", "%d lessons missed")
+            : entries.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(entries))
+        return maker.deed(
+            matter.weight, he: words.tr("missed (he) %@", what), she: words.tr("missed (she) %@", what), noun: "\(noun) \(why)")
+    }
+
+    private func plan(_ matter: Matter, _ headline: String) -> Clause {
+        var text: String = headline
+        if let lesson = matter.only?.lesson, lesson.state != .cancelled {
+            text = words.tr("the timetable of %@ has changed", words.format.date(lesson.day))
+        } else if let subject = matter.subject ?? matter.only?.lesson?.subject, let day = matter.day ?? matter.only?.lesson?.day {
+            let place: String = words.inSubjects([subject])
+            let date: String = words.format.date(day)
+            text =
+                matter.weight == .work
+                ? words.tr("on %@ there is a class test %@", date, place) : words.tr("on %@ a lesson %@ is cancelled", date, place)
+        }
+        var clause: Clause = maker.circumstance(matter.weight, text)
+        let isOfCalendar: Bool = matter.begins != nil || matter.only?.kind == .unusualDay
+        clause.common = LetterContent.Lead(
+            weight: matter.weight.rawValue, headline: text.asSentence, sentence: isOfCalendar ? matter.line : text.asSentence)
+        clause.isOfCalendar = isOfCalendar
+        return clause
+    }
+
+    private func atDoors(_ notice: Notice, _ weight: Matter.Weight) -> Clause? {
+        switch notice.facts {
+        case .discrepancy(.leftEarly, _, let time?):
+            return maker.deed(
+                weight, he: words.tr("left (he) school at %@, before lessons ended", time.text),
+                she: words.tr("left (she) school at %@, before lessons ended", time.text),
+                noun: words.tr("an exit from school at %@, before lessons ended", time.text))
+        case .discrepancy(.markedAbsent, _, let time?):
+            return maker.circumstance(weight, words.tr("an absence is recorded despite an entry to school at %@", time.text))
+        case .pickup(let news) where !news.isCorrection:
+            let company: String = news.collector == nil ? words.tr("unaccompanied") : words.tr("accompanied")
+            let how: String =
+                "\(news.time.text) " + (news.reason == nil ? company : words.tr("%@ without the parents' permission", company))
+            return maker.deed(
+                weight, he: words.tr("left (he) the extended-day group at %@", how),
+                she: words.tr("left (she) the extended-day group at %@", how),
+                noun: words.tr("an exit from the extended-day group at %@", how))
+        default: return nil
+        }
+    }
+
+    private func news(_ notice: Notice, _ weight: Matter.Weight, headline: String) -> Clause {
+        switch notice.facts {
+        case .complaintAnswer:
+            return maker.event(weight, headline) { words.tr("the canteen has answered your complaint about %@'s purchase", $0) }
+        case .refusal(_, _, let reason, let banned):
+            return maker.circumstance(weight, words.tr("a purchase was declined: %@", words.reason(reason, bannedGoods: banned)))
+        case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
+            let date: String = words.format.date(day)
+            let what: String = words.meal(meal) + " " + (isStanding ? words.tr("every day from %@ on", date) : words.tr("on %@ only", date))
+            return maker.deed(
+                weight, he: isWanted ? words.tr("ordered (he) %@", what) : words.tr("cancelled (he) %@", what),
+                she: isWanted ? words.tr("ordered (she) %@", what) : words.tr("cancelled (she) %@", what),
+                noun: isWanted ? words.tr("%@ ordered", what) : words.tr("%@ cancelled", what))
+        case .loanReminder(.overdue, let title, _):
+            return maker.possession(weight, words.tr("an overdue library book, «%@»", title))
+        case .enrolment(.enrolled, let programme, _):
+            return maker.deed(
+                weight, he: words.tr("was (he) enrolled in «%@»", programme), she: words.tr("was (she) enrolled in «%@»", programme),
+                noun: words.tr("a place in «%@»", programme))
+        case .transfer(.confirmed, let place, let day?):
+            let text: String = words.tr("moves to a new class on %@: %@", words.format.date(day), place)
+            return maker.deed(weight, he: text, she: text, noun: headline)
+        case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
+        case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service, .mealsCancelled,
+            .lesson, .refund, .recount:
+            return maker.circumstance(weight, headline)
+        default: return maker.event(weight, headline)
+        }
+    }
+}

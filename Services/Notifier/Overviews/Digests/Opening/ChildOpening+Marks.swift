@@ -1,0 +1,142 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// Marks of lessons and periods, and what teachers have written.
+extension ChildOpening {
+    /// Returns the failing marks, the corrections and the other marks. Beside a period's marks the others would only confuse.
+    func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool) -> [Clause] {
+        func isCorrection(_ notice: Notice) -> Bool { notice.mark?.previousValue != nil && week?.contains(notice.day) != true }
+        let new: [Notice.Mark] = notices.filter { !isCorrection($0) }.compactMap(\.mark)
+        let failing: [Notice.Mark] = new.filter { MarkValue.hasFailing($0.value) }
+        let others: [Notice.Mark] = besideResults ? [] : new.filter { !MarkValue.hasFailing($0.value) }
+        var clauses: [Clause] = []
+        if !failing.isEmpty {
+            clauses.append(
+                got(.remark) { isObject in
+                    let subjects: String = failing.count > 3 ? " " + words.inSubjects(failing.map(\.subject)) : ""
+                    let text: String = named(failing, isObject: isObject) + subjects
+                    return besideResults ? words.tr("%@ in class", text) : text
+                })
+        }
+        if !others.isEmpty { clauses.append(got(.mark) { named(others, isObject: $0) }) }
+        let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
+        guard !corrected.isEmpty else { return clauses }
+        return clauses + [correction(corrected, corrected.contains { MarkValue.hasFailing($0.value) } ? .remark : .mark)]
+    }
+
+    /// Says a period's failing marks, or its others.
+    func result(_ matter: Matter, _ card: ReportCard?) -> Clause {
+        let marks: [Notice.Mark] = matter.notices.compactMap(\.mark)
+        let title: String? = marks.first?.work
+        if matter.weight == .result {
+            if marks.allSatisfy({ $0.previousValue != nil }) { return correction(marks, .result) }
+            if let whole = card?.complete(title), let clause = finished(title, whole) { return clause }
+        }
+        let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
+        let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
+        return got(matter.weight) { isObject in
+            let period: String = words.forPeriod(title)
+            let what: String = isListed || graded.isEmpty ? listed(marks) : words.counted(marks: graded, isObject: isObject)
+            return words.language == .russian && !period.hasPrefix("(") ? "\(period) \(what)" : "\(what) \(period)"
+        }
+    }
+
+    /// Returns «закончил четверть на одни четвёрки»; nil for an exam, and if any mark of the period is failing.
+    private func finished(_ title: String?, _ marks: [Notice.Mark]) -> Clause? {
+        let periods: [(word: String, name: String)] = [
+            ("четверть", words.tr("the quarter")), ("полугодие", words.tr("the half-year")), ("триместр", words.tr("the trimester")),
+            ("год", words.tr("the school year")),
+        ]
+        let values: Set<String> = Set(marks.map(\.value)).intersection(["3", "4", "5"])
+        let titleWords: [String] = (title ?? "").lowercased().components(separatedBy: " ")
+        guard let period = periods.first(where: { titleWords.contains($0.word) })?.name, !values.isEmpty,
+            !marks.contains(where: { MarkValue.hasFailing($0.value) || $0.value == "н/а" })
+        else { return nil }
+        let threes: [String] = marks.filter { $0.value == "3" }.map(\.subject).sorted()
+        let how: String =
+            switch (threes.count, values.count) {
+            case (0, 1): values.contains("5") ? words.tr("with straight fives") : words.tr("with straight fours")
+            case (0, _): words.tr("with fours and fives")
+            case (1, _): words.tr("with one three, %@", words.inSubjects(threes))
+            default: words.tr("with threes %@", words.inSubjects(threes))
+            }
+        return maker.deed(
+            .result, he: words.tr("finished (he) %@ %@", period, how), she: words.tr("finished (she) %@ %@", period, how),
+            noun: words.tr("%@ ending %@", period, how))
+    }
+
+    func risk(_ notices: [Notice], isLow: Bool) -> Clause? {
+        let risks: [TermRisk] = notices.compactMap(\.termRisk).filter { ($0.cause == .lowAverage) == isLow }
+        guard let first = risks.first else { return nil }
+        let subjects: String = words.inSubjects(risks.map(\.subject))
+        let period: String = words.forPeriod(first.period)
+        let text: String =
+            isLow
+            ? words.tr("the mark %@ %@ is heading for a 2", subjects, period) : words.tr("there may be no mark %@ %@", subjects, period)
+        return maker.circumstance(.failingTerm, text)
+    }
+
+    /// Says that teachers left remarks, or comments. The subject of the one failing mark among `marks` is not named again.
+    func writings(_ notices: [Notice], beside marks: [Notice]) -> Clause? {
+        guard let first = notices.first else { return nil }
+        let subjects: [String] = notices.compactMap { notice in
+            switch notice.facts {
+            case .remark(let subject, _), .comment(let subject, _): subject
+            default: nil
+            }
+        }.filter { !$0.isEmpty }
+        let isRemark: Bool = first.kind == .remark
+        let count: Int = notices.count
+        let many: String = isRemark ? words.trn(count, "%d remark", "%d remarks") : words.trn(count, "%d comment", "%d comments")
+        let what: String = count > 1 ? many : isRemark ? words.tr("a remark") : words.tr("a comment")
+        let place: String = subjects.count == count ? " " + words.inSubjects(subjects) : ""
+        var clause: Clause = got(isRemark ? .remark : .praise) { _ in
+            (isRemark || count > 1 ? what : words.tr("a teacher's comment")) + place
+        }
+        let failed: [String] = marks.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
+        guard count == 1 else { return clause }
+        clause.again = words.tr("the teacher left %@", what + (failed == subjects ? "" : place))
+        clause.form = .event
+        return clause
+    }
+
+    /// - Parameter what: words the thing, as an object or in the nominative.
+    private func got(_ weight: Matter.Weight, _ what: (_ isObject: Bool) -> String) -> Clause {
+        let object: String = what(true)
+        return maker.deed(weight, he: words.tr("got (he) %@", object), she: words.tr("got (she) %@", object), noun: what(false))
+    }
+
+    private func named(_ marks: [Notice.Mark], isObject: Bool) -> String {
+        guard marks.count <= 3 else { return words.counted(marks: marks.map(\.value), isObject: isObject) }
+        let places: [String] = marks.map { mark in
+            [words.forWork(mark.work), words.inSubjects([mark.subject])].compactMap(\.self).joined(separator: " ")
+        }
+        return words.list(
+            places.withoutRepeats.map { place in
+                let values: [String] = zip(places, marks).filter { $0.0 == place }.map(\.1.value)
+                let areAlike: Bool = values.count > 1 && Set(values).count == 1 && MarkValue(given: values[0]) != nil
+                let what: String = areAlike ? words.counted(marks: values, isObject: isObject) : words.list(values.map(words.spoken))
+                return "\(what) \(place)"
+            })
+    }
+
+    /// Returns «5 по алгебре и физике, 4 по истории».
+    private func listed(_ marks: [Notice.Mark]) -> String {
+        let parts: [String] = marks.map(\.value).withoutRepeats.sorted(by: >).map { value in
+            let mark: String = words.language == .russian && Int(value) != nil ? "«\(value)»" : words.spoken(mark: value)
+            return mark + " " + words.inSubjects(marks.filter { $0.value == value }.map(\.subject).sorted())
+        }
+        return parts.count == marks.count ? words.list(parts) : parts.joined(separator: ", ")
+    }
+
+    private func correction(_ marks: [Notice.Mark], _ weight: Matter.Weight) -> Clause {
+        let period: String = weight == .result ? " " + words.forPeriod(marks.first?.work) : ""
+        let place: String = words.inSubjects(marks.map(\.subject)) + period
+        guard marks.count == 1, let mark = marks.first, let previous = mark.previousValue else {
+            return maker.circumstance(weight, words.tr("marks %@ were corrected", place))
+        }
+        return maker.circumstance(weight, words.tr("a mark %@ was corrected from %@ to %@", place, previous, mark.value))
+    }
+}

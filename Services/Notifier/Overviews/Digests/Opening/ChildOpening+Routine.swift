@@ -1,0 +1,51 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What an ordinary day or week adds to the news.
+extension ChildOpening {
+    /// Returns the hours at school or the reason for a day at home, or else a top-up.
+    func routine(of story: ChildDay, _ changed: [Notice]) -> Clause? {
+        if let entered = story.notices.last(where: { $0.kind == .entered }) {
+            let from: String = words.format.time(entered.at)
+            guard case .out(let left) = story.presence else {
+                return maker.deed(
+                    .passage, he: words.tr("came (he) to school at %@", from), she: words.tr("came (she) to school at %@", from),
+                    noun: words.tr("a school day that began at %@", from))
+            }
+            let until: String = words.format.time(left)
+            return maker.deed(
+                .passage, he: words.tr("was (he) at school from %@ to %@", from, until),
+                she: words.tr("was (she) at school from %@ to %@", from, until), noun: words.tr("a school day from %@ to %@", from, until))
+        }
+        if let kind = story.homeKind {
+            return maker.circumstance(.passage, words.headline(HomeDays(kind: kind, first: story.day, last: story.day)))
+        }
+        if story.isExcused { return maker.possession(.passage, words.tr("a note of absence for today")) }
+        let sum: Money = changed.compactMap { if !$0.isEnded, case .topUp(let amount, _) = $0.facts { amount } else { nil } }.total
+        return sum > .zero ? maker.circumstance(.payment, words.tr("the account was topped up by %@", words.format.money(sum))) : nil
+    }
+
+    /// Returns the week's attendance and how the averages moved. No absence is denied while a lesson is unaccounted for.
+    func asides(of week: ChildWeek) -> [Clause] {
+        let lessons: [ChildWeek.OneDay.Lesson] = week.days.flatMap(\.lessons)
+        let missed: Int = lessons.count { $0 == .missed }
+        var found: [Clause] = []
+        if !clauses.contains(where: { [.unexplainedAbsence, .excusedAbsence, .mismatch].contains($0.weight) }) {
+            if missed > 0 {
+                found.append(maker.possession(.passage, words.trn(missed, "%d lesson missed", "%d lessons missed")))
+            } else if lessons.contains(.there), !lessons.contains(.unknown) {
+                found.append(maker.event(.passage, words.tr("no lessons were missed")) { words.tr("%@ missed no lessons", $0) })
+            }
+        }
+        let rose: [String] = week.subjects.filter { $0.movement > 0 }.map(\.name)
+        let fell: [String] = week.subjects.filter { $0.movement < 0 }.map(\.name)
+        let movement: [String] = [
+            rose.isEmpty ? nil : words.tr("rose %@", words.inSubjects(rose)),
+            fell.isEmpty ? nil : words.tr("fell %@", words.inSubjects(fell)),
+        ].compactMap(\.self)
+        guard !movement.isEmpty, !clauses.contains(where: { [.failingResult, .result].contains($0.weight) }) else { return found }
+        return found + [maker.circumstance(.passage, words.tr("the average %@", words.list(movement)))]
+    }
+}

@@ -1,0 +1,77 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What a letter's first lines can say of one child. It never quotes a teacher, because a locked phone shows them (JR-15).
+struct ChildOpening: Sendable {
+    /// The most facts that two sentences hold.
+    private static let capacity: Int = 4
+
+    let maker: ClauseMaker
+    let words: Words
+    /// The facts, the weightiest first.
+    private(set) var clauses: [Clause] = []
+    /// What is added while the sentences are short.
+    var asides: [Clause] = []
+    /// What is said when there is nothing else.
+    var routine: Clause?
+
+    /// - Parameter week: the days of a weekly letter, whose marks count as new even if they were corrected.
+    init(_ report: ChildReport, of child: ChildRecord, _ card: ReportCard?, today: Day, week: ClosedRange<Day>? = nil, _ words: Words) {
+        maker = ClauseMaker(child.name?.given ?? child.accountNumber, child.gender, words)
+        self.words = words
+        let told: [Matter] = report.matters.filter { $0.headline != nil && !$0.weight.isRoutine }
+        func notices(_ weights: Matter.Weight...) -> [Notice] { told.filter { weights.contains($0.weight) }.flatMap(\.notices) }
+        let results: [Clause] = told.filter { [.failingResult, .result].contains($0.weight) }.map { result($0, card) }
+        let all: [[Clause]] = [
+            results, marks(notices(.mark), week: week, besideResults: !results.isEmpty),
+            [risk(notices(.failingTerm), isLow: true), risk(notices(.failingTerm), isLow: false)].compactMap(\.self),
+            [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: [])].compactMap(\.self),
+            [lateness(notices(.lateness))].compactMap(\.self), told.compactMap { clause(of: $0, today: week == nil ? today : nil) },
+        ]
+        clauses = Array(all.joined()).withoutRepeats.sorted { $0.weight < $1.weight }
+    }
+
+    /// Adds a fact at the place that its weight gives it.
+    mutating func add(_ clause: Clause) { clauses.insert(clause, at: clauses.count { $0.weight <= clause.weight }) }
+
+    /// Returns the child's one or two sentences, without what is said of the whole family.
+    func lead(without common: [LetterContent.Lead]) -> LetterContent.Lead {
+        let own: [Clause] = clauses.filter { clause in !common.contains { $0 == clause.common } }
+        // What has happened goes before what is planned, unless the plan changes when the child goes to school.
+        let news: [Clause] = own.filter { $0.weight != .work && $0.weight != .other }
+        var chosen: [Clause] = Array(news.prefix(Self.capacity))
+        let rest: [Clause] = [Matter.Weight.work, .other].compactMap { weight in own.first { $0.weight == weight } }
+        chosen += (rest + asides).prefix(max(0, 3 - chosen.count))
+        let nothing: Clause = maker.event(.payment, words.tr("no special news")) { words.tr("there is no special news about %@", $0) }
+        let first: Clause = chosen.first ?? routine ?? nothing
+        let others: [Clause] = Array(chosen.dropFirst())
+        let isPair: Bool = others.count > 2 || others.first.map { $0.weight == .remark || canJoin(first, $0) } == true
+        var sentences: [String] = [sentence(first.named, of: first, with: isPair ? others.first : nil)]
+        let later: ArraySlice<Clause> = others.dropFirst(isPair ? 1 : 0)
+        if let next = later.first {
+            let start: String = next.form == .deed ? words.tr("in addition, %@", next.again) : next.again
+            sentences.append(sentence(start, of: next, with: later.dropFirst().first))
+        }
+        let name: String? = maker.genitive.flatMap { first.named.hasPrefix(maker.name) ? nil : $0 }
+        return LetterContent.Lead(
+            weight: first.weight.rawValue, headline: first.named.asSentence.shortened(to: 90), sentence: sentences.joined(separator: ". "),
+            name: name ?? maker.name)
+    }
+
+    private func canJoin(_ one: Clause, _ other: Clause) -> Bool {
+        one.form == other.form && one.form != .event
+    }
+
+    private func sentence(_ start: String, of clause: Clause, with next: Clause?) -> String {
+        guard let next else { return start.asSentence }
+        guard canJoin(clause, next) else { return "\(start); \(next.again)".asSentence }
+        // «получила 2 по физике, а также 5 по алгебре» names its verb once.
+        let verb: String = clause.bare.prefix { $0 != " " } + " "
+        let second: String = clause.form == .deed ? String(next.bare.trimmingPrefix(verb)) : next.bare
+        let hasList: Bool = (clause.bare + second).contains(" \(words.tr("and")) ")
+        return (hasList ? words.tr("%@, and also %@", start, second) : words.list([start, second])).asSentence
+    }
+}

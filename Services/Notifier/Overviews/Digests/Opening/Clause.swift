@@ -1,0 +1,73 @@
+import Kernel
+import Web
+
+/// One fact of a letter's opening, worded for each place that it may take in a sentence.
+struct Clause: Sendable, Equatable {
+    /// What two clauses must share for the second to drop the child's name.
+    enum Form: Sendable { case deed, possession, event }
+
+    let weight: Matter.Weight
+    var form: Form
+    /// The wording with the child's name: «Маша получила 5».
+    let named: String
+    /// The wording after the child has been named: «она получила 5».
+    var again: String
+    /// The wording after «и»: «получила 5».
+    let bare: String
+    /// What is said instead, once, if it holds for all children of the family.
+    var common: LetterContent.Lead?
+    /// Whether it tells of holidays, bells or days at home, which concern the family even if it has one child.
+    var isOfCalendar: Bool = false
+}
+
+/// Makes clauses about one child, in the child's gender and with the name in the right case.
+struct ClauseMaker: Sendable {
+    let name: String
+    /// The name as it follows «у»; nil where its spelling does not settle that.
+    let genitive: String?
+    private let gender: Gender?
+    private let words: Words
+
+    init(_ name: String, _ gender: Gender?, _ words: Words) {
+        self.name = name
+        self.gender = gender
+        self.words = words
+        let endings: String = gender == .female ? "еиоуэюбвгдзклмнпрстшь" : "еиоуэю"
+        let isInvariable: Bool = name.allSatisfy(\.isLetter) && name.last.map { endings.contains($0) } == true
+        genitive = words.language == .english ? name : GivenName(name, gender).genitive ?? (isInvariable ? name : nil)
+    }
+
+    /// Says what the child did.
+    ///
+    /// - Parameter noun: what the child "has" instead, because a Russian verb in the past tense needs a known gender.
+    func deed(_ weight: Matter.Weight, he: String, she: String, noun: String) -> Clause {
+        guard gender != nil || words.language == .english else { return possession(weight, noun) }
+        let text: String = gender == .female ? she : he
+        let named: String = "\(name) \(text)"
+        let again: String = gender == nil ? named : gender == .female ? words.tr("she %@", text) : words.tr("he %@", text)
+        return Clause(weight: weight, form: .deed, named: named, again: again, bare: text)
+    }
+
+    /// Says what the child has: «у Маши контрольная».
+    func possession(_ weight: Matter.Weight, _ noun: String) -> Clause {
+        let named: String? = genitive.map { words.tr("%@ has %@", $0, noun) }
+        let again: String =
+            gender == nil
+            ? words.tr("there is also %@", noun) : gender == .female ? words.tr("she has %@", noun) : words.tr("he has %@", noun)
+        let repeatsName: Bool = gender == nil && words.language == .english
+        return Clause(
+            weight: weight, form: .possession, named: named ?? "\(name): \(noun)", again: repeatsName ? named ?? again : again, bare: noun)
+    }
+
+    /// Says something that has a subject of its own.
+    ///
+    /// - Parameter named: words it with the genitive of the child's name. Otherwise the name precedes a colon.
+    func event(_ weight: Matter.Weight, _ text: String, named: (String) -> String? = { _ in nil }) -> Clause {
+        Clause(weight: weight, form: .event, named: genitive.flatMap(named) ?? "\(name): \(text)", again: text, bare: text)
+    }
+
+    /// Says something that can follow «у Маши» as well as stand alone.
+    func circumstance(_ weight: Matter.Weight, _ text: String) -> Clause {
+        event(weight, text) { words.tr("for %@, %@", $0, text) }
+    }
+}

@@ -1,0 +1,81 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// Subjects, kinds of work and marks as people say them.
+extension Words {
+    private static let spokenSubjects: [String: (dative: String, english: String)] = [
+        "русский язык": ("русскому", "Russian"), "английский язык": ("английскому", "English"), "немецкий язык": ("немецкому", "German"),
+        "французский язык": ("французскому", "French"), "испанский язык": ("испанскому", "Spanish"),
+        "китайский язык": ("китайскому", "Chinese"), "иностранный язык": ("иностранному языку", "the foreign language"),
+        "родной язык": ("родному языку", "the native language"), "родная литература": ("родной литературе", "native literature"),
+        "литература": ("литературе", "literature"), "литературное чтение": ("чтению", "reading"), "чтение": ("чтению", "reading"),
+        "математика": ("математике", "maths"), "алгебра": ("алгебре", "algebra"), "геометрия": ("геометрии", "geometry"),
+        "вероятность и статистика": ("вероятности и статистике", "statistics"), "информатика": ("информатике", "computing"),
+        "физика": ("физике", "physics"), "химия": ("химии", "chemistry"), "биология": ("биологии", "biology"),
+        "география": ("географии", "geography"), "астрономия": ("астрономии", "astronomy"), "история": ("истории", "history"),
+        "история россии": ("истории России", "Russian history"), "всеобщая история": ("всеобщей истории", "world history"),
+        "обществознание": ("обществознанию", "social studies"), "экономика": ("экономике", "economics"), "право": ("праву", "law"),
+        "окружающий мир": ("окружающему миру", "nature studies"), "музыка": ("музыке", "music"), "изо": ("ИЗО", "art"),
+        "изобразительное искусство": ("ИЗО", "art"), "черчение": ("черчению", "technical drawing"),
+        "технология": ("технологии", "technology"), "труд": ("труду", "technology"), "труд (технология)": ("труду", "technology"),
+        "физкультура": ("физкультуре", "PE"), "физическая культура": ("физкультуре", "PE"), "обж": ("ОБЖ", "life safety"),
+        "обзр": ("ОБЗР", "life safety"), "поведение": ("поведению", "behaviour"),
+    ]
+
+    /// Returns «по алгебре и русскому». A school's own name is quoted and never declined, and more than three subjects are counted.
+    func inSubjects(_ subjects: [String]) -> String {
+        let all: [String] = subjects.withoutRepeats
+        guard all.count <= 3 else { return withPreposition(trn(all.count, "%d subject", "%d subjects")) }
+        let known: [String] = all.compactMap { Self.spokenSubjects[$0.lowercased()] }.map { language == .russian ? $0.dative : $0.english }
+        let own: [String] = all.filter { Self.spokenSubjects[$0.lowercased()] == nil }.map { $0.hasPrefix("«") ? $0 : "«\($0)»" }
+        guard !own.isEmpty, language == .russian else { return withPreposition(list(known + own)) }
+        return withPreposition(list(known + [(own.count > 1 ? "предметам " : "предмету ") + list(own)]))
+    }
+
+    private func withPreposition(_ subjects: String) -> String { (language == .russian ? "по " : "in ") + subjects }
+
+    /// Returns «за контрольную» for a usual kind of work. Any other title is the teacher's own text, which no subject line may show.
+    func forWork(_ title: String?) -> String? {
+        let all: [Substring] = (title ?? "").lowercased().split { !$0.isLetter && $0 != "/" }
+        switch all.first(where: { !["итоговая", "итоговый", "входная", "контрольный", "словарный"].contains($0) }) {
+        case "контрольная", "к/р": return tr("for a class test")
+        case "самостоятельная", "с/р": return tr("for a short test")
+        case "лабораторная": return tr("for lab work")
+        case "практическая": return tr("for practical work")
+        case "домашняя", "д/з": return tr("for the homework")
+        case "диктант": return tr("for a dictation")
+        case "изложение": return tr("for a retelling")
+        case "сочинение": return tr("for an essay")
+        case "проект": return tr("for a project")
+        case "тест": return tr("for a quiz")
+        default: return nil
+        }
+    }
+
+    /// Returns a mark as it follows "got": «5», «зачёт», "a 5".
+    func spoken(mark value: String) -> String {
+        if ["н/а", "осв", "обр", "уд", "неуд"].contains(value) { return "«\(language == .russian ? value : spelledOut(mark: value))»" }
+        let hasArticle: Bool = language == .english && !value.contains("/")
+        return (hasArticle ? "a " : "") + spelledOut(mark: value)
+    }
+
+    /// Returns «две пятёрки и четвёрка», or just the number of marks if one of them is of another scale.
+    ///
+    /// - Parameter isObject: whether it follows «получил», which takes the accusative.
+    func counted(marks: [String], isObject: Bool) -> String {
+        let numerals: [String] =
+            language == .russian
+            ? ["", "две ", "три ", "четыре ", "пять ", "шесть ", "семь ", "восемь ", "девять ", "десять "]
+            : ["a ", "two ", "three ", "four ", "five ", "six ", "seven ", "eight ", "nine ", "ten "]
+        func spelled(_ count: Int, _ text: String) -> String {
+            let phrase: String = numerals.indices.contains(count - 1) ? numerals[count - 1] + text.drop { !$0.isLetter } : text
+            return isObject && phrase.hasSuffix("ка") ? phrase.dropLast() + "у" : phrase
+        }
+        let values: [String] = marks.map { MarkValue.plain($0) }
+        let groups: [[String]] = ["5", "4", "3", "2"].map { value in values.filter { $0 == value } }.filter { !$0.isEmpty }
+        guard groups.joined().count == marks.count else { return spelled(marks.count, trn(marks.count, "%d mark", "%d marks")) }
+        return list(groups.map { spelled($0.count, tally(of: $0)) })
+    }
+}
