@@ -23,6 +23,7 @@ struct NotifierRoutes {
             try await HomePage(for: $0, database, pages.catalogue)
         }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
+        book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
             try await KidPage(for: $0, database, pages.catalogue)
         }

@@ -26,7 +26,7 @@ import Web
         let homeDays: TellOfHomeDays = TellOfHomeDays(copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
-            + [NewsOfPickups(copies: homeDays.copies).hearing]
+            + [NewsOfPickups(copies: homeDays.copies).hearing, WhenAdultChanges.hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }
 
@@ -42,7 +42,7 @@ import Web
             ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(context: context), SettleEvenings(parts), SendPings(parts),
             SendErrands(parts), CountDownProlongations(context: context), CountDownNominals(context: context), SweepNotices(parts),
             TellOfUnusualDays(context: context), TellOfNewYear(parts), FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
-            SweepPolls(context: context),
+            SweepPolls(context: context), SendFamilyChanges(parts),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.

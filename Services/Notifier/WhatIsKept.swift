@@ -48,6 +48,7 @@ enum WhatIsKept {
         KeptTable(
             "appeal_entry", about: [], merely: ["written_by"], shown: KeptRows.appealEntries,
             .kept("What a school has answered belongs to whoever asked.")),
+        KeptTable("family_change", about: ["person_id", "child_id", "changed_by"], owner: "person_id", .deleted),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("certificate_heard", about: ["child_id"], isForGuardians: true, .deleted),

@@ -22,6 +22,11 @@ select put('announcement'), put('question'),
     put('evening', 'starts_at', '2199-01-01 15:00Z', 'ends_at', '2199-01-01 16:00Z', 'slot_minutes', '10'),
     put('evening_meeting', 'held_until', '2020-01-15');
 
+-- round SendFamilyChanges fails in family_change
+-- served: due_at is null or due_at > '2021-01-01' from family_change where person_id = own()
+insert into family_change (person_id, child_id, changed_by, about, deed, path, changed_at, due_at)
+values (own(), own(), own(), own(), '{}', '/', '2199-01-01', '2020-01-15');
+
 -- round TellOfUnusualDays fails in unusual_days_told
 -- served: count(*) = 1 from unusual_days_told where school_id = own()
 select put('school_hours');

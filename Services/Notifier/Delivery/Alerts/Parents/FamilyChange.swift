@@ -1,0 +1,55 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Postgres
+
+/// A change that one adult has made for a child, of which the child's other legal guardians are told.
+struct FamilyChange: Sendable {
+    /// For how long a change is kept. The inbox recognises a repeated event for longer.
+    static let lifetime: TimeInterval = 30 * 86_400
+    /// An alert waits this long after the last change, so that a week of orders makes one letter.
+    static let gathering: TimeInterval = 180
+
+    /// The announcement, the note of absence or the meal.
+    let about: UUID
+    let child: UUID
+    let by: UUID
+    let deed: FamilyDeed
+    /// The page that shows what holds now.
+    let path: String
+
+    /// Stores the change for each other parent; `SendFamilyChanges` sends its alert.
+    func tell(at now: Date, in tx: borrowing Transaction) throws {
+        guard let record = try Directory.child(child, in: tx) else { return }
+        let today: Day = try Directory.zone(of: record.schoolID, in: tx).day(of: now)
+        let allowed: [UUID] = try Directory.guardians(ofChildren: [child], topic: deed.topic, on: today, in: tx).map(\.guardianID)
+        let due: Date? = deed.isSecret ? nil : now + Self.gathering
+        for reader in try TellOtherParents.parents(of: child, but: by, on: today, in: tx) where allowed.contains(reader) {
+            guard try !takesBackUntold(for: reader, in: tx) else { continue }
+            try tx.execute(
+                """
+                insert into family_change (person_id, child_id, changed_by, about, deed, path, day, changed_at, due_at)
+                values (\(reader), \(child), \(by), \(about), \(JSON(deed)), \(path),
+                    coalesce(\(deed.day)::date, (select \(Invitation.day) from announcement a where a.id = \(about))), \(now), \(due))
+                """)
+        }
+    }
+
+    /// Deletes the author's opposite change if the reader has not heard of it, because the two together are no news.
+    private func takesBackUntold(for reader: UUID, in tx: borrowing Transaction) throws -> Bool {
+        guard let opposite = deed.opposite else { return false }
+        return try tx.execute(
+            """
+            delete from family_change
+            where id = (select max(id) from family_change where person_id = \(reader) and child_id = \(child) and about = \(about))
+                and changed_by = \(by) and due_at is not null and deed = \(JSON(opposite))::jsonb
+            """) > 0
+    }
+
+    /// Deletes all that was told about these announcements.
+    static func forget(about announcements: [UUID], in tx: borrowing Transaction) throws {
+        guard !announcements.isEmpty else { return }
+        try tx.execute("delete from family_change where about = any(\(announcements))")
+    }
+}

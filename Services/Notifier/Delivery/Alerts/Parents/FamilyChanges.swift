@@ -1,0 +1,76 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+
+/// The changes that one parent may read today, the oldest first. One adult's successive orders of a meal are joined.
+struct FamilyChanges: Sendable {
+    struct Entry: Sendable, Decodable {
+        var id: Int64
+        let child: UUID
+        let by: UUID
+        let author: String?
+        let teacher: String?
+        var deed: FamilyDeed
+        let path: String
+        let seconds: Double
+        let isRead: Bool
+
+        var at: Date { Date(timeIntervalSince1970: seconds) }
+
+        func phrase(_ words: Words) -> String { deed.phrase(teacher: teacher ?? words.tr("somebody who is no more here"), words) }
+
+        func authorName(_ words: Words) -> String { author ?? words.tr("somebody who is no more here") }
+    }
+
+    static let address: String = "/notifier/family-changes"
+
+    private(set) var entries: [Entry] = []
+
+    /// Returns an expression with the JSON text of a reader's changes `c` that meet a condition.
+    static func json(of reader: UUID, on today: Day, where condition: SQL) -> SQL {
+        """
+        (select coalesce(jsonb_agg(jsonb_build_object(
+                'id', c.id, 'child', c.child_id, 'by', c.changed_by, 'deed', c.deed, 'path', c.path, 'isRead', c.is_read,
+                'seconds', extract(epoch from c.changed_at),
+                'author', (select listed from \(Directory.names) n where n.person_id = c.changed_by),
+                'teacher', (select listed from \(Directory.names) n where n.person_id = (c.deed -> 'meeting' ->> 'teacher')::uuid)
+            ) order by c.changed_at, c.id), '[]')::text
+        from family_change c
+        where c.person_id = \(reader) and \(condition)
+            and c.child_id in (select child_id from \(Directory.representatives) r where r.guardian_id = \(reader))
+            and \(Directory.giverHasRights("c.person_id", about: "c.child_id", on: "greatest(c.day, \(today))")))
+        """
+    }
+
+    static func of(_ reader: UUID, on today: Day, where condition: SQL, in tx: borrowing Transaction) throws -> FamilyChanges {
+        try FamilyChanges(json: tx.first("select \(json(of: reader, on: today, where: condition))", as: String.self) ?? "[]")
+    }
+
+    private mutating func add(_ entry: Entry) {
+        var joined: Entry = entry
+        if case .meal(let name, let days, let isWanted) = entry.deed,
+            let index = entries.lastIndex(where: { $0.child == entry.child && $0.deed.mealName == name }),
+            case .meal(_, let earlier, isWanted) = entries[index].deed,
+            entries[index].by == entry.by, entries[index].isRead == entry.isRead, entry.seconds - entries[index].seconds < 3600
+        {
+            joined.deed = .meal(name: name, days: Set(earlier + days).sorted(), isWanted: isWanted)
+            joined.id = max(entry.id, entries.remove(at: index).id)
+        }
+        entries.append(joined)
+    }
+}
+
+extension FamilyChanges {
+    /// An entry, or nil for one that only a newer version can read.
+    private struct Stored: Decodable {
+        let entry: Entry?
+
+        init(from decoder: any Decoder) { entry = try? Entry(from: decoder) }
+    }
+
+    init(json: String) throws {
+        self.init()
+        for entry in try JSONDecoder().decode([Stored].self, from: Data(json.utf8)).compactMap(\.entry) { add(entry) }
+    }
+}

@@ -1,0 +1,100 @@
+import Events
+import Foundation
+import Kernel
+import Web
+
+/// What an adult has done for a child. It is stored as JSON, so a released case keeps its name and its labels.
+enum FamilyDeed: Sendable, Equatable, Codable {
+    case tripAnswered(title: String, agrees: Bool)
+    case pollAnswered(title: String, answer: String)
+    case anonymousPollAnswered(title: String)
+    case meeting(step: MeetingStep, teacher: UUID, day: Day)
+    case eveningDeclined(day: Day)
+    case meal(name: String, days: [Day], isWanted: Bool)
+    case standingMeal(name: String, from: Day, isWanted: Bool)
+    case absenceNote(step: AbsenceNoteStep, from: Day, until: Day, isPartOfDay: Bool)
+
+    /// A change of a booking at a parents' evening, with times by the school's clock.
+    enum MeetingStep: Sendable, Equatable, Codable {
+        case booked(time: String)
+        case moved(from: String, to: String)
+        case cancelled(time: String)
+        case joinedList
+        case leftList
+    }
+
+    /// The topic that a parent needs in order to be told.
+    var topic: Topic {
+        switch self {
+        case .tripAnswered, .pollAnswered, .anonymousPollAnswered, .meeting, .eveningDeclined: .messages
+        case .meal, .standingMeal: .meals
+        case .absenceNote: .attendance
+        }
+    }
+
+    /// The last day that it names.
+    var day: Day? {
+        switch self {
+        case .tripAnswered, .pollAnswered, .anonymousPollAnswered: nil
+        case .meeting(_, _, let day), .eveningDeclined(let day), .standingMeal(_, let day, _), .absenceNote(_, _, let day, _): day
+        case .meal(_, let days, _): days.max()
+        }
+    }
+
+    /// Whether it is shown in the portal only, because the traces of an alert would show who has voted.
+    var isSecret: Bool { if case .anonymousPollAnswered = self { true } else { false } }
+
+    var mealName: String? {
+        switch self {
+        case .meal(let name, _, _), .standingMeal(let name, _, _): name
+        default: nil
+        }
+    }
+
+    /// The order or cancellation of a meal that this one takes back.
+    var opposite: FamilyDeed? {
+        switch self {
+        case .meal(let name, let days, let isWanted): .meal(name: name, days: days, isWanted: !isWanted)
+        case .standingMeal(let name, let from, let isWanted): .standingMeal(name: name, from: from, isWanted: !isWanted)
+        default: nil
+        }
+    }
+
+    /// Returns a phrase that names neither the child nor the author: «отменён обед на 11–15 января».
+    func phrase(teacher: String, _ words: Words) -> String {
+        switch self {
+        case .tripAnswered(let title, let agrees):
+            return agrees ? words.tr("consent given to the trip “%@”", title) : words.tr("the trip “%@” refused", title)
+        case .pollAnswered(let title, let answer): return words.tr("the poll “%@” answered", title) + " — " + answer
+        case .anonymousPollAnswered(let title): return words.tr("the anonymous poll “%@” answered", title)
+        case .meeting(let step, _, let day): return "\(Self.phrase(of: step, on: words.format.date(day), words)) (\(teacher))"
+        case .eveningDeclined(let day): return words.tr("booking with teachers on %@ declined", words.format.date(day))
+        case .meal(let name, let days, let isWanted):
+            return isWanted
+                ? words.tr("%@ ordered for %@", words.meal(name), words.dates(days))
+                : words.tr("%@ cancelled for %@", words.meal(name), words.dates(days))
+        case .standingMeal(let name, let from, let isWanted):
+            return isWanted
+                ? words.tr("%@ ordered for every day from %@ on", words.meal(name), words.format.date(from))
+                : words.tr("%@ cancelled for every day from %@ on", words.meal(name), words.format.date(from))
+        case .absenceNote(let step, let from, let until, let isPartOfDay):
+            let dates: String = from < until ? words.format.days(from, until) : words.format.date(from)
+            let days: String = isPartOfDay ? words.tr("%@, some lessons", dates) : dates
+            return switch step {
+            case .sent: words.tr("absence note sent for %@", days)
+            case .corrected: words.tr("absence note corrected, now for %@", days)
+            case .withdrawn: words.tr("absence note for %@ withdrawn", days)
+            }
+        }
+    }
+
+    private static func phrase(of step: MeetingStep, on date: String, _ words: Words) -> String {
+        switch step {
+        case .booked(let time): words.tr("meeting with a teacher booked for %@ at %@", date, time)
+        case .moved(let from, let to): words.tr("meeting with a teacher on %@ moved from %@ to %@", date, from, to)
+        case .cancelled(let time): words.tr("meeting with a teacher on %@ at %@ cancelled", date, time)
+        case .joinedList: words.tr("a teacher's waiting list for %@ joined", date)
+        case .leftList: words.tr("a teacher's waiting list for %@ left", date)
+        }
+    }
+}

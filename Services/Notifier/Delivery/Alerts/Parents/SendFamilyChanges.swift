@@ -1,0 +1,68 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Service
+import Web
+
+/// The scheduled job that alerts a parent to other adults' changes, on his channels for announcements, and deletes old changes.
+struct SendFamilyChanges: ScheduledJob {
+    static let name: String = "changes in families"
+
+    let context: JobContext
+    let copies: SendCopies
+    var pause: Duration { .seconds(30) }
+
+    /// - Returns: how many parents were served.
+    func round(at now: Date) async throws -> Int {
+        let readers: [UUID] = try await database.transaction { tx in
+            try tx.execute("delete from family_change where changed_at < \(now - FamilyChange.lifetime)")
+            return try tx.rows(
+                "select person_id from family_change where due_at is not null group by 1 having max(due_at) <= \(now) order by 1",
+                as: UUID.self)
+        }
+        return try await Round.each("parent", of: readers, in: database) { reader in
+            try await database.transaction { try send(to: reader, at: now, in: $0) }
+            return 1
+        }
+    }
+
+    /// Sends one alert for each child. In quiet hours the changes go on gathering.
+    private func send(to reader: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        let zone: SchoolZone = try Directory.zones(of: [reader], in: tx)[reader] ?? .moscow
+        let awake: Date = try (QuietHours.of([reader], in: tx)[reader] ?? .usual).next(after: now, in: zone)
+        let later: Date? = awake > now ? awake : nil
+        let taken: [Int64] = try tx.rows(
+            "update family_change set due_at = \(later) where person_id = \(reader) and due_at <= \(now) returning id", as: Int64.self)
+        guard later == nil, !taken.isEmpty else { return }
+        let all: [FamilyChanges.Entry] = try FamilyChanges.of(reader, on: zone.day(of: now), where: "c.id = any(\(taken))", in: tx).entries
+        let children: [UUID] = all.map(\.child).withoutRepeats
+        let consents: LetterConsents = try LetterConsents(of: [reader] + children, in: tx)
+        let language: Language = try Language.ofReaders([reader], in: tx)[reader] ?? .russian
+        let words: Words = Words(catalogue: copies.pages.catalogue, language: language, zone: zone)
+        for child in try Directory.children(children, in: tx) where !consents.stop(lettersAbout: child.id, to: reader) {
+            let own: [FamilyChanges.Entry] = all.filter { $0.child == child.id }
+            let said: SendCopies.Said = SendCopies.Said(
+                id: .v7(at: now), kind: .announcement, title: words.headline(of: own),
+                text: own.map { "\($0.authorName(words)): \($0.phrase(words))." }.joined(separator: "\n"),
+                from: child.name?.given ?? words.tr("Zvonok"), school: child.schoolID, place: FamilyChanges.address)
+            try copies.send(said, to: [reader], at: now, in: tx)
+        }
+    }
+}
+
+extension SendFamilyChanges {
+    init(_ parts: Parts) {
+        self.init(context: JobContext(parts), copies: SendCopies(pages: parts.pages, publicAddress: parts.publicAddress))
+    }
+}
+
+extension Words {
+    /// Returns the newest change with its author and the number of the others. A poll's answer stays off a locked screen.
+    fileprivate func headline(of entries: [FamilyChanges.Entry]) -> String {
+        guard let last = entries.last else { return "" }
+        var phrase: String = last.phrase(self)
+        if case .pollAnswered(let title, _) = last.deed { phrase = tr("the poll “%@” answered", title) }
+        return "\(phrase) — \(last.authorName(self))" + (entries.count > 1 ? "; " + tr("other changes: %@", entries.count - 1) : "")
+    }
+}
