@@ -35,8 +35,12 @@ def test_a_teacher_asks_and_a_mother_consents_in_two_presses(visitor, demo):
         teacher.get_by_role("link", name="Изменить", exact=True).click()
         teacher.locator("[name=place]").fill("Ботанический сад")
         submit(teacher, "Сохранить")
+        teacher.get_by_label("Другое место").check()
+        fits(teacher)
+        submit(teacher, "Сохранить")
         mother.goto(address)
-        expect(mother.get_by_text("прежние ответы не действуют")).to_be_visible()
+        expect(mother.get_by_text("нужно новое согласие")).to_be_visible()
+        expect(mother.get_by_text("было «Зоопарк», стало «Ботанический сад»")).to_be_visible()
         expect(mother.locator("[name=phone]")).to_have_value("Мама, +7 916 000-11-22")
     finally:
         # Other tests share the mother's home page.

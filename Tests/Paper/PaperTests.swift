@@ -67,6 +67,18 @@ import Testing
         }
     }
 
+    @Test("Forms stand two to a sheet, each within its half; one that is too long takes a sheet and loses nothing")
+    func halves() async throws {
+        let lengths: [Int] = [3, 17, 3, 30, 3]
+        let parts: [Paper.Part] = lengths.enumerated().map { number, lines in
+            Paper.Part("7Б", blocks: Array(repeating: .text("ж\(number)"), count: lines), signatures: [head])
+        }
+        let pages = try await PrintedText.words(of: paper(parts, binding: .halves).bytes(.pdf, visit))
+        #expect(pages.map { $0.count { $0.text.hasPrefix("ж") } } == [20, 3, 30, 3])
+        #expect(pages[0].filter { $0.text.hasPrefix("ж") }.allSatisfy { ($0.bottom > 421) == ($0.text == "ж1") })
+        #expect(pages[0].count { $0.text == "Соколова" } == 2)
+    }
+
     @Test("AR-3, AR-6: a spread has one number and begins on an even sheet; the contents lead to it; the last sheet counts all")
     func book() async throws {
         let parts: [Paper.Part] = [

@@ -43,7 +43,7 @@ import Testing
     }
 }
 
-/// Every seed has both parents answering, a new price, a new day, a move, a late refusal, late money and cancellations.
+/// Every seed has both parents answering, new prices, places and days, a move, a late refusal, late money and cancellations.
 ///
 /// The seed adds answers, and chooses the prices, when each lesson is recorded and when each service is killed.
 private struct TripStory {
@@ -73,10 +73,14 @@ private struct TripStory {
         let move: [TripModel.Act] = [
             .moveToOtherSchool(child: Self.mover), .change(trip: 1, day: 3, price: trips[1].price),
         ]
+        let discount: [TripModel.Act] = [.reword(trip: 0, isCorrection: true), .change(trip: 0, day: 1, price: price - 100)]
+        let repricing: [TripModel.Act] = [.reword(trip: 0, isCorrection: dice.chance(50)), .change(trip: 0, day: 1, price: price)]
+        // The father refuses only once, before all edits.
+        let refusals: [TripModel.Act] = [0, 1].map { .answer(trip: $0, child: Self.disputed, .father, isYes: false) }
         chapters = [
-            Chapter(acts: Self.answers(to: 0, using: &dice) + Self.answers(to: 1, using: &dice)),
-            Chapter(acts: [.change(trip: 0, day: 1, price: price)] + Self.answers(to: 0, using: &dice)),
-            Chapter(acts: move + Self.answers(to: 1, using: &dice)),
+            Chapter(acts: Self.answers(to: 0, using: &dice) + Self.answers(to: 1, using: &dice) + refusals),
+            Chapter(acts: repricing + Self.answers(to: 0, using: &dice)),
+            Chapter(acts: move + discount + Self.answers(to: 1, using: &dice)),
             Chapter(acts: [.passDeadline, .answer(trip: dice.below(2), child: Self.willing, .father, isYes: false)]),
             Chapter(acts: [.cancel(trip: cancelled)]), Chapter(acts: [.cancel(trip: 1 - cancelled)]),
         ]
@@ -103,9 +107,7 @@ private struct TripStory {
         let mothers: [TripModel.Act] = [willing, mover, disputed, penniless].map {
             .answer(trip: trip, child: $0, .mother, isYes: true)
         }
-        let fathers: [TripModel.Act] = [willing, disputed].map {
-            .answer(trip: trip, child: $0, .father, isYes: $0 == willing)
-        }
+        let fathers: [TripModel.Act] = [.answer(trip: trip, child: willing, .father, isYes: true)]
         return (mothers + fathers).shuffled(using: &dice)
     }
 }

@@ -15,10 +15,17 @@ struct TripModel: Sendable {
         let hours: Range<Int>
         var price: Int
         let cancelsMeals: Bool
+        var place: String = "Планетарий"
         var terms = 1
         var isCancelled = false
         var answers: [Int: [Parent: Bool]] = [:]
         var withdrawnLate: Set<Int> = []
+
+        /// New terms void a yes, never a no.
+        mutating func askAgain() {
+            terms += 1
+            answers = answers.mapValues { $0.filter { !$0.value } }.filter { !$0.value.isEmpty }
+        }
 
         func standing(of child: Int) -> String {
             answers[child].map { $0.values.contains(false) ? "refused" : "agreed" } ?? "silent"
@@ -28,6 +35,7 @@ struct TripModel: Sendable {
     enum Act: Sendable {
         case answer(trip: Int, child: Int, Parent, isYes: Bool)
         case change(trip: Int, day: Int, price: Int)
+        case reword(trip: Int, isCorrection: Bool)
         case cancel(trip: Int)
         case moveToOtherSchool(child: Int)
         case passDeadline
@@ -60,10 +68,12 @@ struct TripModel: Sendable {
         switch act {
         case .answer(let trip, let child, let parent, let isYes): return answer(isYes, trip, child, parent)
         case .change(let trip, let day, let price):
+            if day != trips[trip].day || price > trips[trip].price { trips[trip].askAgain() }
             trips[trip].day = day
             trips[trip].price = price
-            trips[trip].terms += 1
-            trips[trip].answers = [:]
+        case .reword(let trip, let isCorrection):
+            trips[trip].place += ", вход со двора"
+            if !isCorrection { trips[trip].askAgain() }
         case .cancel(let trip): trips[trip].isCancelled = true
         case .moveToOtherSchool(let child): inClass.removeAll { $0 == child }
         case .passDeadline: isLate = true

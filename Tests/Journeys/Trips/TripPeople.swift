@@ -76,6 +76,9 @@ actor TripPeople {
             try #require(kind == (isTaken ? .redirection : .clientError), "\(act)")
         case .change(let trip, _, _):
             try await postAsTeacher("/notifier/trips/\(trips[trip])", form(of: model.trips[trip]))
+        case .reword(let trip, let isCorrection):
+            let fields: [String: String] = form(of: model.trips[trip]).merging(["rewording": isCorrection ? "correction" : "move"]) { $1 }
+            try await postAsTeacher("/notifier/trips/\(trips[trip])", fields)
         case .cancel(let trip): try await postAsTeacher("/notifier/trips/\(trips[trip])/end", [:])
         case .moveToOtherSchool(let child):
             try await school.place(child, at: 1)
@@ -119,7 +122,7 @@ actor TripPeople {
 
     private func form(of trip: TripModel.Trip) -> [String: String] {
         var form: [String: String] = [
-            "headline": "В планетарий", "place": "Планетарий", "from": (TripSchool.monday + trip.day).iso,
+            "headline": "В планетарий", "place": trip.place, "from": (TripSchool.monday + trip.day).iso,
             "leaves": "\(TripSchool.time(trip.hours.lowerBound))", "returns": "\(TripSchool.time(trip.hours.upperBound))",
             "price": "\(trip.price)", "deadline": (TripSchool.monday - 1).iso,
         ]

@@ -78,9 +78,9 @@ struct TripClass: Sendable {
     }
 
     @discardableResult
-    func paper(_ verdict: String, for pupil: UUID, terms: Int = 1) async throws -> HTTPResponse.Status {
+    func paper(_ verdict: String, for pupil: UUID, terms: Int = 1, isByRefuser: Bool = false) async throws -> HTTPResponse.Status {
         let form = [("pupil", pupil.text), ("paper", verdict), ("terms", "\(terms)")]
-        return try await teacher.post("\(address)/paper", form).status
+        return try await teacher.post("\(address)/paper", form + (isByRefuser ? [("refuser", "yes")] : [])).status
     }
 
     func passDeadline() async throws {

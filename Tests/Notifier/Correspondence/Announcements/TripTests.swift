@@ -206,12 +206,18 @@ import Testing
             try await father.say(true)
             try await trip.teacher.post(trip.address, TripClass.form(["price": "500"]))
             try await expect(told("не участвует").isEmpty)
-            try await expectEqual(told("Изменилась стоимость.").count, 2)
+            try await expectEqual(told("Стоимость выросла").count, 2)
             try await mother.say(true, terms: 2)
             try await trip.place(child, inClass: 1, version: 9)
             try await trip.follow()
             try await expectEqual(told("больше не учится").count, 2)
         }
+    }
+
+    private enum Edit: CaseIterable {
+        case title, dearer, cheaper, day, punctuation, correction, move, placeByProgram
+
+        var asksAgain: Bool { [.dearer, .day, .move, .placeByProgram].contains(self) }
     }
 
     /// One child, by the rules as parents would state them.
@@ -230,7 +236,7 @@ import Testing
         }
     }
 
-    @Test("PO-3: answers, papers, new prices, deadlines and moves leave the places that a model says", arguments: 1...2)
+    @Test("PO-3: answers, papers, edits, corrections, deadlines and moves leave the places that a model says", arguments: 1...2)
     func seeded(_ seed: Int) async throws {
         try await TalkingSchool(seed: 6410 + seed).story { browsers in
             var dice = SeededGenerator(seed: seed)
@@ -245,10 +251,13 @@ import Testing
             var terms = 1
             var roubles: Int64 = 450
             var isLate = false
+            var place: String = "Планетарий"
+            var day: Day = trip.school.today + 10
+            var edits: [Edit] = []
             for step in 1...70 {
                 let child: Int = dice.below(2)
                 let isYes: Bool = dice.chance(70)
-                switch dice.below(20) {
+                switch dice.below(24) {
                 case 0..<12:
                     let voice: Int = dice.below(2)
                     let seen: Int = terms > 1 && dice.chance(15) ? terms - 1 : terms
@@ -258,20 +267,32 @@ import Testing
                     #expect((status == .seeOther) == isTaken, "step \(step)")
                     if isTaken { models[child].hear(isYes, from: voice, isLate: isLate) }
                 case 12..<14:
-                    try await trip.paper(isYes ? "yes" : "no", for: pupils[child], terms: terms)
-                    if models[child].isInClass { models[child].hear(isYes, from: 2, isLate: isLate) }
+                    let isByRefuser: Bool = dice.chance(50)
+                    try await trip.paper(isYes ? "yes" : "no", for: pupils[child], terms: terms, isByRefuser: isByRefuser)
+                    let isTaken: Bool = models[child].isInClass && (!isYes || isByRefuser || models[child].said[2] != false)
+                    if isTaken { models[child].hear(isYes, from: 2, isLate: isLate) }
                 case 14..<16:
                     if !isLate { try await trip.passDeadline() }
                     isLate = true
-                case 16..<18:
-                    // Both changes give the usual deadline again; only the new price asks again.
-                    let isDearer: Bool = dice.chance(50)
-                    roubles += isDearer ? 50 : 0
-                    terms += isDearer ? 1 : 0
+                case 16..<22:
+                    if edits.isEmpty { edits = Edit.allCases.shuffled(using: &dice) }
+                    let edit: Edit = edits.removeLast()
+                    var form: [String: String] = edit == .placeByProgram ? [:] : ["review": "yes"]
+                    switch edit {
+                    case .title: break
+                    case .dearer: roubles += 50
+                    case .cheaper: roubles -= 30
+                    case .day: day = day + 1
+                    case .punctuation: place = place.uppercased() + "."
+                    case .correction, .move, .placeByProgram: place = "Музей № \(step)"
+                    }
+                    if edit != .placeByProgram, edit != .punctuation { form["rewording"] = edit == .move ? "move" : "correction" }
+                    form.merge(["price": "\(roubles)", "headline": "№ \(step)", "place": place, "from": day.iso]) { $1 }
+                    try await expectEqual(trip.teacher.post(trip.address, TripClass.form(form)).status, .seeOther)
+                    // Every edit gives the usual deadline again.
                     isLate = false
-                    try await trip.teacher.post(
-                        trip.address, TripClass.form(["price": "\(roubles)", "headline": "№ \(step)"]))
-                    models = models.map { Model(said: isDearer ? [:] : $0.said, isInClass: $0.isInClass) }
+                    terms += edit.asksAgain ? 1 : 0
+                    models = models.map { Model(said: $0.said.filter { !$0.value || !edit.asksAgain }, isInClass: $0.isInClass) }
                 default:
                     models[child].isInClass = isYes
                     try await trip.place(pupils[child], inClass: isYes ? 0 : 1, version: Int64(step) + 1)

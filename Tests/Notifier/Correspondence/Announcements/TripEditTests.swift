@@ -1,0 +1,132 @@
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("Edits of trips", .database(NotifierService.migrations)) struct TripEditTests {
+    private func check(_ text: String, has phrases: [String], sourceLocation: SourceLocation = #_sourceLocation) {
+        let plain: String = text.replacing("\u{a0}", with: " ")
+        #expect(phrases.filter { !plain.contains($0) } == [], sourceLocation: sourceLocation)
+    }
+
+    @Test("PO-3, AC-06: page, home and e-mails name the child, the price, the change and the balance to those who may know")
+    func card() async throws {
+        try await TalkingSchool(seed: 9001).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let database: Database = trip.school.database
+            let pupil: TalkingSchool.Person = trip.school.pupil(0)
+            let mother: TripClass.Adult = try await trip.adult(of: pupil.id)
+            let aunt: TripClass.Adult = try await trip.adult(of: pupil.id, [.messages], isLegal: false)
+            try await database.execute(
+                """
+                insert into contact (person_id, email, email_confirmed, language, version)
+                values (\(mother.id), 'mother@example.org', true, 'ru', 1), (\(aunt.id), 'aunt@example.org', true, 'en', 1)
+                """)
+            try await database.execute(
+                """
+                insert into child_account (child_id, balance_kopecks, spent_kopecks, day, version)
+                values (\(pupil.id), 50000, 0, \(trip.school.today), 1)
+                """)
+            func mail(to reader: UUID) async throws -> String {
+                try await database.rows("select l::text from letter l where person_id = \(reader) and state = 'waiting'", as: String.self)
+                    .joined()
+            }
+            func hear(paid roubles: Int64, version: Int64) async throws {
+                let place: TripPlaceChanged = try #require(try await trip.places()[pupil.id])
+                let payment = TripPaymentChanged(
+                    placeID: place.placeID, version: version, personID: pupil.id, paid: Money(roubles: roubles), unpaid: .zero, at: Date())
+                try await database.transaction { try TripPayment.remember(Received(payment), in: $0) }
+                try await database.execute("update child_account set balance_kopecks = \(Money(roubles: 1_000 - roubles))")
+            }
+            try await check(mother.browser.get(trip.address).body, has: ["останется 50 ₽"])
+            try await trip.teacher.post(trip.address, TripClass.form(["price": "700"]))
+            let short: [String] = [pupil.name.given, "с 450 ₽ до 700 ₽", "не хватает 200 ₽", "\(pupil.id.text)/top-up"]
+            try await check(mail(to: mother.id), has: short)
+            for address in [trip.address, "/notifier/home"] { try await check(mother.browser.get(address).body, has: short) }
+            let english: String = try await mail(to: aunt.id)
+            #expect(english.contains(/[A-Z][a-z]+[ \u{a0}\d]*, 9:00–14:00/) && !english.contains("₽"))
+            for reader in [aunt.browser, try await browsers.of(pupil)] {
+                let page: String = try await reader.get(trip.address).body
+                #expect(!page.contains("₽"))
+            }
+
+            try await mother.say(true, terms: 2)
+            try await hear(paid: 700, version: 1)
+            let edit: [(String, String)] = TripClass.form(["price": "600", "place": "Планетарий, вход со двора", "review": "yes"])
+            try await check(trip.teacher.post(trip.address, edit).body, has: ["Это уточнение", "value=\"600\""])
+            try await expectEqual(trip.places()[pupil.id]?.owed, Money(roubles: 700))
+            for _ in 1...2 { try await trip.teacher.post(trip.address, edit + [("rewording", "correction")]) }
+            try await expectEqual(trip.published().map(\.owed), [Money(roubles: 700), Money(roubles: 600)])
+            let corrected: String = try await mail(to: mother.id)
+            check(corrected, has: ["было «Планетарий», стало «Планетарий, вход со двора»", "в силе", "100 ₽", "составит 400 ₽"])
+            #expect(!corrected.contains("выросла") && !corrected.contains("Ответить"))
+            try await hear(paid: 600, version: 2)
+            try await trip.teacher.post("\(trip.address)/end")
+            try await check(mail(to: mother.id), has: ["Отменено", "600 ₽", "Остаток составит"])
+            try await hear(paid: 0, version: 3)
+            for address in ["/notifier/home", trip.address] {
+                try await check(mother.browser.get(address).body, has: ["возвращено 600 ₽"])
+            }
+        }
+    }
+
+    @Test("PO-3: a refusal comes back when a mistake is undone, and a trip that has returned takes no edit")
+    func mistakes() async throws {
+        try await TalkingSchool(seed: 9002).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let child: UUID = trip.school.pupil(0).id
+            let mother: TripClass.Adult = try await trip.adult(of: child)
+            let father: TripClass.Adult = try await trip.adult(of: child)
+            try await father.say(false)
+            try await trip.grant(father.id, child, [], version: 2)
+            try await mother.say(true)
+            try await trip.paper("no", for: child)
+            try await trip.paper("yes", for: child, isByRefuser: true)
+            for counts in [[0, 1, 2], [1, 0, 2]] {
+                try await trip.paper("remove", for: child)
+                try await expectEqual(trip.counts(), counts)
+            }
+            try await trip.grant(father.id, child, Topic.allCases, version: 3)
+            try await trip.follow()
+            try await expectEqual(trip.places()[child]?.ended, true)
+
+            let today: Day = trip.school.today
+            try await trip.school.database.execute("update trip set from_on = \(today - 1), until_on = \(today), returns_at = '00:00'")
+            try await expectEqual(trip.teacher.post(trip.address, TripClass.form()).status, .conflict)
+            try await expectEqual(trip.teacher.get("\(trip.address)/edit").status, .conflict)
+        }
+    }
+
+    @Test("PO-3: the upgrade brings back a voided refusal unless its author has consented or the trip has begun")
+    func storedRefusals() async throws {
+        try await TalkingSchool(seed: 9003).story { browsers in
+            let database: Database = browsers.school.database
+            let child: UUID = browsers.school.pupil(0).id
+            var trips: [TripClass] = []
+            for number in 0..<3 {
+                let trip: TripClass = try await TripClass(browsers)
+                let father: TripClass.Adult = try await trip.adult(of: child)
+                try await father.say(false)
+                try await database.execute("update trip set terms = 2 where announcement_id = \(trip.id)")
+                try await (number == 1 ? father : trip.adult(of: child)).say(true, terms: 2)
+                trips.append(trip)
+            }
+            try await database.execute("update trip set begins_at = now() - interval '1 day' where announcement_id = \(trips[2].id)")
+            let file: URL = Repository.file("Services/Notifier/Migrations/1251-standing-refusals.sql")
+            let migration: String = try String(contentsOf: file, encoding: .utf8)
+            try await database.transaction { try $0.script(migration) }
+            try await expectEqual(trips[0].follow(), 1)
+            for (trip, goes) in zip(trips, [false, true, true]) {
+                try await expectEqual(trip.places()[child]?.owed, Money(roubles: goes ? 450 : 0))
+                try await expectEqual(trip.counts(), goes ? [1, 0, 2] : [0, 1, 2])
+            }
+        }
+    }
+}
