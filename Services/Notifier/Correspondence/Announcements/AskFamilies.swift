@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Brings a question of any kind to the families, reminds the silent, asks again and tells of a cancellation (PO-3).
+/// Brings a question of any kind to the families, reminds the silent, and tells of an edit or a cancellation (PO-3).
 ///
 /// Its letters are copies of the announcement: they follow each reader's choices and quiet hours, and only lead to
 /// the question's page. Each function locks the question, so call it after the lock of the kind's own row.
@@ -59,19 +59,6 @@ struct AskFamilies: Sendable {
             heading: { $0.tr("Your answer is awaited: %@", $1) }, note: nil)
         try send(said, of: letter, to: parents, in: tx)
         return .reminded(children: silent.count)
-    }
-
-    /// Forgets who has answered, and asks everybody again. Store the announcement's new title and text first.
-    ///
-    /// - Parameter note: what has changed, in the reader's language.
-    func askAgain(
-        _ id: UUID, until closesAt: Date, at now: Date, note: (@Sendable (Words) -> String)? = nil,
-        in tx: borrowing Transaction
-    ) throws {
-        guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
-        try tx.execute("delete from question_answered where announcement_id = \(id)")
-        try Question.close(id, at: closesAt, in: tx)
-        try tellOfChange(after: before, heading: { $0.tr("It has changed: %@", $1) }, note: note, at: now, in: tx)
     }
 
     /// Tells everybody of an edit and leaves the answers as they are. Store the announcement's new title and text first.

@@ -213,7 +213,7 @@ extension Words {
     func plea(of question: Question, for children: [ChildRecord]) -> String {
         let day: String = deadline(of: question)
         let asks: String =
-            question.changes > 0 ? tr("it has changed: answer again by %@", day) : tr("answer by %@", day)
+            question.changes > 0 ? tr("it has changed: answer by %@", day) : tr("answer by %@", day)
         let names: String = children.compactMap(\.name?.given).joined(separator: ", ")
         return names.isEmpty ? asks : "\(names) · \(asks)"
     }

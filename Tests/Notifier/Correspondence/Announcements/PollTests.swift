@@ -168,7 +168,8 @@ import Testing
             let asking = AskFamilies(copies: SendCopies(pages: try await school.parts().pages, publicAddress: ""))
             let night: Date = SchoolZone.moscow.start(of: school.today + 1) + 3600
             try await school.database.transaction {
-                try asking.askAgain(poll, until: night + 86_400, at: night, in: $0)
+                try Question.noteSilent(poll, for: people.children, in: $0)
+                try asking.tellOfCorrection(poll, at: night, in: $0)
             }
             try await expectEqual(waiting(other).first?.hasPrefix("условия изменились"), true)
             try await expectEqual(subjects(to: people.other), ["Школа 1: Изменения: Куда поедем"])

@@ -202,7 +202,12 @@ import Testing
             }
             try await mother.say(true)
             try await father.say(false)
-            try await expectEqual(told("поступил отказ"), [mother.id])
+            for verdict in ["yes", "yes", "remove"] { try await trip.paper(verdict, for: child) }
+            for (reader, words) in [(mother, "отказ"), (father, "согласие")] {
+                let rows: [[String: Any]] = try await reader.browser.json(FamilyChanges.address)["rows"] as? [[String: Any]] ?? []
+                let texts: [String] = rows.compactMap { $0["text"] as? String }
+                #expect(texts.map { $0.contains("на бумаге") } == [true, true, false] && texts.last?.contains(words) == true)
+            }
             try await father.say(true)
             try await trip.teacher.post(trip.address, TripClass.form(["price": "500"]))
             try await expect(told("не участвует").isEmpty)

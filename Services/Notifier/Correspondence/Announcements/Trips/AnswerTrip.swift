@@ -42,9 +42,15 @@ struct AnswerTrip: Sendable {
                 childID: childID, isYes: isYes, answeredBy: parent, isOnPaper: false, answeredAt: visit.now,
                 consent: trip.plan.consent
             ).add(to: trip, in: tx)
-            try places.settle(trip, at: visit.now, in: tx)
+            try Self.tell(.tripAnswered(title: trip.announcement.title, agrees: isYes), of: childID, on: trip, by: visit, in: tx)
+            try places.settle(trip, isAnswerTold: true, at: visit.now, in: tx)
         }
         return TripPage.after(.answered, id)
+    }
+
+    private static func tell(_ deed: FamilyDeed, of child: UUID, on trip: Trip, by visit: Visit, in tx: borrowing Transaction) throws {
+        try FamilyChange(about: trip.id, child: child, by: visit.viewer.personID, deed: deed, path: trip.announcement.address)
+            .tell(at: visit.now, in: tx)
     }
 
     /// Returns why a parent's answer is not taken; nil if it is.
@@ -105,7 +111,11 @@ struct AnswerTrip: Sendable {
                     try TripContact.give(contact, for: pupil, on: id, by: paper.answeredBy, at: visit.now, in: tx)
                 }
             }
-            try places.settle(trip, at: visit.now, in: tx)
+            let agrees: Bool? = verdict == .remove ? nil : verdict == .yes
+            if agrees != known?.isYes {
+                try Self.tell(.tripPaper(title: trip.announcement.title, agrees: agrees), of: pupil, on: trip, by: visit, in: tx)
+            }
+            try places.settle(trip, isAnswerTold: agrees != nil, at: visit.now, in: tx)
             return try verdict == .yes && TripConsent.all(of: trip, for: [pupil], in: tx)[pupil]?.standing == .refused
         }
         return TripPage.after(isOverruled ? .stillRefused : .saved, id)

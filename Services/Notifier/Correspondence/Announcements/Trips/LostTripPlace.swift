@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// Tells parents that a child who was to go stays: after somebody else's no, a move or a lapsed yes (PO-3).
+/// Tells parents that a child who was to go stays: after a move, a lapsed yes or a no that holds again (PO-3).
 struct LostTripPlace: Sendable {
     let copies: SendCopies
 
@@ -38,7 +38,7 @@ struct LostTripPlace: Sendable {
             guard isStillInClass else { return words.tr("The child has left the class that goes.") }
             guard isAsked else { return words.tr("By that day the child will have left the class that goes.") }
             return consent.standing == .refused
-                ? words.tr("A refusal came after the consent.")
+                ? words.tr("An earlier refusal by one of the parents holds again.")
                 : words.tr("The consent that was given no longer counts.")
         }
         try copies.send(said, to: readers, at: now, in: tx)

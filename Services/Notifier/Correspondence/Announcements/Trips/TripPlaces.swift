@@ -20,9 +20,11 @@ struct TripPlaces: Sendable {
     /// Ends every transaction that has changed a trip or its answers, under the trip's lock.
     ///
     /// - Parameter isChanged: whether the trip itself has changed, so that all places are published again.
+    /// - Parameter isAnswerTold: whether the parents are told of a new answer, so that a place that it ends needs no second letter.
     /// - Returns: how many places were published.
     @discardableResult
-    func settle(_ trip: Trip, isChanged: Bool = false, at now: Date, in tx: borrowing Transaction) throws -> Int {
+    func settle(_ trip: Trip, isChanged: Bool = false, isAnswerTold: Bool = false, at now: Date, in tx: borrowing Transaction) throws -> Int
+    {
         // Once the pupils have set out, no later move and no later change of rights undoes that they went.
         if !trip.hasBegun(at: now) {
             let present: SQL = TripAnswer.presentState(at: now)
@@ -58,7 +60,7 @@ struct TripPlaces: Sendable {
         try publish(changed, of: trip.id, at: now, in: tx)
         // A change or a cancellation of the whole trip has its own letter.
         if let losses, !isChanged, !trip.isCancelled {
-            for place in changed where known[place.childID]?.goes == !place.goes {
+            for place in changed where known[place.childID]?.goes == !place.goes && (place.goes || !isAnswerTold) {
                 try losses.tell(of: place.childID, consents[place.childID] ?? TripConsent(), on: trip, at: now, in: tx)
             }
         }

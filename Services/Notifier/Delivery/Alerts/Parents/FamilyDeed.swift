@@ -6,6 +6,8 @@ import Web
 /// What an adult has done for a child. It is stored as JSON, so a released case keeps its name and its labels.
 enum FamilyDeed: Sendable, Equatable, Codable {
     case tripAnswered(title: String, agrees: Bool)
+    /// Staff have entered an answer from paper, or removed one if `agrees` is nil.
+    case tripPaper(title: String, agrees: Bool?)
     case pollAnswered(title: String, answer: String)
     case anonymousPollAnswered(title: String)
     case meeting(step: MeetingStep, teacher: UUID, day: Day)
@@ -26,7 +28,7 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     /// The topic that a parent needs in order to be told.
     var topic: Topic {
         switch self {
-        case .tripAnswered, .pollAnswered, .anonymousPollAnswered, .meeting, .eveningDeclined: .messages
+        case .tripAnswered, .tripPaper, .pollAnswered, .anonymousPollAnswered, .meeting, .eveningDeclined: .messages
         case .meal, .standingMeal: .meals
         case .absenceNote: .attendance
         }
@@ -35,7 +37,7 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     /// The last day that it names.
     var day: Day? {
         switch self {
-        case .tripAnswered, .pollAnswered, .anonymousPollAnswered: nil
+        case .tripAnswered, .tripPaper, .pollAnswered, .anonymousPollAnswered: nil
         case .meeting(_, _, let day), .eveningDeclined(let day), .standingMeal(_, let day, _), .absenceNote(_, _, let day, _): day
         case .meal(_, let days, _): days.max()
         }
@@ -65,6 +67,10 @@ enum FamilyDeed: Sendable, Equatable, Codable {
         switch self {
         case .tripAnswered(let title, let agrees):
             return agrees ? words.tr("consent given to the trip “%@”", title) : words.tr("the trip “%@” refused", title)
+        case .tripPaper(let title, let agrees):
+            guard let agrees else { return words.tr("a paper answer about the trip “%@” removed as a mistake", title) }
+            return agrees
+                ? words.tr("a paper consent to the trip “%@” entered", title) : words.tr("a paper refusal of the trip “%@” entered", title)
         case .pollAnswered(let title, let answer): return words.tr("the poll “%@” answered", title) + " — " + answer
         case .anonymousPollAnswered(let title): return words.tr("the anonymous poll “%@” answered", title)
         case .meeting(let step, _, let day): return "\(Self.phrase(of: step, on: words.format.date(day), words)) (\(teacher))"
