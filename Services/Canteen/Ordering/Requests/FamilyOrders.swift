@@ -149,7 +149,7 @@ struct FamilyOrderForm {
         return try back(to: meal, on: day, .undone, was: FamilyWords(), visit)
     }
 
-    /// Makes a change, and publishes for the parents what comes of it if the pupil himself has made it.
+    /// Makes a change, and publishes for the parents what comes of it.
     private func changing<Result: Sendable>(
         _ meal: MealKind, on day: Day, _ visit: Visit,
         _ change: @escaping @Sendable (ChildRecord, borrowing Transaction) throws -> Result
@@ -167,11 +167,14 @@ struct FamilyOrderForm {
                 throw Problem(.conflict, "Your access ends before this day.")
             }
             do {
-                guard visit.viewer.personID == child else { return try change(record, tx) }
                 let before = try MealWanted(meal, by: record, on: day, in: tx)
                 let result: Result = try change(record, tx)
                 let after = try MealWanted(meal, by: record, on: day, in: tx)
-                try outbox.publish(after.changes(since: before, at: visit.now), in: tx)
+                if giver == child {
+                    try outbox.publish(after.changes(since: before, at: visit.now), in: tx)
+                } else {
+                    try outbox.publish(after.changes(since: before, by: giver, at: visit.now), in: tx)
+                }
                 return result
             } catch OrderMeals.Refused.closed {
                 throw Problem(.conflict, "It is too late to change this day: the kitchen cooks already.")

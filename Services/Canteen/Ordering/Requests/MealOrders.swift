@@ -14,6 +14,8 @@ enum OrderSide: String, Sendable, CaseIterable {
 struct MealOrder: Sendable, Equatable {
     var schoolClass: Bool?
     var family: Bool?
+    /// Who has said the family's word.
+    var giver: UUID?
     /// Whether an order has ended because the meal is free no more; such an order counts as not made.
     var hasLapsed = false
     /// The sides that have said that the child comes on a day on which he may stay at home.
@@ -52,7 +54,7 @@ struct MealOrders: Sendable, Equatable {
         let rows: [Wish?] = try transaction.records(
             """
             select w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
-                w.free_counts_from, free.free_from, free.free_until
+                w.free_counts_from, w.said_by, free.free_from, free.free_until
             from (
                 select distinct on (person_id, school_id, meal, side) * from \(MealWishes.rows(of: children)) w
                 where school_id = any(\(schools)) and \(MealWishes.counts(on: "\(day)"))
@@ -73,7 +75,7 @@ struct MealOrders: Sendable, Equatable {
         let rows: [(day: Day, wish: Wish?, isAway: Bool)] = try transaction.records(
             """
             select w.day, w.person_id, w.school_id, w.meal, w.side, w.is_wanted, w.from_on, w.was_free, w.says_he_comes,
-                w.free_counts_from, free.free_from, free.free_until,
+                w.free_counts_from, w.said_by, free.free_from, free.free_until,
                 exists (
                     select from absence a where a.person_id = w.person_id and a.day = w.day and a.is_in_time
                 ) as is_away
@@ -102,6 +104,7 @@ struct MealOrders: Sendable, Equatable {
         let isWanted: Bool
         let hasLapsed: Bool
         let comes: Bool
+        let giver: UUID?
     }
 
     /// Nil for a meal or a side that only a newer version knows.
@@ -117,7 +120,8 @@ struct MealOrders: Sendable, Equatable {
         let wasFree: Bool = try row["was_free", as: Bool.self] || free.hasAny(from: counted, before: day)
         let comes: Bool = try row["says_he_comes"]
         return Wish(
-            key: key, side: side, isWanted: isWanted, hasLapsed: isWanted && wasFree && !free.contains(day), comes: isWanted && comes)
+            key: key, side: side, isWanted: isWanted, hasLapsed: isWanted && wasFree && !free.contains(day), comes: isWanted && comes,
+            giver: try row["said_by"])
     }
 
     private init(_ wishes: [Wish?]) {
@@ -127,7 +131,9 @@ struct MealOrders: Sendable, Equatable {
             switch wish.side {
             case _ where wish.hasLapsed: said[wish.key, default: MealOrder()].hasLapsed = true
             case .schoolClass: said[wish.key, default: MealOrder()].schoolClass = wish.isWanted
-            case .family: said[wish.key, default: MealOrder()].family = wish.isWanted
+            case .family:
+                said[wish.key, default: MealOrder()].family = wish.isWanted
+                said[wish.key, default: MealOrder()].giver = wish.giver
             }
         }
         self.said = said

@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whether a child's meal is ordered, by his family or his class; read before and after the pupil changes it himself.
+/// Whether a child's meal is ordered, by his family or his class; read before and after one of the family changes it.
 struct MealWanted: Sendable {
     private let child: ChildRecord
     private let meal: MealKind
@@ -25,6 +25,14 @@ struct MealWanted: Sendable {
         let standing = try MealOrders(
             of: [child.id], at: [child.schoolID], on: day, isStandingOnly: true, in: tx)
         fromDayOn = standing[child.id, meal, at: child.schoolID].isWanted
+    }
+
+    /// Returns what the other parents are to be told of an adult's change.
+    func changes(since before: MealWanted, by adult: UUID, at now: Date) -> [AdultChangedMeal] {
+        changes(since: before, at: now).map {
+            AdultChangedMeal(
+                personID: child.id, changedBy: adult, meal: $0.meal, day: day, isStanding: $0.isStanding, isWanted: $0.isWanted, at: now)
+        }
     }
 
     /// Returns what the parents are to be told; nothing where the meal is as it was.

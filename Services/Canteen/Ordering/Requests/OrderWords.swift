@@ -1,4 +1,5 @@
 import Directory
+import Foundation
 import Kernel
 import Web
 
@@ -73,11 +74,14 @@ extension Place {
             let late: String =
                 absence?.isTrip == true
                 ? visit.tr("The kitchen heard of the trip when it cooked already.")
-                : visit.tr("The child does not come, but you told so when the kitchen cooked already.")
+                : visit.tr("The child does not come, but this was reported when the kitchen cooked already.")
             let isPaid = rules?.isUneatenPaid == true && !isCovered && share > .zero
             return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
         case nil:
-            return day < visit.today ? nil : order.family == true ? visit.tr("Ordered by the family.") : visit.tr("Ordered with the class.")
+            guard day >= visit.today else { return nil }
+            guard order.family == true else { return visit.tr("Ordered with the class.") }
+            if order.giver == visit.viewer.personID { return visit.tr("Ordered by you.") }
+            return order.giver == child.id ? visit.tr("Ordered by the child.") : visit.tr("Ordered by another adult of the family.")
         }
     }
 }
