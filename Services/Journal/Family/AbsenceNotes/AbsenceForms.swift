@@ -64,6 +64,7 @@ struct AbsenceForms {
             try Self.checkRights(for: text.term, of: child, visit, in: tx)
             let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: schoolClass, text: text, by: visit.viewer.personID)
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
+            if isNew { try Self.tellParents(of: id, about: child, was: nil, visit, in: tx, outbox) }
             let files = try reader.read(AbsenceInputs.files)
             if !files.isEmpty, let note = try AbsenceNote.saying(text.term, of: child, in: tx) {
                 try AttachedFile.keep(files, from: AbsenceInputs.files.name, on: note.id, for: visit, in: tx)
@@ -151,8 +152,22 @@ struct AbsenceForms {
         let id = try visit.uuid("note")
         return try await database.transaction { [outbox] tx in
             guard let note = try AbsenceNote.locked(id, of: child, in: tx) else { throw Problem.notFound }
-            return try body(note, try SchoolTimetable.of(school: note.schoolID, only: note.classID, in: tx), tx, outbox)
+            let done: Done = try body(note, try SchoolTimetable.of(school: note.schoolID, only: note.classID, in: tx), tx, outbox)
+            try Self.tellParents(of: id, about: child, was: note, visit, in: tx, outbox)
+            return done
         }
+    }
+
+    /// Publishes for the other parents what the user has done with a note, unless it is as it was.
+    private static func tellParents(
+        of id: UUID, about child: UUID, was old: AbsenceNote?, _ visit: Visit, in tx: borrowing Transaction, _ outbox: Outbox
+    ) throws {
+        guard let note = try AbsenceNote.locked(id, of: child, in: tx), note.version != old?.version else { return }
+        let step: AbsenceNoteStep = old == nil ? .sent : note.isWithdrawn ? .withdrawn : .corrected
+        let change: AdultChangedAbsenceNote = AdultChangedAbsenceNote(
+            noteID: id, personID: child, changedBy: visit.viewer.personID, step: step, from: note.term.from, until: note.term.until,
+            isPartOfDay: !note.term.isWholeDays, at: visit.now)
+        try outbox.publish(change, in: tx)
     }
 
     private static func back(_ child: UUID, _ done: Done) -> Answer {
