@@ -16,6 +16,7 @@ enum JournalStates {
         .of(CourseSignUpChanged.self, SignUpStates.page),
         .of(SchoolHoursChanged.self, revision: 2, PublishSchoolHours.page),
         .of(SchoolDaysChanged.self, revision: 2, PublishSchoolDays.page),
+        .of(BusyTimesChanged.self, PublishBusyTimes.page),
         .of(YearResultsChanged.self, PublishYearResults.page),
         .of(CertificateTyped.self, TypedCertificates.page),
         .of(AveragesChanged.self, PublishAverages.page),

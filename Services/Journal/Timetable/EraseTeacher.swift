@@ -5,6 +5,13 @@ import Postgres
 package enum EraseTeacher {
     package static func run(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from timetable_name where kind = 'teacher' and lower(meaning) = \(person.uuidString.lowercased())")
+        try tx.execute(
+            """
+            update busy_times set times = (
+                select coalesce(jsonb_agg(busy order by place), '[]') from jsonb_array_elements(times) with ordinality as t (busy, place)
+                where (busy ->> 'teacherID')::uuid <> \(person))
+            where strpos(lower(times::text), \(person.uuidString.lowercased())) > 0
+            """)
         // Days as they were told have names without identifiers. Those that still matter are told anew within the hour.
         try tx.execute(
             """

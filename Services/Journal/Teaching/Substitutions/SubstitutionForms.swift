@@ -37,6 +37,7 @@ struct SubstitutionForms {
             let id = try AbsentTeacher.note(
                 teacher, from: days.lowerBound, until: days.upperBound, school: school, by: visit.viewer.personID, at: visit.now, in: tx)
             if let reason { _ = try AbsentTeacher.explain(id, school: school, by: reason, in: tx) }
+            try PublishBusyTimes(school: school).run(at: visit.now, in: tx, outbox: outbox)
             return id
         }
         return .seeOther(Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id))

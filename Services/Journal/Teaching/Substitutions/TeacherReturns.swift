@@ -33,7 +33,9 @@ extension SubstitutionForms {
                 $0.day.withJoinedGroups($0.meeting.changes(on: $0.day.day) { $0.giveBack(to: absence.person) })
             }
             try keep(changes, school, visit, in: tx)
-            return try AbsentTeacher.end(absence, before: first, in: tx)
+            let wasAway: Bool = try AbsentTeacher.end(absence, before: first, in: tx)
+            try PublishBusyTimes(school: school).run(at: visit.now, in: tx, outbox: outbox)
+            return wasAway
                 ? Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1])
                 : Routes.address("/journal/schools/{school}/substitutions", school, query: ["day": absence.from, "saved": 1])
         }

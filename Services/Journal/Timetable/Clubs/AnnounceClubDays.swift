@@ -16,6 +16,8 @@ package struct AnnounceClubDays {
     package func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws {
         // Taken before reading, so that two runs never give out the same version.
         try transaction.execute("select pg_advisory_xact_lock(hashtext('class_day'), hashtext(\(school.uuidString)))")
+        // Every change of lessons or of groups' hours comes through here.
+        try PublishBusyTimes(school: school).run(at: now, in: transaction, outbox: outbox)
         let timetable = try ClubTimetable.of(school: school, in: transaction)
         let groups = timetable.groups.filter { !$0.isClosed }.map(\.id)
         guard !groups.isEmpty else { return }
