@@ -60,10 +60,11 @@ struct NotifierRoutes {
         let copies = SendCopies(pages: pages, publicAddress: parts.publicAddress)
         let trips = WriteTrip(parts)
         AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies) { id, now, tx in
+            try Evening.refuseIfOver(id, at: now, in: tx)
             try trips.cancel(id, at: now, in: tx)
         }.add(to: &book)
         TripRoutes(writing: trips).add(to: &book)
-        EveningRoutes(database: database, copies: copies).add(to: &book)
+        EveningRoutes(database: database, outbox: outbox, copies: copies).add(to: &book)
         NewsRoutes(database: database).add(to: &book)
         PollRoutes(database: database, catalogue: pages.catalogue, copies: copies).add(to: &book)
         SchoolRoutes.add(to: &book, database, pages.catalogue)

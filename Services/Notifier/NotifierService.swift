@@ -27,11 +27,12 @@ import Web
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
             + [NewsOfPickups(copies: homeDays.copies).hearing, WhenAdultChanges.hearing]
+            + [WhenTeachersAreBusy(messages: EveningMessages(copies: homeDays.copies)).hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }
 
     static let republications: [Republication] = [
-        .of(TripPlaceChanged.self, TripPlaces.page)
+        .of(TripPlaceChanged.self, TripPlaces.page), .of(EveningAnnounced.self, Evening.page),
     ]
 
     static func routes(_ parts: Parts) -> RouteBook { NotifierRoutes(parts: parts).book }

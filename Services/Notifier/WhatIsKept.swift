@@ -25,6 +25,7 @@ enum WhatIsKept {
         KeptTable("announcement_reading", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("poll_answer", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
         KeptTable("question_answered", about: ["child_id"], isForGuardians: true, .deleted),
+        KeptTable("busy_time", about: ["teacher_person_id"], .deleted),
         KeptTable("evening_offer", about: ["teacher_person_id"], .deleted),
         KeptTable(
             "evening_meeting", about: ["child_id"], merely: ["teacher_person_id", "booked_by"], isForGuardians: true, .deleted),

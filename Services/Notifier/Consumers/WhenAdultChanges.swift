@@ -9,7 +9,7 @@ import Web
 enum WhenAdultChanges {
     /// The events have a queue of their own, which a Notifier that would skip them does not read.
     static let hearing: Hearing = Hearing(
-        queue: "notifier.family",
+        queue: "notifier.family", order: .single,
         [
             .each(AdultChangedMeal.self) { heard, tx, _ in try tell(heard.event, in: tx) },
             .each(AdultChangedAbsenceNote.self) { heard, tx, _ in try tell(heard.event, in: tx) },

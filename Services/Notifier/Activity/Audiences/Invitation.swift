@@ -74,6 +74,7 @@ enum Invitation {
             when not exists (
                     select from \(Directory.rolesHeld) held where held.person_id = m.teacher_person_id and held.school_id = e.school_id)
                 and exists (select from \(Directory.rolesHeld) held where held.school_id = e.school_id) then 'teacher'
+            when \(TeacherObstacle.closesMeeting) then 'obstacle'
             when not \(Directory.giverHasRights("m.booked_by", about: "m.child_id", on: "e.day")) then 'parent' end)
         """
 }

@@ -46,7 +46,7 @@ struct BookMeetings: Sendable {
         let sent: [UUID] = try await visit.formReader().read(MeetingInputs.held)
         let shown: Set<UUID> = Set(sent)
         return try await change(visit) { family, tx in
-            let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) && $0.suspension != .teacher }
+            let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) && [nil, .parent].contains($0.suspension) }
             guard !shown.isEmpty, meetings.count == shown.count else {
                 throw Self.refusal(visit.tr("These times are no longer held. Ask for a new proposal."))
             }
@@ -58,6 +58,10 @@ struct BookMeetings: Sendable {
             for meeting in meetings {
                 try EveningWait(eveningID: meeting.eveningID, pair: meeting.pair).end(in: tx)
                 try Question.noteAnswered(meeting.eveningID, for: [meeting.pair.child], on: visit.today, in: tx)
+                guard meeting.heldUntil != nil || meeting.suspension != nil, let evening = family.evening(meeting.eveningID) else {
+                    continue
+                }
+                try Self.tell(.booked(time: evening.time(meeting.slot.lowerBound)), meeting.pair, at: evening, visit, in: tx)
             }
             return .booked
         }
@@ -71,6 +75,9 @@ struct BookMeetings: Sendable {
                 throw Self.refusal(visit.tr("This meeting is no longer booked."))
             }
             guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking is over.")) }
+            guard old.slot.lowerBound > visit.now || old.suspension != nil else {
+                throw Self.refusal(visit.tr("This time has already passed."))
+            }
             let start: Date = evening.zone.date(evening.day, time)
             let free: [Range<Date>] = family.slots(for: pair, at: evening, after: visit.now)
             try EveningMeeting.free([old], in: tx)
@@ -79,6 +86,9 @@ struct BookMeetings: Sendable {
                     id: old.id, eveningID: evening.id, pair: pair, slot: slot, heldUntil: old.heldUntil, bookedBy: visit.viewer.personID
                 ).take(in: tx)
             else { throw Self.refusal(visit.tr("This time is taken, or clashes with another meeting of yours.")) }
+            if old.heldUntil == nil, slot != old.slot {
+                try Self.tell(.moved(from: evening.time(old.slot.lowerBound), to: time.text), pair, at: evening, visit, in: tx)
+            }
             return .saved
         }
     }
@@ -92,7 +102,14 @@ struct BookMeetings: Sendable {
             guard family.children.contains(where: { $0.id == pair.child }) else { throw Problem.notFound }
             let ahead: [EveningMeeting] = family.meetings.filter { $0.pair == pair && $0.slot.lowerBound > visit.now }
             try EveningMeeting.free(ahead, in: tx)
-            for evening in family.evenings { try EveningWait(eveningID: evening.id, pair: pair).end(in: tx) }
+            for evening in family.evenings where evening.isAhead(at: visit.now) {
+                if try EveningWait(eveningID: evening.id, pair: pair).end(in: tx) {
+                    try Self.tell(.leftList, pair, at: evening, visit, in: tx)
+                }
+                for meeting in ahead where meeting.eveningID == evening.id && meeting.heldUntil == nil {
+                    try Self.tell(.cancelled(time: evening.time(meeting.slot.lowerBound)), pair, at: evening, visit, in: tx)
+                }
+            }
             return .saved
         }
     }
@@ -103,6 +120,9 @@ struct BookMeetings: Sendable {
         return try await change(visit) { family, tx in
             let option: FamilyEvening.Option = try Self.openOption(pair, of: family, visit)
             if family.meeting(pair) == nil {
+                if try !EveningWait.all(at: [option.evening.id], in: tx).contains(where: { $0.pair == pair }) {
+                    try Self.tell(.joinedList, pair, at: option.evening, visit, in: tx)
+                }
                 try EveningWait(eveningID: option.evening.id, pair: pair, askedBy: visit.viewer.personID).begin(at: visit.now, in: tx)
                 try Question.noteAnswered(option.evening.id, for: [pair.child], on: visit.today, in: tx)
             }
@@ -113,12 +133,29 @@ struct BookMeetings: Sendable {
     /// Notes that the family wants no more meetings, so that it is not reminded. It can still book.
     func decline(_ visit: Visit) async throws -> Answer {
         try await change(visit, dropsHeld: true) { family, tx in
-            for evening in family.evenings {
+            for evening in family.evenings where evening.isAhead(at: visit.now) {
                 let children: [UUID] = family.children.filter(evening.invites).map(\.id)
                 try Question.noteAnswered(evening.id, for: children, on: visit.today, in: tx)
+                for child in children where !evening.answered.contains(child) {
+                    try Self.tell(.eveningDeclined(day: evening.day), about: child, at: evening, visit, in: tx)
+                }
             }
             return .declined
         }
+    }
+
+    private static func tell(
+        _ step: FamilyDeed.MeetingStep, _ pair: MeetingPair, at evening: Evening, _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        try tell(.meeting(step: step, teacher: pair.teacher, day: evening.day), about: pair.child, at: evening, visit, in: tx)
+    }
+
+    /// Tells the child's other parents what the user has done.
+    private static func tell(
+        _ deed: FamilyDeed, about child: UUID, at evening: Evening, _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        try FamilyChange(about: evening.id, child: child, by: visit.viewer.personID, deed: deed, path: evening.address)
+            .tell(at: visit.now, in: tx)
     }
 
     private static func refusal(_ reason: String) -> FieldErrors { FieldErrors(MeetingInputs.pairs, reason) }
@@ -127,7 +164,7 @@ struct BookMeetings: Sendable {
         _ pair: MeetingPair, of family: FamilyEvening, _ visit: Visit
     ) throws -> FamilyEvening.Option {
         guard family.children.contains(where: { $0.id == pair.child }) else { throw Problem.notFound }
-        guard let option = family.option(pair), !option.offer.isAway else {
+        guard let option = family.option(pair), !option.offer.misses(option.evening) else {
             throw refusal(visit.tr("One of these teachers will not be there. Choose again."))
         }
         guard option.evening.takesBookings(at: visit.now) else { throw refusal(visit.tr("Booking is over.")) }
@@ -150,6 +187,10 @@ struct BookMeetings: Sendable {
             let children: [ChildRecord] = all.filter { !evenings[0].lostChildren.contains($0.id) }
             guard children.contains(where: evenings[0].invites) else { throw Problem.notFound }
             guard !evenings[0].isCancelled else { throw Self.refusal(visit.tr("Booking is over.")) }
+            // The page also books for a sibling's evening later on that day.
+            guard evenings.contains(where: { $0.isAhead(at: visit.now) && children.contains(where: $0.invites) }) else {
+                throw Self.refusal(visit.tr("The evening is over, so nothing in it can be changed."))
+            }
             if dropsHeld {
                 let ids: [UUID] = children.map(\.id)
                 try tx.execute("delete from evening_meeting where child_id = any(\(ids)) and held_until is not null")

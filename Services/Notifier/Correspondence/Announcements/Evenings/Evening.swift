@@ -1,7 +1,9 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Web
 
@@ -80,7 +82,7 @@ struct Evening: Sendable {
     func isTaught(by person: UUID, in tx: borrowing Transaction) throws -> Bool {
         guard try Directory.roles(of: person, in: tx).contains(where: { $0.schoolID == schoolID }) else { return false }
         return try EveningTeachers(of: pupils(in: tx), on: day, in: tx).all.contains(person)
-            || EveningMeeting.all(of: self, in: tx).contains { $0.pair.teacher == person }
+            || EveningMeeting.booked(at: self, in: tx).contains { $0.pair.teacher == person && [nil, .obstacle].contains($0.suspension) }
     }
 }
 
@@ -169,6 +171,19 @@ extension Evening {
                 \(walkMinutes), \(meetingsPerFamily))
             """)
         try asking.ask(announcement, until: closesAt, at: now, in: tx)
+    }
+
+    /// Returns a page of all evenings' hours, for republishing.
+    static func page(_ page: KeysetPage, in tx: borrowing Transaction) throws -> [EveningAnnounced] {
+        try tx.records("select id, school_id, starts_at, ends_at from evening where \(page.rows(by: "id"))") { row in
+            try EveningAnnounced(eveningID: row["id"], schoolID: row["school_id"], startsAt: row["starts_at"], endsAt: row["ends_at"])
+        }
+    }
+
+    /// Refuses a change of an announcement that is a past evening.
+    static func refuseIfOver(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        guard try tx.first("select id from evening where id = \(id) and ends_at <= \(now)", as: UUID.self) != nil else { return }
+        throw Problem(.conflict, "The evening is over, so nothing in it can be changed.")
     }
 
     /// Makes all changes of these schools' bookings wait for each other; siblings' times and limits rest on this.

@@ -29,6 +29,8 @@ struct EveningBooking: Encodable, Sendable {
         let mayKeep: Bool
         /// Whether it is suspended because the teacher holds no role at the school.
         let hasTeacherLeft: Bool
+        /// Whether it is suspended because the teacher cannot come at its time.
+        let isTeacherBusy: Bool
     }
 
     struct Child: Encodable, Sendable {
@@ -39,7 +41,7 @@ struct EveningBooking: Encodable, Sendable {
     /// The proposed round.
     let held: [Meeting]
     let booked: [Meeting]
-    /// The meetings whose teacher has left or whose booking parent's rights end, while their slots are kept.
+    /// The meetings whose teacher has left or cannot come, or whose booking parent's rights end, while their slots are kept.
     let suspended: [Meeting]
     /// The teachers who can be ticked.
     let choices: [Child]
@@ -76,7 +78,7 @@ extension EveningBooking {
         var full: [FamilyEvening.Option] = []
         for option in sorted.filter(\.teaching.isClassTeacher) + sorted.filter({ !$0.teaching.isClassTeacher }) {
             let meeting: EveningMeeting? = family.meeting(option.pair)
-            guard !option.offer.isAway, meeting == nil || meeting?.heldUntil != nil else { continue }
+            guard !option.offer.misses(option.evening), meeting == nil || meeting?.heldUntil != nil else { continue }
             let fits: Bool = !family.slots(for: option.pair, at: option.evening, after: now).isEmpty
             let isAwaited: Bool = rows.awaited.contains(option.pair) && option.evening.isAhead(at: now)
             let mayAsk: Bool = option.evening.takesBookings(at: now) && family.allowance(at: option.evening) > 0
@@ -105,7 +107,7 @@ extension EveningBooking {
             isChoosing: family.meetings.isEmpty || form.reader?.has(MeetingInputs.pairs) == true,
             limit: visit.tr("Limit of meetings for a family: %@.", limits.joined(separator: ", ")),
             full: full.map { rows.teacher($0.pair, namesChild: true) },
-            away: sorted.filter(\.offer.isAway).map { rows.name($0.pair.teacher) }.withoutRepeats.joined(
+            away: sorted.filter { $0.offer.misses($0.evening) }.map { rows.name($0.pair.teacher) }.withoutRepeats.joined(
                 separator: ", "),
             proposal: Routes.address("/notifier/evenings/{evening}/proposal", id),
             confirmation: Routes.address("/notifier/evenings/{evening}/confirmation", id),
@@ -153,7 +155,8 @@ extension EveningBooking {
                     : FormRenderer(for: form.visit, typed: nil).field(
                         MeetingInputs.time, among: others.map { (value: $0, title: $0.text) },
                         id: "time-\(meeting.id.text)"), isAhead: meeting.slot.lowerBound > now,
-                mayKeep: meeting.suspension == .parent, hasTeacherLeft: meeting.suspension == .teacher)
+                mayKeep: meeting.suspension == .parent, hasTeacherLeft: meeting.suspension == .teacher,
+                isTeacherBusy: meeting.suspension == .obstacle)
         }
     }
 }

@@ -16,8 +16,11 @@ struct EveningFamiliesPage: Page {
     }
 
     struct Teacher: Encodable, Sendable {
+        let id: UUID
         let name: String
         let note: String
+        /// Whether an organiser has taken him off the evening.
+        let isRemoved: Bool
     }
 
     /// For how many children the families have just been reminded.
@@ -35,6 +38,8 @@ struct EveningFamiliesPage: Page {
     let classes: [Part]
     let isOneClass: Bool
     let teachers: [Teacher]
+    /// The address that takes a teacher off the evening or puts him back; nil once it is over.
+    let removal: String?
     /// When the silent were last reminded.
     let remindedAt: String?
     /// The address that reminds the silent; nil if there are none, booking is over, or that was lately done.
@@ -44,6 +49,25 @@ struct EveningFamiliesPage: Page {
     let leader: String?
     /// Only for the school's management, until the evening is over.
     let leaderForm: LeaderForm?
+}
+
+extension EveningFamiliesPage.Teacher {
+    fileprivate init(
+        _ person: PersonRecord, _ offer: EveningOffer, at evening: Evening, _ meetings: [EveningMeeting], _ waits: [EveningWait],
+        _ visit: Visit
+    ) {
+        let taken: Int = meetings.count { $0.pair.teacher == person.id }
+        let waiting: Int = waits.count { $0.pair.teacher == person.id }
+        let load: [String?] = [
+            visit.tr("booked: %@ of %@", taken, evening.slots.count(where: offer.offers)),
+            waiting > 0 ? visit.tr("on the waiting list: %@", waiting) : nil,
+            offer.place(visit),
+        ]
+        let hindrance: String? = offer.hindrance(during: evening.hours, visit)
+        let parts: [String?] = (offer.misses(evening) ? [visit.tr("will not be there")] : load) + [hindrance]
+        self.init(
+            id: person.id, name: person.name.full, note: parts.compactMap(\.self).joined(separator: " · "), isRemoved: offer.isRemoved)
+    }
 }
 
 extension EveningFamiliesPage {
@@ -63,22 +87,11 @@ extension EveningFamiliesPage {
         let decided: Set<UUID> = try evening.answered.subtracting(EveningMeeting.strandedChildren(at: evening, in: tx))
         let offers = try EveningOffers(at: [evening.id], in: tx)
         let teachers: [PersonRecord] = try Directory.people(
-            EveningTeachers(of: pupils, on: evening.day, in: tx).all.sorted(), in: tx
+            EveningTeachers(of: pupils, on: evening.day, in: tx).all
+                .union(meetings.map(\.pair.teacher) + offers.said.filter(\.isRemoved).map(\.teacher)).sorted(), in: tx
         ).values.sortedByName { NameOrder($0.name, id: $0.id) }
         func names(_ some: [ChildRecord]) -> String {
             some.compactMap(\.name?.listed).sortedByName().joined(separator: ", ")
-        }
-        func note(_ teacher: UUID) -> String {
-            let offer: EveningOffer = offers.of(teacher, at: evening.id)
-            guard !offer.isAway else { return visit.tr("will not be there") }
-            let taken: Int = meetings.count { $0.pair.teacher == teacher }
-            let waiting: Int = waits.count { $0.pair.teacher == teacher }
-            let parts: [String?] = [
-                visit.tr("booked: %@ of %@", taken, evening.slots.count(where: offer.offers)),
-                waiting > 0 ? visit.tr("on the waiting list: %@", waiting) : nil,
-                offer.place(visit),
-            ]
-            return parts.compactMap(\.self).joined(separator: " · ")
         }
         let classes: [Part] = Set(pupils.compactMap(\.className)).sorted().map { name in
             let own: [ChildRecord] = pupils.filter { $0.className == name }
@@ -98,7 +111,8 @@ extension EveningFamiliesPage {
             when: evening.when(visit.format),
             done: visit.query(Self.reminded).map { visit.tr("Families reminded: %@.", $0) },
             booked: booked, all: pupils.count, classes: classes, isOneClass: classes.count == 1,
-            teachers: teachers.map { Teacher(name: $0.name.full, note: note($0.id)) },
+            teachers: teachers.map { Teacher($0, offers.of($0.id, at: evening.id), at: evening, meetings, waits, visit) },
+            removal: evening.isAhead(at: visit.now) ? Routes.address("/notifier/evenings/{evening}/teachers", evening.id) : nil,
             remindedAt: question?.remindedAt.map {
                 visit.tr("The silent were reminded %@.", visit.format.moment($0, now: visit.now))
             },

@@ -33,6 +33,14 @@ struct EveningOfferInputs: Inputs {
     /// The beginnings of the slots that he offers.
     let slots: Input<[TimeOfDay]> = Input.time("slot").many
     let isAway: Input<Bool> = Input.tick("away")
+    /// Whether he comes in spite of a recorded absence or a trip.
+    let comes: Input<Bool> = Input.tick("comes")
+}
+
+/// The fields with which an organiser takes a teacher off an evening, or puts him back.
+struct EveningRemovalInputs: Inputs {
+    let teacher: Input<UUID> = Input.identifier("teacher")
+    let isRemoved: Input<Bool> = Input.tick("removed")
 }
 
 /// The fields of a family's forms.

@@ -15,6 +15,8 @@ struct EveningListPage: Page {
         let isElsewhere: Bool
         /// Whether the slot is kept for a suspended meeting, to which nobody is expected.
         let isSuspended: Bool
+        /// What in the school's records closes the slot.
+        let hindrance: String?
     }
 
     static let template = "evenings/list"
@@ -31,6 +33,11 @@ struct EveningListPage: Page {
     let offer: String?
     let room: Field
     let isAway: Bool
+    /// Whether an organiser has taken him off the evening.
+    let isRemoved: Bool
+    /// Whether an absence or a trip is recorded, in spite of which he can say that he comes; and whether he has said so.
+    let mayCome: Bool
+    let comes: Bool
     let wrong: String?
     let isUnfolded: Bool
 }
@@ -68,6 +75,7 @@ extension EveningListPage {
             }
             return names.isEmpty ? nil : names.joined(separator: "; ")
         }
+        let waivable: [TeacherObstacle] = offer.obstacles.filter(\.mayBeWaived)
         let note: [String?] = [
             visit.viewer.name, evening.when(visit.format), offer.place(visit),
         ]
@@ -80,12 +88,14 @@ extension EveningListPage {
                     time: evening.time(slot.lowerBound), isOffered: !offer.closedSlots.contains(slot.lowerBound),
                     pupil: pupils(in: slot),
                     isElsewhere: meetings.contains { $0.eveningID != evening.id && $0.slot.overlaps(slot) },
-                    isSuspended: booked.contains { $0.suspension != nil && $0.slot.overlaps(slot) })
+                    isSuspended: booked.contains { $0.suspension != nil && $0.slot.overlaps(slot) },
+                    hindrance: offer.hindrance(during: slot, visit))
             }, waiting: waiting.map(name).joined(separator: "; "),
             offer: evening.isAhead(at: visit.now)
                 ? Routes.address("/notifier/evenings/{evening}/offer", evening.id) : nil,
-            room: form.field(inputs.room, offer.room), isAway: offer.isAway,
+            room: form.field(inputs.room, offer.room), isAway: offer.isAway, isRemoved: offer.isRemoved, mayCome: !waivable.isEmpty,
+            comes: !waivable.isEmpty && waivable.allSatisfy(\.isWaived),
             wrong: form.errors[inputs.slots] ?? form.errors[inputs.isAway],
-            isUnfolded: form.typed != nil || offer.isAway || offer.room == nil)
+            isUnfolded: form.typed != nil || offer.isAway || offer.room == nil || waivable.contains { !$0.isWaived })
     }
 }

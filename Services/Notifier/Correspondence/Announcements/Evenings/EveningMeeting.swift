@@ -149,14 +149,15 @@ struct EveningWait: Sendable {
 
     /// Returns the waiting lists of some evenings; whoever asked first stands first.
     ///
-    /// - Parameter withSuspended: whether places count whose pupil is away on the evening's day, or whose parent has no rights then.
+    /// - Parameter withSuspended: whether places count whose pupil or teacher is away on the evening, or whose parent has no rights then.
     static func all(at evenings: [UUID], withSuspended: Bool = false, in tx: borrowing Transaction) throws -> [EveningWait] {
         try tx.rows(
             """
             select w.evening_id, w.child_id, w.teacher_person_id, w.asked_by
             from evening_wait w join evening e on e.id = w.evening_id join announcement a on a.id = e.id
             where w.evening_id = any(\(evenings)) and (\(withSuspended) or \(Invitation.includes("w.child_id", on: "e.day"))
-                and \(Directory.giverHasRights("w.asked_by", about: "w.child_id", on: "e.day")))
+                and \(Directory.giverHasRights("w.asked_by", about: "w.child_id", on: "e.day"))
+                and not \(TeacherObstacle.keepsAway("w.teacher_person_id")))
             order by w.asked_at, w.child_id, w.teacher_person_id
             """, as: UUID.self, UUID.self, UUID.self, UUID?.self
         ).map { evening, child, teacher, parent in
@@ -173,11 +174,13 @@ struct EveningWait: Sendable {
             """)
     }
 
-    func end(in tx: borrowing Transaction) throws {
+    /// - Returns: whether the family had this place.
+    @discardableResult
+    func end(in tx: borrowing Transaction) throws -> Bool {
         try tx.execute(
             """
             delete from evening_wait
             where evening_id = \(eveningID) and teacher_person_id = \(pair.teacher) and child_id = \(pair.child)
-            """)
+            """) > 0
     }
 }

@@ -32,6 +32,9 @@ struct EveningMessages: Sendable {
                 case .parent:
                     words.tr("The parent who booked it has no access to the child on that day. You can keep this time for yourself.")
                         + link(to: evening)
+                case .obstacle:
+                    words.tr("The teacher cannot meet you at this time.") + " "
+                        + words.tr("If that changes, you will get a message.") + link(to: evening)
                 case .teacher, nil: words.tr("The teacher cannot meet you at this time.") + link(to: evening)
                 }
             let subject: String =
@@ -49,15 +52,24 @@ struct EveningMessages: Sendable {
         }
     }
 
-    /// Tells one child's family which meetings it has lost to an order that was cancelled too late.
+    /// Tells one child's family which meetings it has lost to a suspension that ended too late.
     func tell(released meetings: [EveningMeeting], at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         var all: [Details] = []
         for meeting in meetings { all.append(try Details(of: meeting, at: evening, now: now, in: tx)) }
         try send(evening, from: evening.leaderID, to: all.flatMap(\.parents), at: now, in: tx) { words in
-            let reason: String = words.tr("The school has cancelled an order, but these times had already been released.")
+            let reason: String = words.tr("These meetings are possible again, but their times had already been released.")
             let advice: String = evening.takesBookings(at: now) ? " " + words.tr("You can book again.") : ""
             let lines: [String] = all.map { $0.line(words) } + [reason + advice]
             return (words.tr("Your meetings with teachers were not kept"), lines.joined(separator: "\n") + link(to: evening))
+        }
+    }
+
+    /// Tells a teacher that an organiser has taken him off an evening, or has put him back.
+    func tell(_ teacher: UUID, isRemoved: Bool, at evening: Evening, by organiser: UUID, now: Date, in tx: borrowing Transaction) throws {
+        try send(evening, from: organiser, to: [teacher], at: now, in: tx) { words in
+            let subject: String =
+                isRemoved ? words.tr("Parents cannot book meetings with you") : words.tr("You are back on the parents' evening")
+            return (subject, "\(evening.title). \(evening.when(words.format))." + link(to: evening))
         }
     }
 

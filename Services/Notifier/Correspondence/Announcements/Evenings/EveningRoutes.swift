@@ -1,16 +1,18 @@
 import Directory
+import Messaging
 import Postgres
 import Web
 
 /// The routes of parents' evenings. Each handler checks that the evening concerns the user.
 struct EveningRoutes: Sendable {
     let database: Database
+    let outbox: Outbox
     let copies: SendCopies
 
     func add(to book: inout RouteBook) {
         let database: Database = database
         let messages = EveningMessages(copies: copies)
-        let staff = OrganiseEvening(database: database, messages: messages)
+        let staff = OrganiseEvening(database: database, outbox: outbox, messages: messages)
         let family = BookMeetings(database: database, messages: messages)
         book.page("/notifier/evenings/new", .writeAnnouncements, about: .anySchool) {
             try await WriteEveningPage(for: $0, database)
@@ -61,6 +63,9 @@ struct EveningRoutes: Sendable {
             again: { try await EveningFamiliesPage(for: $0, database, errors: $1) }, { try await staff.nameLeader($0) })
         book.post("/notifier/evenings/{evening}/reminder", .writeAnnouncements, about: .anySchool) {
             try await staff.remind($0)
+        }
+        book.post("/notifier/evenings/{evening}/teachers", .writeAnnouncements, about: .anySchool, inputs: OrganiseEvening.removalInputs) {
+            try await staff.remove($0)
         }
         book.post("/notifier/evenings/{evening}/end", .writeAnnouncements, about: .anySchool) {
             try await staff.cancel($0)

@@ -1,16 +1,20 @@
 import Directory
+import Events
 import Foundation
 import Kernel
+import Messaging
 import Postgres
 import Web
 
-/// The handlers of the staff: announcing an evening, a teacher's offer, reminding and cancelling (PO-5).
+/// The handlers of the staff: announcing an evening, a teacher's offer and removal, reminding and cancelling (PO-5).
 struct OrganiseEvening: Sendable {
     let database: Database
+    let outbox: Outbox
     let messages: EveningMessages
 
     static let inputs = EveningInputs()
     static let offerInputs = EveningOfferInputs()
+    static let removalInputs: EveningRemovalInputs = EveningRemovalInputs()
 
     private var asking: AskFamilies { AskFamilies(copies: messages.copies) }
 
@@ -32,6 +36,9 @@ struct OrganiseEvening: Sendable {
             }
             try evening.publish(by: asking, at: visit.now, in: tx)
             try Self.takeOverOffers(of: others, at: evening, in: tx)
+            let hours: Range<Date> = evening.hours
+            try outbox.publish(
+                EveningAnnounced(eveningID: id, schoolID: evening.schoolID, startsAt: hours.lowerBound, endsAt: hours.upperBound), in: tx)
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}", id, query: ["done": "published"]))
     }
@@ -120,7 +127,7 @@ struct OrganiseEvening: Sendable {
         try await database.transaction { tx in
             let evening: Evening = try Self.locked(id, in: tx)
             guard try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
-            let (room, times, isAway) = try reader.read(inputs.room, inputs.slots, inputs.isAway)
+            let (room, times, isAway, comes) = try reader.read(inputs.room, inputs.slots, inputs.isAway, inputs.comes)
             guard evening.isAhead(at: visit.now) else { throw FieldErrors(inputs.slots, visit.tr("Booking is over.")) }
             let closed: [Date] = evening.slots.map(\.lowerBound).filter {
                 !times.contains(evening.zone.timeOfDay(of: $0))
@@ -128,10 +135,10 @@ struct OrganiseEvening: Sendable {
             guard isAway || closed.count < evening.slots.count else {
                 throw FieldErrors(inputs.slots, visit.tr("Leave at least one time, or say that you will not be there."))
             }
-            let offer = EveningOffer(
-                eveningID: id, teacher: teacher, room: room, closedSlots: closed, isAway: isAway)
             let others: [Evening] = try evening.simultaneous(at: visit.now, in: tx)
             let before = try EveningOffers(at: [id] + others.map(\.id), in: tx)
+            let waived: [Date] = comes ? before.of(teacher, at: id).obstacles.filter(\.mayBeWaived).map(\.start) : []
+            let offer = EveningOffer(eveningID: id, teacher: teacher, room: room, closedSlots: closed, isAway: isAway, waived: waived)
             try Self.apply(offer, at: evening, messages, now: visit.now, in: tx)
             for other in others {
                 let same: EveningOffer = before.of(teacher, at: other.id)
@@ -150,7 +157,7 @@ struct OrganiseEvening: Sendable {
         try offer.save(in: tx)
         let lost: [EveningMeeting] = try EveningMeeting.standing(
             with: [offer.teacher], orAbout: [], onDayOf: evening, at: now, in: tx
-        ).filter { $0.eveningID == evening.id && $0.slot.upperBound > now && !offer.offers($0.slot) }
+        ).filter { $0.eveningID == evening.id && $0.slot.upperBound > now && !offer.accepts($0.slot) }
         try SuspendMeetings.release(lost.filter { $0.suspension != nil }, at: now, in: tx)
         try EveningMeeting.cancel(lost.filter { $0.suspension == nil }, in: tx)
         for meeting in lost where meeting.heldUntil == nil && meeting.suspension == nil {
@@ -161,6 +168,28 @@ struct OrganiseEvening: Sendable {
             try wait.end(in: tx)
             try EveningMeeting.reopen(evening.id, for: wait.pair.child, in: tx)
         }
+    }
+
+    /// Takes a teacher off the evening, which suspends his meetings, or puts him back.
+    func remove(_ visit: Visit) async throws -> Answer {
+        let id: UUID = try visit.uuid("evening")
+        let reader: FormReader = try await visit.formReader()
+        try await database.transaction { tx in
+            let evening: Evening = try Self.locked(id, in: tx)
+            guard !evening.isCancelled, try evening.isOrganised(by: visit.viewer, in: tx),
+                let teacher = reader[Self.removalInputs.teacher], let isRemoved = reader[Self.removalInputs.isRemoved]
+            else { throw Problem.notFound }
+            try Evening.refuseIfOver(id, at: visit.now, in: tx)
+            let offer: EveningOffer = try EveningOffers(at: [id], in: tx).of(teacher, at: id)
+            guard try offer.isRemoved || evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
+            guard offer.isRemoved != isRemoved else { return }
+            let moment: Date? = isRemoved ? visit.now : nil
+            try offer.save(in: tx)
+            try tx.execute("update evening_offer set removed_at = \(moment) where evening_id = \(id) and teacher_person_id = \(teacher)")
+            try messages.tell(teacher, isRemoved: isRemoved, at: evening, by: visit.viewer.personID, now: visit.now, in: tx)
+            try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
+        }
+        return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id, fragment: "teachers"))
     }
 
     func remind(_ visit: Visit) async throws -> Answer {
@@ -196,7 +225,8 @@ struct OrganiseEvening: Sendable {
         try await database.transaction { tx in
             let evening: Evening = try Self.locked(id, in: tx)
             guard try evening.isOrganised(by: visit.viewer, in: tx) else { throw Problem.notFound }
-            guard evening.isAhead(at: visit.now) else { return }
+            guard !evening.isCancelled else { return }
+            try Evening.refuseIfOver(id, at: visit.now, in: tx)
             try asking.cancel(
                 id, at: visit.now, note: { $0.tr("The evening is cancelled, and so are all its meetings.") }, in: tx)
             try tx.execute("delete from evening_wait where evening_id = \(id)")

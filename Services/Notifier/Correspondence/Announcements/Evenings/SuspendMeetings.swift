@@ -3,17 +3,19 @@ import Foundation
 import Kernel
 import Postgres
 
-/// Whose order keeps a booked meeting from holding. `Invitation.suspension` computes it.
+/// What keeps a booked meeting from holding. `Invitation.suspension` computes it.
 enum MeetingSuspension: String, Sendable {
     /// The pupil is in no invited class on the evening's day.
     case pupil
     /// The teacher has no role at the school.
     case teacher
+    /// A `TeacherObstacle` closes the slot.
+    case obstacle
     /// The rights of the parent who booked end before the evening's day.
     case parent
 }
 
-/// Follows the orders that suspend an evening's meetings: notes since when, releases the slots, and tells the families.
+/// Follows the orders and obstacles that suspend an evening's meetings: notes since when, releases the slots, and tells the families.
 ///
 /// The transaction holds the lock of the evening's school.
 struct SuspendMeetings: Sendable {
