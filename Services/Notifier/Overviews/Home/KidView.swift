@@ -268,9 +268,11 @@ extension HomePage {
                     days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx), places: places)
             }
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
+            let unreached: Unreached = try Unreached.of(reader.personID, on: visit.today, in: tx)
+            let changes: [HomeNews] = unreached.changes.news(of: children, visit.words(catalogue))
             return Read(
-                days: shown, news: news, missing: try MissingConsent.all(for: visit, in: tx),
-                unreached: try Unreached.of(reader.personID, in: tx), low: materials.values.first?.thresholds ?? [:],
+                days: shown, news: changes + news, missing: try MissingConsent.all(for: visit, in: tx),
+                unreached: unreached, low: materials.values.first?.thresholds ?? [:],
                 waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
                 leavers: try LeaverView.all(of: family, for: visit, in: tx), places: places)
         }
