@@ -8,13 +8,13 @@ extension Input<String> {
     /// An account number or a pupil code, read without its spaces.
     static func accountCode(_ name: String) -> Input {
         raw(name, .tr("Account number or pupil code"), isTrimmed: true).converted(
-            .tr("Fill this in."), read: { $0.replacing(" ", with: "").replacing("\u{a0}", with: "") }, written: { $0 })
+            .tr("Fill in this field."), read: { $0.replacing(" ", with: "").replacing("\u{a0}", with: "") }, written: { $0 })
     }
 
     /// A line that goes into a record as it was typed; `error` is shown when it is empty or too long.
     static func recorded(
         _ name: String, _ label: Phrase? = nil, maximumLength: Int, hint: Phrase? = nil,
-        error: Phrase = .tr("Fill this in.")
+        error: Phrase = .tr("Fill in this field.")
     ) -> Input {
         line(name, label, maximumLength: maximumLength, keepsSpaces: true, hint: hint)
             .assisted(autocomplete: .some(nil)).explained(error)

@@ -86,10 +86,10 @@ public enum CellValue: Sendable {
 
     private static func sentence(_ refused: WrittenDay.Refused) -> Sentence {
         switch refused {
-        case .unreadable: Sentence("This is no day: write it like 14.05.2013.")
+        case .unreadable: Sentence("Enter a date like 14.05.2013.")
         case .ambiguous: Sentence("This may be two days, for some countries write the month first: write it like 14.05.2013.")
         case .notInCalendar: Sentence("There is no such day in the calendar: write it like 14.05.2013.")
-        case .tooFar: Sentence("This day is too far away: the years from 1900 to 2199 are taken.")
+        case .tooFar: Sentence("Enter a year between 1900 and 2199.")
         }
     }
 

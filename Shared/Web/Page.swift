@@ -38,7 +38,7 @@ public struct Problem: Error, Sendable {
     public static let notFound = Problem(.notFound, "There is no such page")
     public static let badRequest = Problem(.badRequest, "The request cannot be understood")
     /// What we stand on is away for the moment.
-    public static let unavailable = Problem(.serviceUnavailable, "This part is not available just now")
+    public static let unavailable = Problem(.serviceUnavailable, "This section is unavailable just now")
     static let failed = Problem(.internalServerError, "Something went wrong on our side")
 }
 

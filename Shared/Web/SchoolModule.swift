@@ -9,7 +9,7 @@ public struct SchoolModule: Sendable, Equatable {
 
     private static let titles = [
         "entrance": "School entrance", "canteen": "School canteen", "wallet": "Electronic wallet", "library": "School library",
-        "wardrobe": "School wardrobe", "informer": "Informer", "management": "School management",
+        "wardrobe": "School cloakroom", "informer": "Informer", "management": "School management",
     ]
 
     /// The key of the module that switches the terminals in the hall and the public page.

@@ -30,27 +30,27 @@ struct StatePage: Page {
     static func notFound(_ visit: Visit) -> StatePage {
         StatePage(
             visit.tr("There is no such page"), visit.tr("The address may be mistyped, or what it showed is no longer open to you."),
-            link: "/", linkTitle: visit.tr("To the first page"))
+            link: "/", linkTitle: visit.tr("Go to the home page"))
     }
 
     /// What a telephone shows without a connection where it has no copy (BY-17).
     static func offline(_ visit: Visit) -> StatePage {
         StatePage(
-            visit.tr("No connection"), visit.tr("This page is not on this device. What is kept here can be reached from the first page."),
-            link: "/", linkTitle: visit.tr("To the first page"), icon: "away")
+            visit.tr("No connection"), visit.tr("This page is not saved on this device. You can reach the saved pages from the home page."),
+            link: "/", linkTitle: visit.tr("Go to the home page"), icon: "away")
     }
 
     /// Rights have just changed and the change has not arrived here.
     static func updating(_ visit: Visit) -> StatePage {
         StatePage(
             visit.tr("Access is being updated"), visit.tr("Your rights changed a moment ago. This usually takes a minute."),
-            link: visit.path, linkTitle: visit.tr("Look again"))
+            link: visit.path, linkTitle: visit.tr("Check again"))
     }
 
     static func notEntitled(_ visit: Visit, _ topic: Topic) -> StatePage {
         StatePage(
-            visit.tr("This part is not open to you"), visit.tr("The parents decide who sees this part."),
-            link: "/", linkTitle: visit.tr("To the first page"), icon: "warning")
+            visit.tr("You cannot access this section"), visit.tr("The parents decide who sees it."),
+            link: "/", linkTitle: visit.tr("Go to the home page"), icon: "warning")
     }
 
     static func problem(_ visit: Visit, _ problem: Problem) -> StatePage {
@@ -58,7 +58,7 @@ struct StatePage: Page {
             visit.tr(problem.title),
             problem.status.code >= 500
                 ? visit.tr("Everything else works. Please try again in a minute.") : visit.tr("Please go back and try again."),
-            detail: problem.detail, link: "/", linkTitle: visit.tr("To the first page"),
+            detail: problem.detail, link: "/", linkTitle: visit.tr("Go to the home page"),
             icon: problem.status == .serviceUnavailable ? "away" : "warning")
     }
 }

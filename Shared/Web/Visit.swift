@@ -90,7 +90,7 @@ public struct Visit: Sendable {
         let form = try sentForm()
         guard form.overweight.isEmpty || isShownAgain else {
             var errors = FieldErrors()
-            for name in form.overweight { errors[name] = self.tr("This is too long: accents and signs that are not seen count too.") }
+            for name in form.overweight { errors[name] = self.tr("This is too long: accents and invisible characters count too.") }
             throw errors
         }
         return form

@@ -180,7 +180,7 @@ def test_a_signature_is_written_in_the_profile(visitor, guardian):
     """ID-23: three lines that stand under one's messages; what is wrong is said beside the field, what is right is kept."""
     mother = guardian()
     page = signs_in(visitor, mother.login, size=PHONE).go("/identity/profile")
-    field = open_part(page, "Подпись в сообщениях").get_by_label("Что стоит под вашими сообщениями")
+    field = open_part(page, "Подпись в сообщениях").get_by_label("Текст под вашими сообщениями")
     field.fill("раз\nдва\nтри\nчетыре")
     submit(page, "Сохранить подпись")
     expect(field).to_have_attribute("aria-invalid", "true")

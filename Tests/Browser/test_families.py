@@ -95,7 +95,7 @@ def ask_for_transfer(page, child, school=None):
     page.get_by_label("Класс", exact=True).select_option(index=1)
     name = page.get_by_label("Класс", exact=True).locator("option:checked").inner_text()
     submit(page, "Подать заявление о переводе")
-    expect(page.get_by_text("ждёт принимающую школу")).to_be_visible()
+    expect(page.get_by_text("ждёт ответа принимающей школы")).to_be_visible()
     return name
 
 
@@ -145,12 +145,12 @@ def test_both_parents_decide_alike(visitor, demo):
     mother = signs_in(visitor, give_login(demo, hers)).page
     ask_for_transfer(father, types.SimpleNamespace(id=child))
     mother.goto(f"/identity/children/{child}/transfer")
-    expect(mother.get_by_text("ждёт принимающую школу")).to_be_visible()
+    expect(mother.get_by_text("ждёт ответа принимающей школы")).to_be_visible()
     mother.locator("summary", has_text="Отозвать").click()
     with mother.expect_navigation():
         mother.locator(".confirm form .btn--main").click()
     father.reload()
-    expect(father.get_by_text("ждёт принимающую школу")).to_have_count(0)
+    expect(father.get_by_text("ждёт ответа принимающей школы")).to_have_count(0)
     father.goto(f"/identity/children/{child}/consents")
     submit(father, "Дать согласие", within="main li:has-text('Сведения о здоровье')")
     mother.goto(f"/identity/children/{child}/consents")

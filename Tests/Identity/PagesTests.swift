@@ -56,7 +56,7 @@ import Web
             #expect(!form.body.contains("olga@example.org") && !form.body.contains("79160000001"))
             let missing = try await browser.post("/identity/registration", ["code": code, "login": "olga", "password": "gz7mtk4q"])
             #expect(missing.status == .unprocessableContent)
-            #expect(missing.body.contains("Родители указывают мобильный телефон"))
+            #expect(missing.body.contains("Укажите мобильный телефон, чтобы"))
             // ID-38: the words stand there, and both boxes say what is missing beside themselves.
             #expect(form.body.contains("152-ФЗ") && form.body.contains("name=\"child-consent\""))
             for field in ["own-consent-wrong", "child-consent-wrong"] { #expect(missing.body.contains("id=\"\(field)\"")) }

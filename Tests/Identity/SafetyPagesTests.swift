@@ -204,7 +204,7 @@ import Web
             let pupil = Browser(await browser.sameClient)
             _ = try await signIn(pupil, "anna")
             let reads = try await pupil.get("/identity/profile/consents")
-            #expect(reads.body.contains("решает ваш родитель") && !reads.body.contains("name=\"given\""))
+            #expect(reads.body.contains("за вас даёт родитель") && !reads.body.contains("name=\"given\""))
             try await expectEqual(pupil.post("/identity/profile/consents/00000000-0000-7000-8000-000000000c02", ["given": "yes"]).status, .notFound)
             let teacher = Browser(await browser.sameClient)
             _ = try await signIn(teacher, "teacher")

@@ -45,7 +45,7 @@ extension CardStatus {
     /// Its name in English, which `ru.po` translates.
     var english: String {
         switch self {
-        case .active: "opens doors"
+        case .active: "active"
         case .blocked: "blocked"
         case .suspended: "suspended"
         case .ended: "given back"

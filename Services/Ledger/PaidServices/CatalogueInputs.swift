@@ -18,9 +18,9 @@ struct CatalogueInputs: Inputs {
         Phrase { $0.words(rhythm) }
     }.explained(.tr("Choose how it is paid."))
     let price = Input.sum("price", .tr("Price"), upTo: OfferService.mostPrice)
-    let from = Input.day("from", .tr("Offered from")).explained(.tr("Write a day."))
+    let from = Input.day("from", .tr("Offered from")).explained(.tr("Enter a date."))
     let until = Input.day("until", .tr("Offered to, this day included"), hint: .tr("Empty: without an end."))
-        .explained(.tr("Write a day.")).optional
+        .explained(.tr("Enter a date.")).optional
     let isPaidInHolidays: Input<Bool> = Input<Bool>.choice(
         "holidays", .tr("A month without school days"),
         among: [("free", false, .tr("is not charged")), ("paid", true, .tr("is charged too"))]

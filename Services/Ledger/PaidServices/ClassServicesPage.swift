@@ -207,7 +207,7 @@ extension ClassServicePage {
 
 /// Charging a class, from the page or by a program: each child by himself (D-02).
 struct ClassServiceForm {
-    fileprivate static let day = Input.day("day").explained(.tr("Write a day."))
+    fileprivate static let day = Input.day("day").explained(.tr("Enter a date."))
     /// The children who are ticked; a value that is no identifier is skipped.
     fileprivate static let children = Input.raw("child").many
 

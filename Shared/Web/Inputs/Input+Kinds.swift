@@ -50,7 +50,7 @@ extension Input<String> {
         _ name: String, _ label: Phrase? = nil, maximumLength: Int, keepsSpaces: Bool = false, hint: Phrase? = nil
     ) -> Input {
         let definition = InputDefinition(
-            name: name, control: .line, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a line of text",
+            name: name, control: .line, label: label, hint: hint, missing: .tr("Fill in this field."), summary: "a line of text",
             maximumLength: maximumLength)
         let tidy: @Sendable (String) -> String = { keepsSpaces ? TypedText.lines($0) : TypedText.line($0) }
         return typed(definition, tidy: tidy, write: { text, _ in text }, read: { $0 })
@@ -67,7 +67,7 @@ extension Input<String> {
     /// A password or a key, exactly as it was sent. It is never shown again.
     public static func secret(_ name: String, _ label: Phrase? = nil, maximumLength: Int, hint: Phrase? = nil) -> Input {
         let definition = InputDefinition(
-            name: name, control: .password, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a secret",
+            name: name, control: .password, label: label, hint: hint, missing: .tr("Fill in this field."), summary: "a secret",
             maximumLength: maximumLength)
         return typed(definition, tidy: { $0 }, write: { _, _ in "" }, read: { $0 })
     }
@@ -79,7 +79,7 @@ extension Input<String> {
         _ name: String, _ label: Phrase? = nil, isTrimmed: Bool = false, cutTo length: Int? = nil, hint: Phrase? = nil
     ) -> Input {
         let definition = InputDefinition(
-            name: name, control: .line, label: label, hint: hint, missing: .tr("Fill this in."), summary: "a text",
+            name: name, control: .line, label: label, hint: hint, missing: .tr("Fill in this field."), summary: "a text",
             maximumLength: length, autocomplete: nil)
         return Input(
             definition: definition,
@@ -93,7 +93,7 @@ extension Input<String> {
 
     /// The number of an account or a document, however its digits are grouped: «1577-720-574», «№ 1577 720 574».
     public static func digits(_ name: String, _ label: Phrase? = nil, count: Int, hint: Phrase? = nil) -> Input {
-        let error = Phrase.tr("Write all its digits: there are %@.", count)
+        let error = Phrase.tr("Enter all %@ digits.", count)
         let definition = InputDefinition(
             name: name, control: .line, label: label, hint: hint, missing: error, summary: "\(count) digits", inputMode: "numeric")
         return typed(definition, write: { digits, _ in digits }) { text in
@@ -145,14 +145,14 @@ extension Input<Day> {
     /// A day of ``Kernel/Day/range``, from a browser's calendar or as people write it: `2026-11-20`, «20.11.2026», «20 ноября 2026».
     public static func day(_ name: String, _ label: Phrase? = nil, hint: Phrase? = nil) -> Input {
         let definition = InputDefinition(
-            name: name, control: .day, label: label, hint: hint, missing: .tr("Write a day."), summary: "a day, as 2026-11-20")
+            name: name, control: .day, label: label, hint: hint, missing: .tr("Enter a date."), summary: "a day, as 2026-11-20")
         return typed(definition, write: { day, _ in day.iso }) { text in
             if let day = Day(text) { return day }
-            let unreadable = InputError(.tr("This is no day: write it like 14.05.2013."))
+            let unreadable = InputError(.tr("Enter a date like 14.05.2013."))
             // Bare digits are a day to a spreadsheet alone.
             guard Int(text) == nil else { throw unreadable }
             do throws(WrittenDay.Refused) { return try WrittenDay(text).day } catch {
-                throw error == .tooFar ? InputError(.tr("This day is too far away: the years from 1900 to 2199 are taken.")) : unreadable
+                throw error == .tooFar ? InputError(.tr("Enter a year between 1900 and 2199.")) : unreadable
             }
         }
     }

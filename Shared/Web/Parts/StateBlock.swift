@@ -30,18 +30,18 @@ public struct StateBlock: Encodable, Sendable, Equatable {
     public static func updating(_ visit: Visit) -> StateBlock {
         StateBlock(
             visit.tr("Access is being updated"), visit.tr("Your rights changed a moment ago. This usually takes a minute."),
-            icon: "information", link: visit.path, linkTitle: visit.tr("Look again"))
+            icon: "information", link: visit.path, linkTitle: visit.tr("Check again"))
     }
 
     /// The school does not use this part (SC-03).
     public static func notConnected(_ visit: Visit, _ sentence: String) -> StateBlock {
-        StateBlock(visit.tr("This part is not connected"), sentence, icon: "information")
+        StateBlock(visit.tr("This section is not enabled"), sentence, icon: "information")
     }
 
     /// A guardian whose grant does not cover the topic.
     public static func notEntitled(_ visit: Visit, _ sentence: String? = nil) -> StateBlock {
         StateBlock(
-            visit.tr("This part is not open to you"), sentence ?? visit.tr("The parents decide who sees this part."),
+            visit.tr("You cannot access this section"), sentence ?? visit.tr("The parents decide who sees it."),
             icon: "warning")
     }
 

@@ -40,10 +40,10 @@ extension SecurityPage {
 
         fileprivate func words(_ visit: Visit) -> String {
             switch self {
-            case .blocked: visit.tr("The card is blocked: nobody enters or buys anything with it.")
-            case .opened: visit.tr("The card opens doors again.")
-            case .later: visit.tr("The card opens doors again when the temporary one is back at the school.")
-            case .school: visit.tr("The school has blocked this card, and only the school opens it again.")
+            case .blocked: visit.tr("The card is blocked and cannot be used to enter or pay.")
+            case .opened: visit.tr("The card works again.")
+            case .later: visit.tr("The card will work once the temporary one is returned to the school.")
+            case .school: visit.tr("The school has blocked this card, and only the school can unblock it.")
             case .parent: visit.tr("Only a parent or the school can unblock this card.")
             }
         }
@@ -80,7 +80,7 @@ extension SecurityPage {
                 hasCards: !cards.isEmpty)
         }
         isEmpty = kids.isEmpty
-        nothing = .empty(visit.tr("No child to show"), visit.tr("Add a child by the code on the invitation, in your profile."))
+        nothing = .empty(visit.tr("No children added yet"), visit.tr("Add a child by the code on the invitation, in your profile."))
     }
 }
 
@@ -88,7 +88,7 @@ extension SecurityPage.Row {
     fileprivate init(_ card: Card, mayBlock: Bool, needsParent: Bool, _ visit: Visit) {
         number = card.written ?? card.number.text
         kind = visit.tr(card.kind.english)
-        state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("opens doors"))
+        state = card.isBlockedBySchool ? .alarm(visit.tr("blocked by the school")) : card.tag(visit) ?? .plain(visit.tr("active"))
         let isBlocked = card.status == .blocked
         let action =
             isBlocked ? Routes.address("/access/cards/{card}/found", card.id) : Routes.address("/access/cards/{card}/lost", card.id)

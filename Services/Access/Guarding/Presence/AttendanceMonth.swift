@@ -95,7 +95,7 @@ extension AttendanceMonth {
         minutes = own.map(\.minutes).reduce(0, +)
         let lacking = own.count(where: \.isIncomplete)
         let sum = [visit.trn(own.count, "%d day at school", "%d days at school"), visit.duration(minutes, isAtLeast: lacking > 0)]
-        summary = "\(title): " + (own.isEmpty ? visit.tr("no passages") : sum.filter { !$0.isEmpty }.joined(separator: ", "))
+        summary = "\(title): " + (own.isEmpty ? visit.tr("no gate records") : sum.filter { !$0.isEmpty }.joined(separator: ", "))
         incomplete =
             lacking == 0
             ? nil
@@ -105,8 +105,8 @@ extension AttendanceMonth {
         self.isOpen = isOpen
         months = Pager(
             visit.tr("Month of %@", child.name?.given ?? child.pupilCode), title,
-            before: Day.range.contains(first - 1) ? address(nil, first - 1, part) : nil, visit.tr("The month before"),
-            after: days.upperBound < today ? address(nil, days.upperBound + 1, part) : nil, visit.tr("The month after"))
+            before: Day.range.contains(first - 1) ? address(nil, first - 1, part) : nil, visit.tr("Previous month"),
+            after: days.upperBound < today ? address(nil, days.upperBound + 1, part) : nil, visit.tr("Next month"))
         weekdays = visit.shortWeekdays.enumerated().map { Weekday(short: $1, name: visit.format.weekday(first.monday + $0)) }
         weeks = stride(from: first.monday, through: days.upperBound, by: 7).map { monday in
             Week(
@@ -133,7 +133,7 @@ extension AttendanceMonth {
         } else if let reason = learning.flatMap(visit.reasonToStayHome(on:)) {
             (cell.sign, cell.said) = (visit.tr("at home"), reason)
         } else if day < visit.today {
-            (cell.sign, cell.said) = ("—", visit.tr("no passages"))
+            (cell.sign, cell.said) = ("—", visit.tr("no gate records"))
         }
         return cell
     }

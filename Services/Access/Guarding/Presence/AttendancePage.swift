@@ -56,7 +56,7 @@ extension ChildToday {
         takenBack = all.filter(\.isEnded).map {
             let time = visit.format.time($0.occurredAt)
             return $0.direction == .left
-                ? visit.tr("The guard has taken back the exit at %@.", time) : visit.tr("The guard has taken back the entry at %@.", time)
+                ? visit.tr("The guard cancelled the exit at %@.", time) : visit.tr("The guard cancelled the entry at %@.", time)
         }
         let isGirl = child.gender == .female
         func said(_ passage: Passage) -> String {

@@ -52,7 +52,7 @@ extension WardrobePage {
             let people = try Reader.these(coats.map(\.person) + named, at: school, on: visit.today, in: tx)
             return (coats: coats, hooks: try wardrobe.hooks(in: tx), people: people)
         }
-        title = visit.tr("Wardrobe")
+        title = visit.tr("Cloakroom")
         address = Routes.address("/access/schools/{school}/wardrobe", school)
         let name = last.flatMap { read.people[$0] }.map(visit.name)
         hook = name == nil ? nil : visit.query(Self.query.hook).map { "\($0)" }

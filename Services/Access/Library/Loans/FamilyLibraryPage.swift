@@ -50,7 +50,7 @@ extension FamilyLibraryPage {
             return (children: children, loans: Dictionary(grouping: loans, by: \.personID), schools: schools)
         }
         title = visit.tr("Library")
-        done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
+        done = visit.isAsked(ProlongForm.done) ? visit.tr("Renewed.") : nil
         // Whoever has left stays here as long as he has books.
         kids = read.children.filter { !$0.hasLeft || read.loans[$0.id] != nil }.map { child in
             let loans = read.loans[child.id] ?? []
@@ -63,7 +63,7 @@ extension FamilyLibraryPage {
                 hasLoans: !loans.isEmpty)
         }
         isEmpty = kids.isEmpty
-        nothing = .empty(visit.tr("No child to show"), visit.tr("Add a child by the code on the invitation, in your profile."))
+        nothing = .empty(visit.tr("No children added yet"), visit.tr("Add a child by the code on the invitation, in your profile."))
         catalogues = read.schools.map { Catalogue($0, isOne: read.schools.count == 1) }
     }
 }

@@ -24,11 +24,11 @@ extension OwnBooksPage {
             return (try Loan.open(of: [viewer.personID], in: tx), try Directory.schools(of: viewer, .searchLibrary, in: tx), pupil)
         }
         title = visit.tr("My books")
-        done = visit.isAsked(ProlongForm.done) ? visit.tr("Prolonged.") : nil
+        done = visit.isAsked(ProlongForm.done) ? visit.tr("Renewed.") : nil
         self.loans = loans.map { LoanRow($0, for: .reader, hasLeft: pupil?.isGone(from: $0.schoolID) == true, visit) }
         hasLoans = !loans.isEmpty
         nothing = .empty(
-            visit.tr("You have no books of the library"), visit.tr("What you borrow at the library appears here with its day."))
+            visit.tr("You have no library books"), visit.tr("Books that you borrow appear here with their due dates."))
         catalogues = schools.map { FamilyLibraryPage.Catalogue($0, isOne: schools.count == 1) }
     }
 }

@@ -56,8 +56,8 @@ extension CycleDayPage {
         back = CyclePage.address(of: ration, week: week)
         days = Pager(
             visit.tr("Day"), "\(visit.tr("Week %@", week)), \(visit.format.weekday(visit.today.monday + (weekday - 1)))",
-            before: before.map { Self.address(of: ration, $0) }, visit.tr("The day before"),
-            after: after.map { Self.address(of: ration, $0) }, visit.tr("The day after"))
+            before: before.map { Self.address(of: ration, $0) }, visit.tr("Previous day"),
+            after: after.map { Self.address(of: ration, $0) }, visit.tr("Next day"))
         blocks = DraftPage.Block.all(of: own.days[number] ?? [], form, isOfCycle: true)
         known = names
         saved =

@@ -104,7 +104,7 @@ extension DraftPage {
         // A draft may be written for any day.
         days = Pager(
             visit.tr("Day"), visit.format.longDate(day), before: Routes.address("/canteen/kitchen/day", query: ["day": day - 1]),
-            visit.tr("The day before"), after: Routes.address("/canteen/kitchen/day", query: ["day": day + 1]), visit.tr("The day after"))
+            visit.tr("Previous day"), after: Routes.address("/canteen/kitchen/day", query: ["day": day + 1]), visit.tr("Next day"))
         dayField = fresh.field(Self.query.day.optional, day, label: visit.tr("Another day"))
         isOver = day < today
         let meals = read.draft?.meals ?? read.published

@@ -20,6 +20,6 @@ extension Absence {
             let hours = [from.map { visit.tr("from %@", $0.text) }, until.map { visit.tr("until %@", $0.text) }].compactMap(\.self)
             return .plain(([why] + hours).joined(separator: " "))
         }
-        return isInTime ? .plain(why) : .wait(visit.tr("%@, told when the kitchen cooked already", why))
+        return isInTime ? .plain(why) : .wait(visit.tr("%@, reported after cooking had started", why))
     }
 }

@@ -164,7 +164,7 @@ struct BansForm {
         let group = form[Self.group] ?? ""
         let wrong =
             if form.has(Self.product) {
-                FieldErrors(["product": visit.tr("The buffet sells this no more.")])
+                FieldErrors(["product": visit.tr("The buffet stopped selling this.")])
             } else if !group.isEmpty {
                 FieldErrors(["group": visit.tr("The buffet has no such group.")])
             } else {

@@ -10,14 +10,14 @@ struct DietForm {
     struct Fields: Inputs {
         let token = Input.identifier("id").optional
         let kind = Input.choice("kind", .tr("What is it"), of: Diet.Kind.allCases) {
-            $0 == .allergy ? .tr("An allergy: must not eat") : .tr("A diet: eats otherwise")
+            $0 == .allergy ? .tr("An allergy: must not eat") : .tr("A diet: special meals")
         }
         let what = Input.line(
             "what", .tr("Products or diet"), maximumLength: ChangeDiets.maximumLength,
             hint: .tr("In words that a cook and a cashier understand: nuts, gluten.")
-        ).explained(.tr("Say what it is, in up to 120 letters."))
+        ).explained(.tr("Describe it in up to 120 characters."))
         let until = Input.day("until", .tr("Until when"), hint: .tr("Leave it empty if there is no end date."))
-            .checked(.tr("A day that is still to come, or nothing.")) { day, visit in day >= visit.today }.optional
+            .checked(.tr("Enter a future date, or leave it empty.")) { day, visit in day >= visit.today }.optional
     }
 
     static let inputs = Fields()
@@ -30,7 +30,7 @@ struct DietForm {
         let reader = try await visit.formReader()
         let (kind, what, until) = try reader.read(Self.inputs.kind, Self.inputs.what, Self.inputs.until)
         let id = reader.form.newID("diet", of: child, token: Self.inputs.token.name, at: visit.now)
-        let tooMany = FieldErrors(Self.inputs.what, visit.tr("There are too many already: say in one what belongs together."))
+        let tooMany = FieldErrors(Self.inputs.what, visit.tr("There are too many entries. Combine similar ones."))
         try await database.transaction { tx in
             do {
                 try keep(child, visit, in: tx).say(id, kind, what, until: until, in: tx, at: visit.now)

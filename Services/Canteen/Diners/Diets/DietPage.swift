@@ -74,7 +74,7 @@ extension DietPage {
     }
 
     static func noConsent(_ visit: Visit) -> String {
-        visit.tr("The consent to information about health is taken back: the school reads of no diet or allergy, and menus mark no dishes.")
+        visit.tr("Consent to health data is withdrawn: the school sees no diets or allergies, and menus flag no dishes.")
     }
 
     init(for visit: Visit, _ database: Database, errors: FieldErrors = FieldErrors()) async throws {
@@ -113,15 +113,15 @@ extension DietPage {
                     diet.until.map { visit.tr("until %@", visit.format.date($0, thisYear: visit.today.year)) }, said,
                     read.people[diet.saidBy]?.name.short,
                 ].compactMap(\.self).joined(separator: ", "),
-                state: diet.isConfirmed ? .plain(visit.tr("confirmed by the nurse")) : .wait(visit.tr("waits for the nurse")),
+                state: diet.isConfirmed ? .plain(visit.tr("confirmed by the nurse")) : .wait(visit.tr("awaits the nurse")),
                 confirmation: read.isNurse && !diet.isConfirmed
                     ? Routes.address("/canteen/children/{child}/diet/{diet}/confirmation", child, diet.id) : nil,
                 end: read.mayChange
                     ? Confirmation(
-                        id: "end-\(diet.id.text)", button: visit.tr("It is over"), heading: diet.what,
-                        sentence: visit.tr("Kitchen, class and till will read of it no more."),
+                        id: "end-\(diet.id.text)", button: visit.tr("Not needed"), heading: diet.what,
+                        sentence: visit.tr("Staff will stop seeing this entry."),
                         action: Routes.address("/canteen/children/{child}/diet/{diet}/end", child, diet.id),
-                        decision: visit.tr("It is over")) : nil)
+                        decision: visit.tr("Not needed")) : nil)
         }
         hasDiets = !diets.isEmpty
         let token: UUID? = form.reader?[inputs.token]

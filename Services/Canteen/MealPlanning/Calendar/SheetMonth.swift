@@ -31,8 +31,8 @@ struct SheetMonth: Sendable, Hashable {
     func pager(_ visit: Visit, address: (String) -> String) -> Pager {
         Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: visit.today.year).capitalized,
-            before: previous.first.year >= 2000 ? address(previous.iso) : nil, visit.tr("The month before"),
-            after: next.first <= visit.today ? address(next.iso) : nil, visit.tr("The month after"))
+            before: previous.first.year >= 2000 ? address(previous.iso) : nil, visit.tr("Previous month"),
+            after: next.first <= visit.today ? address(next.iso) : nil, visit.tr("Next month"))
     }
 
     /// Returns the address of Ledger's page for this month, where the accountant's work on it starts.

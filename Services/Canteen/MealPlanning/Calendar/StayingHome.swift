@@ -47,8 +47,8 @@ struct StayingHome: Sendable, Equatable {
 
     /// Returns whole sentences on what becomes of the meals, and why.
     func sentence(_ visit: Visit) -> String {
-        if isLate { return visit.tr("The kitchen learned this when it cooked already: %@.", why(visit)) }
-        if atDeadline == .forThoseWhoCome { return visit.tr("Meals only for those who are said to come: %@.", why(visit)) }
+        if isLate { return visit.tr("The kitchen was told after cooking had started: %@.", why(visit)) }
+        if atDeadline == .forThoseWhoCome { return visit.tr("Meals only by a separate order for this day: %@.", why(visit)) }
         return visit.tr("No meals: %@.", why(visit))
     }
 }

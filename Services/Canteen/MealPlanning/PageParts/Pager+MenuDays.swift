@@ -6,6 +6,6 @@ extension Pager {
     static func ofMenuDays(_ visit: Visit, _ day: Day, _ neighbours: (before: Day?, after: Day?)) -> Pager {
         Pager(
             visit.tr("Day"), visit.format.longDate(day), before: neighbours.before.map { "\(visit.path)?day=\($0)" },
-            visit.tr("The day before"), after: neighbours.after.map { "\(visit.path)?day=\($0)" }, visit.tr("The day after"))
+            visit.tr("Previous day"), after: neighbours.after.map { "\(visit.path)?day=\($0)" }, visit.tr("Next day"))
     }
 }

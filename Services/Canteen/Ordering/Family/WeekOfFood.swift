@@ -98,7 +98,7 @@ extension WeekOfFood {
         svg(
             id: id, today: visit.today,
             Words(
-                title: visit.tr("What the meals of the week give, in kilocalories"),
+                title: visit.tr("Calories in this week's meals, kcal"),
                 weekday: { visit.format.shortWeekday($0.weekday).capitalized },
                 sentence: { day in
                     visit.tr(

@@ -44,7 +44,7 @@ extension Place {
     /// Returns the tag beside the name of a pupil who stays at home for another reason than his class; nil for anybody else.
     func homeTag(besides ofClass: StayingHome?, _ visit: Visit) -> Tag? {
         guard let home, home != ofClass else { return nil }
-        return home.isLate ? .wait(visit.tr("%@, told when the kitchen cooked already", home.why(visit))) : .plain(home.why(visit))
+        return home.isLate ? .wait(visit.tr("%@, reported after cooking had started", home.why(visit))) : .plain(home.why(visit))
     }
 
     /// Returns the family's sentences on a meal that staying at home has taken off or left uneaten; nil if the order holds.

@@ -104,8 +104,8 @@ extension DayReportPage {
         section = permission == .sellAtTill ? "till" : "desk"
         let place: String = visit.query(Self.school) == school.id ? "&school=\(school.id.text)" : ""
         days = Pager(
-            visit.tr("Day"), visit.format.longDate(day), before: "\(visit.path)?day=\(day - 1)\(place)", visit.tr("The day before"),
-            after: day < school.zone.day(of: visit.now) ? "\(visit.path)?day=\(day + 1)\(place)" : nil, visit.tr("The day after"))
+            visit.tr("Day"), visit.format.longDate(day), before: "\(visit.path)?day=\(day - 1)\(place)", visit.tr("Previous day"),
+            after: day < school.zone.day(of: visit.now) ? "\(visit.path)?day=\(day + 1)\(place)" : nil, visit.tr("Next day"))
         rows = report.places.map { Self.row(Self.name(of: $0.place, visit), $0.count, $0.sold, $0.charged, visit) }
         hasRows = !rows.isEmpty
         total = Self.row(

@@ -103,8 +103,8 @@ extension PurchasesPage {
         accent = record.accent.rawValue
         months = Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: today.year),
-            before: "\(visit.path)?month=\((first - 1).iso.prefix(7))", visit.tr("The month before"),
-            after: next <= today ? "\(visit.path)?month=\(next.iso.prefix(7))" : nil, visit.tr("The month after"))
+            before: "\(visit.path)?month=\((first - 1).iso.prefix(7))", visit.tr("Previous month"),
+            after: next <= today ? "\(visit.path)?month=\(next.iso.prefix(7))" : nil, visit.tr("Next month"))
         let latest = byDay.prefix(byDay.count > 10 ? 1 : 2).map(\.key)
         days = byDay.map { day, sales in
             let paid = sales.filter { $0.state == .completed }.map(\.familyShare).total

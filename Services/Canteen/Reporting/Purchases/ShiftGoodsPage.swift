@@ -43,8 +43,8 @@ extension ShiftGoodsPage {
         }
         title = visit.tr("Report by goods")
         days = Pager(
-            visit.tr("Day"), visit.format.longDate(day), before: address(day - 1, isAll: isAll), visit.tr("The day before"),
-            after: day < goods.today ? address(day + 1, isAll: isAll) : nil, visit.tr("The day after"))
+            visit.tr("Day"), visit.format.longDate(day), before: address(day - 1, isAll: isAll), visit.tr("Previous day"),
+            after: day < goods.today ? address(day + 1, isAll: isAll) : nil, visit.tr("Next day"))
         whose = LinkRow(
             visit.tr("Whose sales"),
             [

@@ -60,8 +60,8 @@ struct Complaint: Sendable, Equatable {
 
     func tag(_ visit: Visit) -> Tag {
         switch state {
-        case .said: .wait(visit.tr("told to the canteen"))
-        case .taken: .wait(visit.tr("the canteen looks into it"))
+        case .said: .wait(visit.tr("sent to the canteen"))
+        case .taken: .wait(visit.tr("under review"))
         case .answered: .plain(visit.tr("answered"))
         }
     }
@@ -81,7 +81,7 @@ extension Complaint.About {
     var title: String {
         switch self {
         case .notBought: "My child did not buy this"
-        case .notGiven: "It was paid and not given"
+        case .notGiven: "Paid for but not received"
         case .quality: "The food was bad"
         case .price: "The price is wrong"
         case .other: "Something else"

@@ -12,7 +12,7 @@ struct ComplaintForm {
         let about = Input.choice("about", .tr("What is wrong"), of: Complaint.About.allCases) { .tr($0.title) }
         let words = Input.text(
             "words", .tr("In your words"), maximumLength: Complain.maximumLength,
-            hint: .tr("The canteen answers here, and you are told of it.")
+            hint: .tr("The canteen will answer here, and we will tell you.")
         ).or("")
     }
 
@@ -31,7 +31,7 @@ struct ComplaintForm {
         let child = try visit.uuid("child")
         let sale = try visit.uuid("sale")
         let (about, words) = try await visit.formReader().read(Self.inputs.about, Self.inputs.words)
-        guard about != .other || !words.isEmpty else { throw FieldErrors(Self.inputs.words, visit.tr("Say in a few words what it is.")) }
+        guard about != .other || !words.isEmpty else { throw FieldErrors(Self.inputs.words, visit.tr("Briefly say what happened.")) }
         let complain = Complain(sale: sale, child: child, about: about, words: words, by: visit.viewer.personID)
         do {
             try await database.transaction { try complain.run(in: $0, at: visit.now) }

@@ -78,7 +78,7 @@ struct TillsForm {
             return try await work()
         } catch let refused as TillRefused {
             switch refused {
-            case .unfitName: throw FieldErrors(name, visit.tr("Fill this in."))
+            case .unfitName: throw FieldErrors(name, visit.tr("Fill in this field."))
             case .nameTaken: throw FieldErrors(name, visit.tr("Another till has this name."))
             case .noTill: throw Problem.notFound
             }

@@ -89,14 +89,14 @@ struct ChangeContact: Sendable {
         let number = PhoneNumber(phone)
         let address = EmailAddress(email)
         if phone.trimmed.isEmpty {
-            if isGuardian { wrong["phone"] = "Parents give a mobile phone: the school reaches them by it." }
+            if isGuardian { wrong["phone"] = "Enter a mobile number so that the school can reach you." }
         } else if number == nil {
-            wrong["phone"] = "This is no phone number. Write it like +7 916 123-45-67."
+            wrong["phone"] = "Enter a phone number like +7 916 123-45-67."
         }
         if email.trimmed.isEmpty {
-            if isGuardian { wrong["email"] = "Parents give an e-mail address: letters about the child come to it." }
+            if isGuardian { wrong["email"] = "Enter an e-mail address to get news about your child." }
         } else if address == nil {
-            wrong["email"] = "This is no e-mail address."
+            wrong["email"] = "Invalid e-mail address."
         }
         guard wrong.isEmpty else { throw ProfileRefused(fields: wrong) }
         return (number, address)

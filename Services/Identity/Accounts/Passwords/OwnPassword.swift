@@ -21,7 +21,7 @@ struct OwnPassword: Sendable {
         }
         let password = password
         guard try await bench.run({ PasswordHash.verify(password, against: hash) }) else {
-            throw ProfileRefused(fields: [field: "This is not your password."])
+            throw ProfileRefused(fields: [field: "Incorrect password."])
         }
         try await database.transaction { try Guessing.forgiveOwn(subject, in: $0) }
     }

@@ -97,11 +97,11 @@ enum PasswordRefused: Error, Equatable, Sendable, CaseIterable {
         switch self {
         case .tooShort: "The password needs at least 8 characters."
         case .tooLong: "The password may have at most 128 characters."
-        case .hasSigns: "Only letters and digits: no dots, quotes, spaces or other signs."
+        case .hasSigns: "Only letters and digits: no dots, quotes, spaces or symbols."
         case .isLogin: "The password must not repeat the login."
         case .isBirthDate: "The password must not be your birth date."
         case .isRoom: "The password must not be your room or class number."
-        case .isCommon: "This password is one of those tried first. Think of a less common one."
+        case .isCommon: "This password is too easy to guess. Choose a less common one."
         }
     }
 }

@@ -30,10 +30,10 @@ enum DeletionRefused: String, Error, Equatable, Sendable, CaseIterable {
     /// English; the catalogue has the Russian.
     var text: String {
         switch self {
-        case .learns: "While a pupil learns here the school must keep his data by law. They can be deleted after he has left."
-        case .works: "While you work at a school it must keep your data by law. They can be deleted after your roles have ended."
-        case .wrongPassword: "This is not your password."
-        case .alreadyAsked: "Deletion has been asked for already."
+        case .learns: "By law the school must keep an enrolled pupil's data. It can be deleted after the pupil leaves."
+        case .works: "By law the school must keep your data while you work there. It can be deleted after you leave."
+        case .wrongPassword: "Incorrect password."
+        case .alreadyAsked: "Deletion was already requested."
         }
     }
 }

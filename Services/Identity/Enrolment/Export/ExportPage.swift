@@ -109,11 +109,11 @@ struct DeletionPage: Page {
         warning = child == nil && !state.lonely.isEmpty
             ? visit.tr("Nobody else sees the diary of %@.", state.lonely.map(\.short).joined(separator: ", ")) : nil
         kept = [
-            visit.tr("Movements of money stay in the school's books for five years, by account number and without a name."),
+            visit.tr("Transactions stay in the school's records for five years, by account number and without a name."),
             visit.tr("An order to pay money out to a bank stays in the books by law, with the recipient who is named in it."),
             visit.tr("Marks and attendance stay in the journal of the class by law, without a name."),
-            visit.tr("Passages, cards, remarks, comments, notices and letters go in every part of the system."),
-            visit.tr("What others have written in their own words is theirs, and is not searched for your name."),
+            visit.tr("Gate records, cards, remarks, comments, notifications and e-mails are all deleted."),
+            visit.tr("If other people mention you in their own texts, your name stays there."),
         ]
             + PersonalRecord.all.compactMap { record in
                 guard case .kept(let why) = record.end, !record.about.isEmpty else { return nil }

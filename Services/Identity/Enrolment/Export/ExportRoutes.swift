@@ -65,7 +65,7 @@ struct ExportRoutes: Sendable {
             // The page says why.
             return .page(try await deletion(visit, child: child), .conflict)
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
         return .seeOther(Self.address(child))
     }

@@ -270,13 +270,13 @@ struct PersonalRecord: Sendable {
                 .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.signed_on", "Signed"), .init("t.ended_at", "Ended"),
             ], order: "t.signed_on", end: .kept("That a contract was signed stays without a name, like the books that rest on it.")),
         PersonalRecord(
-            table: "pin", about: ["child_id"], merely: ["set_by"], title: "PIN of the terminal", columns: [.init("t.set_at", "Made")],
+            table: "pin", about: ["child_id"], merely: ["set_by"], title: "Terminal PIN", columns: [.init("t.set_at", "Made")],
             end: .deleted),
         // ID-39: a guardian's own; whoever else answers for the child does not read them.
         PersonalRecord(
-            table: "particulars", about: ["guardian_id"], merely: ["child_id"], title: "Particulars for applications",
+            table: "particulars", about: ["guardian_id"], merely: ["child_id"], title: "Details for applications",
             columns: [
-                .init(childName, "Child"), .init("t.address", "Convenient address for lessons"),
+                .init(childName, "Child"), .init("t.address", "Preferred address for lessons"),
                 .init("t.passport", "Series and number of your passport"), .init("t.passport_issued", "Issued by whom and when"),
                 .init("t.registered_at", "Your registered address"), .init("t.child_document", "The child's document: kind, series and number"),
                 .init("t.changed_at", "Changed"),

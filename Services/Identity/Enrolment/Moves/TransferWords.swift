@@ -46,7 +46,7 @@ struct TransferCard: Encodable, Sendable {
         if let day = record.acceptedFrom {
             tag = record.isOvertaken ? .alarm(visit.tr("will not take place")) : .wait(visit.tr("accepted from %@", visit.fullDate(day)))
         } else {
-            tag = decides && record.state == .asked ? .wait(visit.tr("waits for your decision")) : visit.tag(record.state)
+            tag = decides && record.state == .asked ? .wait(visit.tr("awaits your decision")) : visit.tag(record.state)
         }
         firstDay = (record.acceptedFrom ?? record.movedOn).map(visit.fullDate)
         warning =
@@ -84,7 +84,7 @@ extension Visit {
 
     func tag(_ state: TransferState) -> Tag {
         switch state {
-        case .asked: .wait(tr("waits for the receiving school"))
+        case .asked: .wait(tr("awaits the new school's reply"))
         case .confirmed: .wait(tr("confirmed, under way"))
         case .done: .plain(tr("done"))
         case .refused: .alarm(tr("refused"))
@@ -107,12 +107,12 @@ extension Visit {
             switch part.partner {
             case .ledger:
                 if seesMoney, let balance = part.balance {
-                    tr("The account keeps its number; on it %@", format.money(balance))
+                    tr("Same account number, balance %@", format.money(balance))
                 } else {
-                    tr("The account keeps its number and what is on it")
+                    tr("The account number and balance stay the same")
                 }
             case .access: part.count.flatMap { $0 == 0 ? nil : trn($0, "%d card, it stays valid", "%d cards, they stay valid") } ?? tr("Cards stay valid")
-            case .canteen: part.count.map { trn($0, "%d purchase in the history", "%d purchases in the history") } ?? tr("What was bought stays in the history")
+            case .canteen: part.count.map { trn($0, "%d purchase in the history", "%d purchases in the history") } ?? tr("Purchase history is kept")
             case .journal: part.count.map { trn($0, "%d mark in the diary", "%d marks in the diary") } ?? tr("Marks stay in the diary")
             }
         let (state, tag): (String, Tag) =

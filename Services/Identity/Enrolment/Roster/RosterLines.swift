@@ -194,7 +194,7 @@ struct PupilLine: Equatable, Sendable {
         person = try RosterPerson(row, number: "pupil_number", typed: typed?.gender)
         let added: Day? = row["birth_date"].isEmpty ? typed?.birthDate : nil
         guard let day = try added ?? Day(row.required("birth_date")) else {
-            throw LineRefused(row.refusal(of: "birth_date") ?? Sentence("This is no day: write it like 14.05.2013."), at: "birth_date")
+            throw LineRefused(row.refusal(of: "birth_date") ?? Sentence("Enter a date like 14.05.2013."), at: "birth_date")
         }
         guard Self.isBirthDate(day, today: today) else { throw LineRefused(Self.noBirthDate, at: "birth_date") }
         birthDate = day

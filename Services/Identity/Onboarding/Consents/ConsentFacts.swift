@@ -86,20 +86,20 @@ extension ConsentPurpose {
         switch self {
         case .personalData where isAwaited:
             isOfChild
-                ? "Until it is given, no letter tells you of the child."
-                : "Until it is given, the evening letter does not come; letters about your own access do."
+                ? "Without it, you get no e-mails about your child."
+                : "Without it, you get no evening e-mail, only e-mails about signing in."
         case .personalData:
             isOfChild
-                ? "Once it is taken back, no letter tells anybody of the child. Your account stays open to you."
-                : "Once it is taken back, the evening letter does not come any more; letters about your own access still do."
+                ? "If you withdraw it, nobody gets e-mails about the child. You keep your account."
+                : "If you withdraw it, the evening e-mail stops. You still get e-mails about signing in."
         case .photos, .results:
             "It is not asked for here any more and changes nothing for you. The school sees your decision in the list of the class."
         case .health where state == .open:
-            "Even without it, nurse, teacher, tutor, cook and cashier read of allergies and diet. To hide them, give it and take it back."
+            "Until you decide, the nurse, teacher, tutor, cook and cashier see allergies and diet. To hide them, consent, then withdraw."
         case .health where state == .withdrawn:
-            "Nobody at the school reads of allergies and diet now, and the till does not warn of them."
+            "Nobody at the school sees allergies or diet now, and the till gives no warning."
         case .health:
-            "Once it is taken back, nobody at the school reads of allergies and diet. Until then nurse, teacher, tutor, cook and cashier do."
+            "If you withdraw it, nobody at the school sees allergies or diet. Until then the nurse, teacher, tutor, cook and cashier do."
         }
     }
 }

@@ -74,8 +74,8 @@ struct ConsentRoutes: Sendable {
 
     private static func notice(_ visit: Visit) -> String? {
         switch visit.query(Self.done) {
-        case "yes": visit.tr("Your decision is kept.")
-        case "withdrawn": visit.tr("Your decision is kept, and what it changes holds from now on; it stands below.")
+        case "yes": visit.tr("Decision saved.")
+        case "withdrawn": visit.tr("Your decision is saved and applies from now on. See below for what it changes.")
         case "changed": visit.tr("The text has changed meanwhile. Read it before you decide.")
         default: nil
         }
@@ -95,7 +95,7 @@ struct ConsentRoutes: Sendable {
     private func decide(_ visit: Visit, about person: UUID, child: UUID?) async throws -> Answer {
         let form = try await visit.formReader()
         guard let isGiven = form[Self.isGiven] else {
-            return .page(try await page(visit, child: child, notice: visit.tr("Choose what you decide.")), .unprocessableContent)
+            return .page(try await page(visit, child: child, notice: visit.tr("Choose an option.")), .unprocessableContent)
         }
         let command = DecideConsent(
             personID: person, textID: try visit.uuid("text"), isGiven: isGiven, by: visit.viewer.personID,

@@ -40,8 +40,8 @@ struct ConsentsPage: Page {
         name = child?.name.full
         self.mayDecide = mayDecide
         explanation = mayDecide
-            ? visit.tr("Each can be given and withdrawn on any day; every decision is kept with its time.")
-            : visit.tr("Your parent decides about them.")
+            ? visit.tr("You can give or withdraw each one at any time. Every decision is recorded.")
+            : visit.tr("Your parent gives these.")
         self.notice = notice
         self.lines = lines.map { line in
             let by = line.lastBy.map { visit.tr("by %@", $0.initials) }

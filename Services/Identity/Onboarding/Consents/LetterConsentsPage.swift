@@ -60,8 +60,8 @@ struct LetterConsentsPage: Page {
         guard !visit.viewer.isPupil else { throw Problem.notFound }
         let reader: UUID = visit.viewer.personID
         let missing: [LetterConsent] = try await database.read { try LetterConsent.missing(for: reader, in: $0) }
-        title = visit.tr("Consents for letters")
-        self.notice = notice ?? (visit.isAsked(Self.saved) ? visit.tr("Your decision is kept.") : nil)
+        title = visit.tr("Consents for e-mails")
+        self.notice = notice ?? (visit.isAsked(Self.saved) ? visit.tr("Decision saved.") : nil)
         rows = missing.map { consent in
             let isOwn: Bool = consent.person == reader
             return Row(

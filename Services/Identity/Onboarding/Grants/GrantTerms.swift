@@ -61,9 +61,9 @@ struct TypedTerms: Sendable {
         let day = Day(until.trimmed)
         if !until.trimmed.isEmpty {
             if day == nil {
-                wrong["until"] = "This is no day."
+                wrong["until"] = "Invalid date."
             } else if let day, day < today {
-                wrong["until"] = "This day is over. Choose today or a later one."
+                wrong["until"] = "This day has passed. Choose today or later."
             } else if let day, today.days(until: day) > Self.mostDays {
                 wrong["until"] = "This day is more than ten years away."
             }

@@ -183,7 +183,7 @@ struct ClassInvitationsPage: Page {
                 ? Routes.address("/identity/classes/{class}/newcomers/invitations/{invitation}/revocation", classID, id)
                 : Routes.address("/identity/invitations/{invitation}/revocation", id)
             return Open(
-                id: id, who: who, until: visit.tr("good until %@", visit.lastDay(until)),
+                id: id, who: who, until: visit.tr("valid until %@", visit.lastDay(until)),
                 origin: visit.origin(of: id, in: trail), revocation: revocation)
         }
         hasOpen = !open.isEmpty
@@ -228,7 +228,7 @@ struct ClassInvitationsPage: Page {
         open = staff.compactMap { person in
             guard !person.isRegistered, let id = person.invitationID, let until = person.expiresAt else { return nil }
             return Open(
-                id: id, who: person.name.full, until: visit.tr("good until %@", visit.lastDay(until)),
+                id: id, who: person.name.full, until: visit.tr("valid until %@", visit.lastDay(until)),
                 origin: visit.origin(of: id, in: trail),
                 revocation: Routes.address("/identity/invitations/{invitation}/revocation", id))
         }
@@ -313,7 +313,7 @@ struct InvitationSheetsPage: Page {
                 lastStep: invitation.kind == .guardian
                     ? visit.tr("If you have codes for more children, write them into the field «Children».")
                     : visit.tr("Remember them for the next time."),
-                until: visit.tr("The code is good until %@ and for one registration.", visit.lastDay(invitation.expiresAt)),
+                until: visit.tr("The code is valid until %@ and can be used once.", visit.lastDay(invitation.expiresAt)),
                 payment: try invitation.payment.map { try Payment($0) })
         }
     }

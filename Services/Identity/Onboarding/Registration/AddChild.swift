@@ -48,7 +48,7 @@ struct AddChild: Sendable {
         } catch let refused as InvitationRefused {
             return .refused(refused.text)
         } catch is NothingNew {
-            return .refused("You see this child already.")
+            return .refused("This child is already added.")
         }
     }
 

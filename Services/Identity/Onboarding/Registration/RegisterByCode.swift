@@ -54,30 +54,30 @@ struct RegisterByCode: Sendable {
         if let refused = policy.refusal(of: password, common: common) {
             wrong["password"] = FieldMessage(refused.text)
         } else if password != repeated {
-            wrong["repeated"] = "The two passwords differ."
+            wrong["repeated"] = "The passwords do not match."
         }
 
         let isGuardian = invitation.kind.isForGuardian
         let isParent: Bool = invitation.kind == .guardian
         var number = PhoneNumber(phone)
         if phone.trimmed.isEmpty {
-            if isParent { wrong["phone"] = "Parents give a mobile phone: the school reaches them by it." }
+            if isParent { wrong["phone"] = "Enter a mobile number so that the school can reach you." }
         } else if number == nil {
-            wrong["phone"] = "This is no phone number. Write it like +7 916 123-45-67."
+            wrong["phone"] = "Enter a phone number like +7 916 123-45-67."
         }
         var mail = EmailAddress(email)
         if email.trimmed.isEmpty {
-            if isParent { wrong["email"] = "Parents give an e-mail address: letters about the child come to it." }
+            if isParent { wrong["email"] = "Enter an e-mail address to get news about your child." }
         } else if mail == nil {
-            wrong["email"] = "This is no e-mail address."
+            wrong["email"] = "Invalid e-mail address."
         }
         if invitation.kind == .family, phone.trimmed.isEmpty, email.trimmed.isEmpty {
             if contact.contains("@") {
                 mail = EmailAddress(contact)
-                if mail == nil { wrong["contact"] = "This is no e-mail address." }
+                if mail == nil { wrong["contact"] = "Invalid e-mail address." }
             } else if contact.contains(where: \.isNumber) {
                 number = PhoneNumber(contact)
-                if number == nil { wrong["contact"] = "This is no phone number. Write it like +7 916 123-45-67." }
+                if number == nil { wrong["contact"] = "Enter a phone number like +7 916 123-45-67." }
             } else {
                 wrong["contact"] = "Write a mobile phone or an e-mail address."
             }
@@ -94,7 +94,7 @@ struct RegisterByCode: Sendable {
     ) async throws -> Outcome {
         guard let first = InvitationCode(code) else { return .refused(["code": FieldMessage(InvitationRefused.unknown.text)]) }
         let (others, unreadable) = InvitationCode.list(otherCodes)
-        if let text = unreadable.first { return .refused(["children": FieldMessage("This is no code.", about: text)]) }
+        if let text = unreadable.first { return .refused(["children": FieldMessage("Invalid code.", about: text)]) }
         if others.count > 20 { return .refused(["children": "That is more than 20 codes."]) }
         let more = others.filter { $0 != first }
         let hashes = try await bench.run { try ([first] + more).map { try PasswordHash.ofCode($0) } }
@@ -148,7 +148,7 @@ struct RegisterByCode: Sendable {
         let invitation = try Invitation.find(hashes[0], now: now, lock: true, in: transaction)
         guard !invitation.isRegistered else {
             throw RegistrationRefused(fields: [
-                "code": "This person has a login already. Sign in; another child's code is added under «Profile»."
+                "code": "This person already has a login. Sign in and add the other child's code under «Profile»."
             ])
         }
         let others = try Self.children(invitation, hashes.dropFirst(), more, now: now, lock: true, in: transaction)
@@ -234,7 +234,7 @@ struct RegisterByCode: Sendable {
         case .lacksRole: throw InvitationRefused.belowRole
         case .lacksSchool:
             if ([invitation] + others).allSatisfy(\.kind.isForGuardian) { return nil }
-            throw RegistrationRefused(fields: ["children": "Another school knows you too. Write the code of its invitation here."])
+            throw RegistrationRefused(fields: ["children": "You are listed at another school too. Enter its invitation code."])
         }
     }
 

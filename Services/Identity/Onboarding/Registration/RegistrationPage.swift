@@ -90,20 +90,20 @@ struct RegistrationPage: Page {
         contact = invitation.kind == .family ? field("contact", typed?.contact) : nil
         contactAttribute = invitation.kind == .guardian ? "required" : ""
         emailAttribute = invitation.kind == .guardian || isAlone ? "required" : ""
-        emailHint = isAlone ? visit.tr("Nobody at the school can reset your password: only a letter can.") : nil
+        emailHint = isAlone ? visit.tr("Nobody at the school can reset your password, so you need an e-mail.") : nil
         forbidsSigns = !invitation.allowsPasswordSigns
         isRefused = typed != nil
         let child = invitation.childName?.listed ?? ""
         switch invitation.kind {
         case .guardian:
-            heading = visit.tr("Registration of a parent")
+            heading = visit.tr("Parent registration")
             explanation = visit.tr("The code opens the diary: %@.", child)
         case .family:
             heading = visit.tr("Registration by a family's invitation")
             // A sheet may lie around: given names only.
             explanation = visit.tr("The code opens: %@.", visit.offered(invitation.offers))
         case .pupil:
-            heading = visit.tr("Registration of a pupil")
+            heading = visit.tr("Pupil registration")
             explanation = child
         case .staff:
             heading = visit.tr("Registration of staff")
@@ -117,7 +117,7 @@ struct RegistrationPage: Page {
         password = field("password", visit.passwordHint(allowsSigns: invitation.allowsPasswordSigns))
         repeated = field("repeated", nil)
         let ofOthers: String =
-            isAlone ? visit.tr("If you forget the password") : visit.tr("Phone and e-mail, if you like")
+            isAlone ? visit.tr("If you forget the password") : visit.tr("Phone and e-mail (optional)")
         contactLegend = isGuardian ? visit.tr("How the school reaches you") : ofOthers
         phone = field("phone", typed?.phone)
         email = field("email", typed?.email)
@@ -155,6 +155,6 @@ extension Visit {
     func passwordHint(allowsSigns: Bool) -> String {
         allowsSigns
             ? tr("At least 8 characters; not your login, birth date or room.")
-            : tr("At least 8 letters and digits, no signs; not your login, birth date or room.")
+            : tr("At least 8 letters and digits, no symbols; not your login, birthday or room.")
     }
 }

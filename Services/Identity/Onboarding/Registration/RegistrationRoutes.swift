@@ -60,7 +60,7 @@ struct RegistrationRoutes: Sendable {
         } catch let refused as InvitationRefused {
             return again(visit.tr(refused.text), .unprocessableContent)
         } catch is HashingBusy {
-            return again(visit.tr("Too many people sign in at this moment. Try again in a minute."), .serviceUnavailable)
+            return again(visit.tr("Too many people are signing in. Try again in a minute."), .serviceUnavailable)
         }
     }
 
@@ -97,7 +97,7 @@ struct RegistrationRoutes: Sendable {
         } catch is HashingBusy {
             return try await self.form(
                 visit, registration.code, registration,
-                ["code": "Too many people sign in at this moment. Try again in a minute."])
+                ["code": "Too many people are signing in. Try again in a minute."])
         }
     }
 }

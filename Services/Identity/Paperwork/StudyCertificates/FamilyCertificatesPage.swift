@@ -27,7 +27,7 @@ struct FamilyCertificatesPage: Page {
         let own: [UUID] = try Directory.children(of: visit.viewer, .representChild, at: visit.now, in: tx).map(\.id)
         title = visit.tr("Certificate of study")
         nothing = .empty(
-            visit.tr("Nobody to order it for"), visit.tr("Parents order it for a child who learns at a school now."))
+            visit.tr("Nobody to order it for"), visit.tr("Parents can order it for a child who is enrolled now."))
         children = try tx.records(
             """
             select p.id, p.surname, p.given_name, p.patronymic, k.grade, k.letter, s.name as school,

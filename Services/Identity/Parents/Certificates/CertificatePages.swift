@@ -73,7 +73,7 @@ struct CertificatePage: Page {
         isRepresentative = read.isRepresentative
         email = read.email.map { read.isEmailConfirmed ? $0 : visit.tr("%@ (not confirmed yet)", $0) } ?? visit.tr("No e-mail yet")
         hasEmail = read.email != nil
-        consent = read.consent.map { visit.tr($0.text) } ?? visit.tr("The school asks for none")
+        consent = read.consent.map { visit.tr($0.text) } ?? visit.tr("Not required by the school")
         consents = read.consents
         particulars = Particulars.Item.allCases.map { item in
             Line(label: visit.tr(item.text), value: read.particulars[item] ?? visit.tr("Not given"), isSet: read.particulars[item] != nil)

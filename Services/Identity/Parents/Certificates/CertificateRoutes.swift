@@ -18,7 +18,7 @@ struct CertificateRoutes: Sendable {
     func add(to book: inout RouteBook) {
         let child = RouteSubject.child(parameter: "child")
         book.page("/identity/children/{child}/certificate", .keepParticulars, about: child) { visit in
-            try await page(visit, done: visit.query(Self.done) == nil ? nil : visit.tr("The particulars are saved."))
+            try await page(visit, done: visit.query(Self.done) == nil ? nil : visit.tr("Your details are saved."))
         }
         book.get("/identity/children/{child}/certificate/part", .keepParticulars, about: child) { visit in
             let text = pages.render(try await page(visit), template: "certificates/part", language: visit.language)
@@ -34,7 +34,7 @@ struct CertificateRoutes: Sendable {
             do {
                 particulars = try Particulars { form[$0.input] }
             } catch let error as Particulars.TooLong {
-                throw FieldErrors([error.item.rawValue: visit.tr("That is longer than %@ characters.", Particulars.most)])
+                throw FieldErrors([error.item.rawValue: visit.tr("Use at most %@ characters.", Particulars.most)])
             }
             // The form of the family's one page says `back`. It has no address, which is chosen on that page, and it tells who sees the data.
             let (isOfOnePage, outbox) = (form.has(Self.back), cabinet.outbox)
@@ -64,7 +64,7 @@ struct CertificateRoutes: Sendable {
         } catch let refused as ProfileRefused {
             throw FieldErrors(refused.fields.mapValues(visit.sentence))
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
         guard let card = try await cabinet.database.read({ try PersonCard.read(id, in: $0) }) else { throw Problem.notFound }
         let read = try await reading(visit)

@@ -113,14 +113,14 @@ struct PinPage: Page {
     let wrongRepeated: String?
 
     init(_ visit: Visit, _ facts: ContractFacts, done: Bool = false, errors: FieldErrors = FieldErrors()) {
-        title = visit.tr("PIN of the terminal")
+        title = visit.tr("Terminal PIN")
         child = facts.childID
         accent = facts.accent
         name = facts.childName.full
         accountNumber = facts.spacedNumber
         pupilCode = facts.pupilCode
         state = facts.pinSetAt.map { visit.tr("The PIN was set %@. Nobody can read it.", visit.format.moment($0, now: visit.now)) }
-            ?? visit.tr("No PIN yet: the terminal does not open.")
+            ?? visit.tr("Set a PIN to use the terminal.")
         self.done = done ? visit.tr("The PIN is saved.") : nil
         wrongPin = errors["pin"]
         wrongRepeated = errors["repeated"]

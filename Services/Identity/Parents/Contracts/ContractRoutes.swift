@@ -61,7 +61,7 @@ struct ContractRoutes: Sendable {
             } catch let refused as SetPin.Refused {
                 throw FieldErrors(["pin": visit.tr(refused.text)])
             } catch is HashingBusy {
-                throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+                throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
             }
             return .seeOther(Routes.address("/identity/children/{child}/pin", id, query: ["done": "1"]))
         }
@@ -88,7 +88,7 @@ struct ContractRoutes: Sendable {
                 issued = try await command.run(cabinet.database, cabinet.bench).first
             }
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
         return .page(
             CredentialsPage(

@@ -17,9 +17,9 @@ struct SetPin: Sendable {
         var text: String {
             switch self {
             case .notFourDigits: "Four digits are needed."
-            case .isTrivial: "Such a PIN is tried first. Choose another."
-            case .isAccountNumber: "This stands in the account number. Choose another."
-            case .differ: "The two PINs differ."
+            case .isTrivial: "This PIN is easy to guess. Choose another."
+            case .isAccountNumber: "Do not use a part of the account number."
+            case .differ: "The PINs do not match."
             }
         }
     }

@@ -90,7 +90,7 @@ struct FamilyPage: Page {
                 id: child.id, name: child.name.listed, given: child.name.given, accent: child.accent.rawValue,
                 place: [child.className?.description, child.schoolName].compactMap(\.self).joined(separator: ", "),
                 own: visit.topics(child.own.terms).lowercased(), until: visit.until(child.own.terms),
-                giver: child.own.giver.map { visit.tr("Let in by: %@", $0.full) }, isMine: child.isMine,
+                giver: child.own.giver.map { visit.tr("Invited by: %@", $0.full) }, isMine: child.isMine,
                 looks: child.isMine ? Routes.address("/identity/children/{child}/looks", child.id) : nil,
                 adults: child.others.map { adult in
                     Adult(
@@ -107,7 +107,7 @@ struct FamilyPage: Page {
                 id: item.id, label: item.label ?? visit.tr("Another adult"),
                 what: [item.children.map(\.given).joined(separator: ", "), visit.topics(item.terms), visit.until(item.terms)]
                     .compactMap(\.self).joined(separator: " · "),
-                until: visit.tr("good until %@", visit.lastDay(item.expiresAt)))
+                until: visit.tr("valid until %@", visit.lastDay(item.expiresAt)))
         }
         hasOpen = !open.isEmpty
         let mine = access.children.filter(\.isMine)
@@ -130,9 +130,9 @@ extension FamilyPage.Form {
         topics = visit.topicBoxes(ticked: Set(typed?[FamilyInputs.topics] ?? []), wrong: wrong["topic"])
         until = .day(
             "until", visit.tr("Until which day"), value: String((typed?[FamilyInputs.lastDay] ?? "").prefix(20)),
-            hint: visit.tr("That day included. Left empty: until you take it away."), wrong: wrong["until"].map(visit.sentence))
+            hint: visit.tr("Inclusive. Leave empty to keep access until revoked."), wrong: wrong["until"].map(visit.sentence))
         label = .text(
-            "label", visit.tr("Whom you invite"), value: String((typed?[FamilyInputs.label] ?? "").prefix(200)),
+            "label", visit.tr("Who is invited"), value: String((typed?[FamilyInputs.label] ?? "").prefix(200)),
             hint: visit.tr("For example: grandmother."), wrong: wrong["label"].map(visit.sentence), autocomplete: "off", most: 60)
     }
 }
@@ -165,14 +165,14 @@ struct GrantPage: Page {
         until = .day(
             "until", visit.tr("Until which day"),
             value: typed.map { String(($0[FamilyInputs.lastDay] ?? "").prefix(20)) } ?? adult.terms.until?.iso ?? "",
-            hint: visit.tr("That day included. Left empty: until you take it away."), wrong: wrong["until"].map(visit.sentence))
+            hint: visit.tr("Inclusive. Leave empty to keep access until revoked."), wrong: wrong["until"].map(visit.sentence))
         revocation = Confirmation(
-            id: "revoke", button: visit.tr("Take the access away"), heading: visit.tr("Take the access away?"),
+            id: "revoke", button: visit.tr("Revoke access"), heading: visit.tr("Revoke access?"),
             sentence: visit.tr(
-                "%@ will see nothing of %@ any more, at once and everywhere. A new invitation would be needed.", adult.name.full,
+                "%@ will lose all access to %@ at once. Restoring it takes a new invitation.", adult.name.full,
                 child.name.given),
             action: Routes.address("/identity/children/{child}/adults/{adult}/revocation", child.id, adult.id),
-            decision: visit.tr("Take the access away"))
+            decision: visit.tr("Revoke access"))
     }
 }
 
@@ -196,7 +196,7 @@ struct FamilySheetPage: Page {
             visit.tr("An invitation to Zvonok: %@.", issued.children.map(\.given).joined(separator: ", ")),
             link,
             visit.tr(
-                "The code %@ is good until %@ and for one registration.", issued.code.text,
+                "The code %@ is valid until %@ and can be used once.", issued.code.text,
                 visit.lastDay(issued.expiresAt)),
         ].joined(separator: "\n")
         let qr = try QRCode(link)
@@ -209,8 +209,8 @@ struct FamilySheetPage: Page {
                     .compactMap(\.self).joined(separator: " · "),
                 address: InvitationSheetsPage.typed(publicAddress) + "/identity/registration", code: issued.code.text,
                 side: "\(qr.side)", qr: qr.path,
-                lastStep: visit.tr("Who has a login already enters the code under «Profile», «Children»."),
-                until: visit.tr("The code is good until %@ and for one registration.", visit.lastDay(issued.expiresAt)))
+                lastStep: visit.tr("If you have a login, enter the code under «Profile», «Children»."),
+                until: visit.tr("The code is valid until %@ and can be used once.", visit.lastDay(issued.expiresAt)))
         ]
     }
 }
@@ -240,7 +240,7 @@ extension Visit {
             switch adult.origin {
             case .roster: tr("by the school's lists")
             case .code: tr("by the school's invitation")
-            case .family: adult.giver.map { tr("let in by %@", $0.initials) } ?? tr("let in by the family")
+            case .family: adult.giver.map { tr("invited by %@", $0.initials) } ?? tr("invited by the family")
             }
         return [adult.relation, origin].compactMap(\.self).joined(separator: ", ")
     }

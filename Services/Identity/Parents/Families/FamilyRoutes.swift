@@ -47,8 +47,8 @@ struct FamilyRoutes: Sendable {
     }
 
     private static let done = [
-        "withdrawn": "The invitation opens nothing any more.", "changed": "The access is changed.",
-        "revoked": "The access is taken away.",
+        "withdrawn": "The invitation has been revoked.", "changed": "Access updated.",
+        "revoked": "Access revoked.",
     ]
 
     private func access(_ visit: Visit) async throws -> FamilyAccess {
@@ -68,7 +68,7 @@ struct FamilyRoutes: Sendable {
             let page = FamilyPage(visit, try await access(visit), typed: form, wrong: refused.fields)
             return .page(page, .unprocessableContent)
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
     }
 

@@ -67,7 +67,7 @@ struct InviteAdult: Sendable {
     /// Everything that is wrong at once.
     private func checked(hasChildren: Bool, today: Day) throws -> GrantTerms {
         var wrong: [String: FieldMessage] = hasChildren ? [:] : Self.noChild.fields
-        if label.trimmed.count > 60 { wrong["label"] = "That is longer than 60 characters." }
+        if label.trimmed.count > 60 { wrong["label"] = "Use at most 60 characters." }
         do {
             let checked = try terms.checked(today: today)
             if wrong.isEmpty { return checked }

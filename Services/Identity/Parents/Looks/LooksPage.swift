@@ -72,8 +72,8 @@ struct LooksPage: Page {
         let next = LooksMonth.first(of: first + 31)
         self.month = Pager(
             visit.tr("Month"), visit.format.month(first, thisYear: today.year),
-            before: beginning.map { $0 < first } == true ? address(first - 1) : nil, visit.tr("The month before"),
-            after: next <= today ? address(next) : nil, visit.tr("The month after"))
+            before: beginning.map { $0 < first } == true ? address(first - 1) : nil, visit.tr("Previous month"),
+            after: next <= today ? address(next) : nil, visit.tr("Next month"))
         var days: [Day] = []
         for look in looks {
             let line = Look(visit, look)

@@ -28,7 +28,7 @@ struct AuditRoutes: Sendable {
             func day(_ field: String, _ text: String) -> Day? {
                 guard !text.isEmpty else { return nil }
                 guard let day = Day(text) else {
-                    wrong[field] = visit.tr("This is no day.")
+                    wrong[field] = visit.tr("Invalid date.")
                     return nil
                 }
                 return day

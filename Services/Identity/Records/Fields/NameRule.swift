@@ -11,7 +11,7 @@ enum NameRule {
         /// English; the catalogue has the Russian.
         var text: String {
             switch self {
-            case .tooLong: "That is longer than 80 characters."
+            case .tooLong: "Use at most 80 characters."
             case .signs: "A name cannot begin with a hyphen or contain = + @ < > ; | or control characters."
             }
         }

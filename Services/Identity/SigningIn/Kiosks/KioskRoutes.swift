@@ -77,7 +77,7 @@ struct KioskRoutes: Sendable {
             case .entered(let guest): return try await enter(.seeOther("/identity/kiosk/cabinet"), guest, visit.now)
             case .wrong:
                 return .page(
-                    KioskPage(visit, accountNumber: account, wrong: visit.tr("The number and the PIN do not fit.")), .unprocessableContent
+                    KioskPage(visit, accountNumber: account, wrong: visit.tr("Incorrect account number or PIN.")), .unprocessableContent
                 ).with(.cacheControl, "no-store")  // Whoever comes after him at the terminal must not find his number.
             case .wait(let until):
                 let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
@@ -86,7 +86,7 @@ struct KioskRoutes: Sendable {
             }
         } catch is HashingBusy {
             return .page(
-                KioskPage(visit, wrong: visit.tr("Too many people sign in at this moment. Try again in a minute.")), .serviceUnavailable)
+                KioskPage(visit, wrong: visit.tr("Too many people are signing in. Try again in a minute.")), .serviceUnavailable)
         }
     }
 

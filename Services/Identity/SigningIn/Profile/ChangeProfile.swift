@@ -16,7 +16,7 @@ struct ChangeOwnName: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let kind = try transaction.first("select kind from person where id = \(personID)", as: String.self)
         guard try kind == "guardian" || SchoolsOf.areOnlyMunicipalities(personID, in: transaction) else {
-            throw ProfileRefused(fields: ["surname": "Your name is kept by the school."])
+            throw ProfileRefused(fields: ["surname": "Only the school can change your name."])
         }
         let name = PersonName(surname: surname.trimmed, given: givenName.trimmed, patronymic: patronymic.trimmed).withoutDash
         let wrong = NameRule.errors(ofOwn: name)
@@ -62,7 +62,7 @@ struct ChangeSignature: Sendable {
     func run(in transaction: borrowing Transaction, _ outbox: Outbox) throws {
         let lines = Self.lines(text)
         let kept = lines.joined(separator: "\n")
-        guard kept.unicodeScalars.count <= Self.longest else { throw ProfileRefused(fields: ["signature": "That is longer than 300 characters."]) }
+        guard kept.unicodeScalars.count <= Self.longest else { throw ProfileRefused(fields: ["signature": "Use at most 300 characters."]) }
         guard lines.count <= Self.mostLines else { throw ProfileRefused(fields: ["signature": "Three lines at the most."]) }
         let signature: String? = kept.isEmpty ? nil : kept
         let changed = try transaction.execute(
@@ -121,7 +121,7 @@ struct ChangePassword: Sendable {
         if let refused = policy.refusal(of: password, common: common) {
             throw ProfileRefused(fields: ["password": FieldMessage(refused.text)])
         }
-        guard password == repeated else { throw ProfileRefused(fields: ["repeated": "The two passwords differ."]) }
+        guard password == repeated else { throw ProfileRefused(fields: ["repeated": "The passwords do not match."]) }
         try await OwnPassword(personID: personID, password: current, now: now).prove(database, bench, field: "current")
         let password = password
         let hash = try await bench.run { try PasswordHash.make(password) }

@@ -58,9 +58,9 @@ struct ConfirmationRoutes: Sendable {
                 try AskToConfirmAgain(personID: person, now: now).run(in: $0, letters)
             }
             switch outcome {
-            case .sent, .nothingToConfirm: return .page(try await own(visit, notice: outcome == .nothingToConfirm ? nil : visit.tr("The letter is on its way.")))
+            case .sent, .nothingToConfirm: return .page(try await own(visit, notice: outcome == .nothingToConfirm ? nil : visit.tr("The e-mail is on its way.")))
             case .wait(let until):
-                let text = visit.tr("Too many letters. Ask for another at %@.", visit.format.time(until.addingTimeInterval(60)))
+                let text = visit.tr("Too many e-mails. Try again at %@.", visit.format.time(until.addingTimeInterval(60)))
                 return .page(try await own(visit, notice: text), .tooManyRequests)
                     .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(now))))")
             }

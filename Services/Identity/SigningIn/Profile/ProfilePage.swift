@@ -109,7 +109,7 @@ struct ProfilePage: Page {
         email = field("email", profile.newEmail ?? profile.email)
         addressWaits = profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed)
         if let new = profile.newEmail, let present = profile.email {
-            addressState = visit.tr("%@ waits to be confirmed; until then %@ counts.", new, present)
+            addressState = visit.tr("%@ is not confirmed yet; until then we use %@.", new, present)
         } else if addressWaits {
             addressState = visit.tr("This address is not confirmed yet.")
         } else {
@@ -122,7 +122,7 @@ struct ProfilePage: Page {
                 child.isLegal
                     ? ProfileSafety.Link(title: visit.tr("To another class or school"), address: Routes.address("/identity/children/{child}/transfer", child.id)) : nil,
                 child.isLegal && child.topics.contains(.money) && !child.hasLeft
-                    ? ProfileSafety.Link(title: visit.tr("PIN of the terminal"), address: Routes.address("/identity/children/{child}/pin", child.id)) : nil,
+                    ? ProfileSafety.Link(title: visit.tr("Terminal PIN"), address: Routes.address("/identity/children/{child}/pin", child.id)) : nil,
                 child.topics.contains(.certificate)
                     ? ProfileSafety.Link(title: visit.tr("Certificate"), address: Routes.address("/journal/children/{child}/certificate", child.id)) : nil,
             ].compactMap(\.self)

@@ -117,7 +117,7 @@ struct ProfileRoutes: Sendable {
     private static let done = [
         "name": "The name is saved.", "contact": "Phone and e-mail are saved.", "login": "The login is changed.",
         "password": "The password is changed.", "language": "The language is changed.", "signature": "The signature is saved.",
-        "copies": "It is saved whether copies of messages come by mail.", "child": "The child is added.",
+        "copies": "Your setting for message copies is saved.", "child": "The child is added.",
         "session": "Signed out there.", "accepted": "The role is yours now.", "declined": "The offer is declined.",
     ]
 
@@ -134,7 +134,7 @@ struct ProfileRoutes: Sendable {
             for field in fields { typed[field.name] = form[field].map { String($0.prefix(2000)) } }
             return .page(try await page(visit, typed: typed, wrong: refused.fields), .unprocessableContent)
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
         let back = Routes.address("/identity/profile", query: ["done": what])
         return .seeOther(Routes.address("/identity/session/renewal", query: ["to": ReturnPath(back)]))

@@ -61,7 +61,7 @@ struct SecondFactorRoutes: Sendable {
                     .confirm(typed, keeping: viewer.sessionID, box, letters, in: transaction)
             }
             guard let codes else {
-                throw ProfileRefused(fields: ["code": "This code is not right. Look at the application and at the clock of the telephone."])
+                throw ProfileRefused(fields: ["code": "Incorrect code. Check the app and your phone's clock."])
             }
             return sheet(visit, codes)
         }
@@ -77,7 +77,7 @@ struct SecondFactorRoutes: Sendable {
         } catch let refused as ProfileRefused {
             return .page(try await page(visit, wrong: refused.fields), .unprocessableContent).with(.cacheControl, "no-store")
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
     }
 

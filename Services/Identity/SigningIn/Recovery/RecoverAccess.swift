@@ -67,7 +67,7 @@ struct ChooseRecoveredPassword: Sendable {
         }
         guard let policy = found else { return .over }
         if let refused = policy.refusal(of: password, common: common) { return .refused(["password": refused.text]) }
-        guard password == repeated else { return .refused(["repeated": "The two passwords differ."]) }
+        guard password == repeated else { return .refused(["repeated": "The passwords do not match."]) }
         let password = password
         let hash = try await bench.run { try PasswordHash.make(password) }
         return try await database.transaction { transaction in

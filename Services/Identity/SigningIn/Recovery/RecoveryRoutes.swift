@@ -58,7 +58,7 @@ struct RecoveryRoutes: Sendable {
     private func ask(_ visit: Visit) async throws -> Answer {
         let text = try await visit.formReader()[Self.addressOrLogin] ?? ""
         guard !text.trimmed.isEmpty else {
-            return .page(try await page(visit, wrong: visit.tr("Write your e-mail address or your login.")), .unprocessableContent)
+            return .page(try await page(visit, wrong: visit.tr("Enter your e-mail address or login.")), .unprocessableContent)
         }
         let until = ContinuousClock.now + Self.slowest
         let command = AskForRecovery(text: text, address: visit.address, now: visit.now)
@@ -100,7 +100,7 @@ struct RecoveryRoutes: Sendable {
             case .over: return try await self.form(visit, token, [:])
             }
         } catch is HashingBusy {
-            throw Problem(.serviceUnavailable, "Too many people sign in at this moment. Try again in a minute.")
+            throw Problem(.serviceUnavailable, "Too many people are signing in. Try again in a minute.")
         }
     }
 }

@@ -57,7 +57,7 @@ struct SignInRoutes: Sendable {
             notice = visit.tr(
                 "A note of absence that was written without a connection has not reached the school. Sign in and write it again.")
         case "recovered": notice = visit.tr("The new password is saved. Sign in with it.")
-        case "late": notice = visit.tr("The quarter of an hour for a new password is over. Sign in again.")
+        case "late": notice = visit.tr("The 15 minutes for choosing a password are up. Sign in again.")
         case "step": notice = visit.tr("The time for the second step is over. Sign in again.")
         default: break
         }
@@ -83,7 +83,7 @@ struct SignInRoutes: Sendable {
             .page(try await page(visit, to: to, login: login, wrong: text), status)
         }
         guard password.utf8.count <= 1000, login.utf8.count <= 400 else {
-            return try await again(visit.tr("The login and the password do not fit."), .unprocessableContent)
+            return try await again(visit.tr("Incorrect login or password."), .unprocessableContent)
         }
         let command = SignIn(
             login: login, password: password, address: visit.address, agent: visit.head[.userAgent] ?? "",
@@ -98,7 +98,7 @@ struct SignInRoutes: Sendable {
                     .with(.cacheControl, "no-store")
             case .wrong(let left):
                 let hint = left <= 3 ? " " + visit.trn(left, "%d attempt left.", "%d attempts left.") : ""
-                return try await again(visit.tr("The login and the password do not fit.") + hint, .unprocessableContent)
+                return try await again(visit.tr("Incorrect login or password.") + hint, .unprocessableContent)
             case .wait(let until):
                 return try await again(
                     visit.tr("Too many attempts. Try again at %@.", visit.format.time(until.addingTimeInterval(60))), .tooManyRequests
@@ -106,7 +106,7 @@ struct SignInRoutes: Sendable {
             }
         } catch is HashingBusy {
             return try await again(
-                visit.tr("Too many people sign in at this moment. Try again in a minute."), .serviceUnavailable
+                visit.tr("Too many people are signing in. Try again in a minute."), .serviceUnavailable
             ).with(.retryAfter, "30")
         }
     }
@@ -122,7 +122,7 @@ struct SignInRoutes: Sendable {
             return try PasswordPolicy.of(person, in: transaction).allowsSigns
         }
         return NewPasswordPage(
-            title: visit.tr("A password of your own"), ticket: ticket, to: to, login: login,
+            title: visit.tr("Choose your password"), ticket: ticket, to: to, login: login,
             passwordHint: visit.passwordHint(allowsSigns: allowsSigns), wrong: wrong)
     }
 

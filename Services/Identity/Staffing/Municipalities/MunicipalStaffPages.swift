@@ -53,7 +53,7 @@ struct MunicipalStaffPage: Page {
         let state = [member.number.map { "№\u{a0}\($0)" }, staff.isRegistered ? nil : waiting ?? visit.tr("not registered")]
         let invitation = Act(
             action: Routes.address("/identity/municipalities/{municipality}/staff/{person}/invitation", place, staff.id),
-            button: waiting == nil ? visit.tr("Make an invitation") : visit.tr("Replace the invitation"), role: nil)
+            button: waiting == nil ? visit.tr("Create an invitation") : visit.tr("Replace the invitation"), role: nil)
         let appointments = Role.ofMunicipalities.filter { role in !staff.roles.contains { $0.role == role } }.map { role in
             Act(
                 action: Routes.address("/identity/municipalities/{municipality}/staff/{person}/roles", place, staff.id),

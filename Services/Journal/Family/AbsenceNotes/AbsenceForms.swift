@@ -22,8 +22,8 @@ struct AbsenceForms {
             case .sent: "The school knows. The class teacher sees the note now."
             case .known: "The school knows this already."
             case .corrected: "The note is corrected."
-            case .withdrawn: "The note is taken back."
-            case .attached: "The file is there; the class teacher can read it."
+            case .withdrawn: "The note is withdrawn."
+            case .attached: "The file is attached for the class teacher."
             case .begun: "The absence began before today: only its last day can be changed now."
             }
         }
@@ -184,9 +184,9 @@ extension AbsenceForms {
         var errors = FieldErrors()
         let first = reader.read(inputs.firstLesson, noting: &errors)
         let last = reader.read(inputs.lastLesson, noting: &errors)
-        if let first, let last, last < first { errors[inputs.lastLesson] = visit.tr("The last lesson comes after the first.") }
+        if let first, let last, last < first { errors[inputs.lastLesson] = visit.tr("The last lesson cannot precede the first.") }
         if first != nil || last != nil, let days = reader[inputs.days], days.lowerBound != days.upperBound {
-            errors[inputs.days.last] = visit.tr("A part of a day is of one day only.")
+            errors[inputs.days.last] = visit.tr("Choose lessons only in a one-day note.")
         }
         let (days, words) = try reader.read(inputs.days, inputs.words, besides: errors)
         let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound, firstLesson: first, lastLesson: last)

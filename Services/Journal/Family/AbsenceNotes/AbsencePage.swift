@@ -139,7 +139,7 @@ extension AbsencePage {
             let lapsesAfter = note.isWithdrawn ? nil : note.lapsesAfter
             let isAway: Bool = !note.isWithdrawn && places?.isAway(from: note.term.from, to: note.term.until) == true
             let isLapsed: Bool = isAway || (lapsesAfter != nil && note.heldTerm == nil)
-            let state: Tag = isLapsed ? .wait(visit.tr("does not hold")) : AbsenceWords.tag(note.state, visit)
+            let state: Tag = isLapsed ? .wait(visit.tr("not valid")) : AbsenceWords.tag(note.state, visit)
             let away: String? = isAway ? visit.tr("On these days the child is no longer a pupil of the school.") : nil
             return Row(
                 when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
@@ -148,8 +148,8 @@ extension AbsencePage {
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
                 withdrawal: maySend && stage == .open
                     ? Confirmation(
-                        id: "withdraw-\(note.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take the note back?"),
-                        sentence: [visit.tr("The school then expects the child as always."), meals?.ifWithdrawn(note, visit)]
+                        id: "withdraw-\(note.id.text)", button: visit.tr("Take back"), heading: visit.tr("Withdraw the note?"),
+                        sentence: [visit.tr("The school will expect the child as usual."), meals?.ifWithdrawn(note, visit)]
                             .compactMap(\.self).joined(separator: " "),
                         action: Routes.address("/journal/children/{child}/absence/{note}/withdrawal", child.id, note.id),
                         decision: visit.tr("Take back"))
@@ -159,7 +159,7 @@ extension AbsencePage {
                 }, hasFiles: files[note.id] != nil,
                 attaching: maySend && !note.isWithdrawn ? attaching(note, visit) : nil, meals: meals?.sentences(of: note, visit) ?? [],
                 lapse: lapsesAfter.map {
-                    visit.tr("The note does not hold after %@: from then on its sender does not act for the child.", visit.format.date($0))
+                    visit.tr("The note is not valid after %@, when its sender stops acting for the child.", visit.format.date($0))
                 } ?? away)
         }
 

@@ -48,14 +48,14 @@ extension CalendarPage {
         self.links = links.map { link in
             Link(
                 made: visit.tr("made %@", visit.format.moment(link.createdAt, now: visit.now)),
-                read: link.readAt.map { visit.tr("last read %@", visit.format.moment($0, now: visit.now)) } ?? visit.tr("not read yet"),
+                read: link.readAt.map { visit.tr("last synced %@", visit.format.moment($0, now: visit.now)) } ?? visit.tr("not synced yet"),
                 ending: Confirmation(
-                    id: "end-\(link.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take the address back?"),
-                    sentence: visit.tr("Calendars that read it show no lessons any more."),
+                    id: "end-\(link.id.text)", button: visit.tr("Take back"), heading: visit.tr("Revoke this link?"),
+                    sentence: visit.tr("Calendars that use it will stop showing lessons."),
                     action: Routes.address("/journal/children/{child}/calendar/{link}/end", child, link.id),
                     decision: visit.tr("Take back")))
         }
         hasLinks = !links.isEmpty
-        alarm = isFull ? visit.tr("There are %@ addresses already: take back one that nobody reads.", CalendarLink.maximumCount) : nil
+        alarm = isFull ? visit.tr("You already have %@ links. Revoke one that you do not use.", CalendarLink.maximumCount) : nil
     }
 }

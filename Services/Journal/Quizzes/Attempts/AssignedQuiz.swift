@@ -153,7 +153,7 @@ struct AssignedQuiz: Sendable, Equatable {
 
     /// Returns the note that right answers will be shown later; nil if they are shown already or never will be.
     func answersToCome(_ visit: Visit) -> String? {
-        showsAnswers && !revealsAnswers(at: visit.now) ? visit.tr("Right answers are here when everybody has written the test.") : nil
+        showsAnswers && !revealsAnswers(at: visit.now) ? visit.tr("Correct answers appear once everybody has taken the test.") : nil
     }
 
     /// Returns the deadline as text: `до 25 декабря, 18:00` or `сегодня до 18:00`.

@@ -113,7 +113,7 @@ extension AttemptPage {
         let isLate = attempt.handedIn == nil
         let over =
             isLate
-            ? visit.tr("The time is over. What you had answered by then is with the teacher.")
+            ? visit.tr("Time is up. Your answers so far were sent to the teacher.")
             : visit.tr("Handed in: the result is with the teacher.")
         said = isOpen ? nil : [over, assigned.answersToCome(visit)].compactMap(\.self).joined(separator: " ")
         self.mark = isOpen ? nil : read.mark.map { MarkCell($0) }
@@ -155,7 +155,7 @@ extension AttemptPage {
             maximumLength: question.kind == .essay ? QuizQuestion.maximumAnswerLength : QuizQuestion.maximumOptionLength,
             words: answer?.words ?? "", answer: isShown ? question.said(answer) ?? visit.tr("no answer") : nil,
             right: isShown && question.kind != .essay ? question.rightWords : nil,
-            points: isShown ? reached.map { visit.tr("%@ of %@", $0, question.points) } ?? visit.tr("the teacher reads it") : nil,
+            points: isShown ? reached.map { visit.tr("%@ of %@", $0, question.points) } ?? visit.tr("being marked") : nil,
             pairs: pairs, longMatches: matches.contains { $0.text.count > 30 } ? matches.map(\.text) : [], pictures: pictures)
     }
 }

@@ -55,7 +55,7 @@ extension QuizPage {
         rules = quiz.rules(questions: questions.count, visit)
         self.questions = questions.enumerated().map { index, question in
             let worth = visit.trn(question.points, "%d point", "%d points")
-            let right = question.kind == .essay ? visit.tr("the teacher reads it") : visit.tr("right: %@", question.rightWords)
+            let right = question.kind == .essay ? visit.tr("being marked") : visit.tr("right: %@", question.rightWords)
             return Question(
                 number: index + 1, text: question.text, detail: "\(right) · \(worth)",
                 address: Routes.address("/journal/quizzes/{quiz}/questions/{question}", quiz.id, question.id))

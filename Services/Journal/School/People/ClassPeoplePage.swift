@@ -50,7 +50,7 @@ extension ClassPeoplePage {
                 parents: viewer.isPupil ? [:] : try Directory.registeredParents(of: pupils.map(\.id), on: today, in: tx),
                 siblings: viewer.isPupil ? [] : try Directory.children(of: viewer, .seePeopleOfClass, at: visit.now, in: tx))
         }
-        title = visit.tr("People of the class")
+        title = visit.tr("Class and teachers")
         className = read.child.className?.description ?? ""
         accent = read.child.accent.rawValue
         siblings =

@@ -37,7 +37,7 @@ extension SchoolYearForms {
         let reader: FormReader = try await visit.formReader()
         guard let late = reader[Self.shift.late].map({ Set($0) }) else { throw Problem.badRequest }
         let first: Day? = try reader.read(Self.shift.from)
-        if first == nil, reader.has(Self.shift.from) { throw FieldErrors(Self.shift.from, visit.tr("Write a day.")) }
+        if first == nil, reader.has(Self.shift.from) { throw FieldErrors(Self.shift.from, visit.tr("Enter a date.")) }
         let shown: Day? = reader[Self.shift.shown]
         return try await save(visit, shift: 2) { school, tx in
             let classes: [ClassRecord] = try Directory.classes(ofSchool: school, in: tx)

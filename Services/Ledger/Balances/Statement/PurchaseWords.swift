@@ -5,7 +5,7 @@ extension Visit {
     func words(_ what: String, of purchase: Purchase?, seesPurchases: Bool) -> String {
         switch seesPurchases ? nil : purchase {
         case .personal?: tr("Purchase in the canteen")
-        case .collective?: tr("Meals by the class's request")
+        case .collective?: tr("Meals ordered for the class")
         case .service?, nil: what
         }
     }

@@ -182,7 +182,7 @@ extension StatementPage {
             from: .day("from", visit.tr("From"), value: filter.first.iso),
             to: .day("to", visit.tr("To"), value: filter.last.iso),
             method: .choice(
-                "method", visit.tr("How it came"),
+                "method", visit.tr("Top-up method"),
                 [Field.Choice("", visit.tr("in any way"), isChosen: filter.method == nil)]
                     + TopUpMethod.allCases.map { Field.Choice($0.rawValue, visit.words($0), isChosen: filter.method == $0) }),
             kind: filter.kind, shown: visit.shown(filter),

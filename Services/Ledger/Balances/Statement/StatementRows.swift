@@ -84,8 +84,8 @@ struct StatementRows {
         func goods(_ purchase: Purchase) -> String { visit.words(line.what, of: purchase, seesPurchases: read.seesPurchases) }
         return switch line.happening {
         case .charge(let purchase), .subsidised(let purchase): goods(purchase)
-        case .reversal(let purchase): visit.tr("Given back: %@", goods(purchase))
-        case .refund(.service, askedBy: nil): visit.tr("Given back: %@", goods(.service))
+        case .reversal(let purchase): visit.tr("Returned: %@", goods(purchase))
+        case .refund(.service, askedBy: nil): visit.tr("Returned: %@", goods(.service))
         case .refund(let purchase, _): visit.tr("Refund: %@", goods(purchase))
         case .topUp(.cashDesk): visit.tr("Top-up at the cash desk")
         case .topUp where line.cardOrigin == .debit: visit.tr("Automatic top-up")
@@ -103,7 +103,7 @@ struct StatementRows {
             case (nil, false): visit.tr("Transfer to another child of the family")
             }
         case .payout: visit.tr("Paid out of the account")
-        case .correction(.meal): visit.tr("Meals of %@ recounted", visit.date(line.corrected?.day ?? line.day))
+        case .correction(.meal): visit.tr("Meals of %@ adjusted", visit.date(line.corrected?.day ?? line.day))
         case .correction(.certificate): visit.tr("Payment under a contract corrected")
         case .correction(.debt) where line.corrected?.cause == WrittenOffDebt.paidCause:
             visit.tr("Written-off debt paid")
@@ -125,10 +125,10 @@ struct StatementRows {
         var parts: [String] = []
         switch line.happening {
         case .charge(.personal): parts.append(visit.tr("personal purchase"))
-        case .charge(.collective): parts.append(visit.tr("by the class's request"))
+        case .charge(.collective): parts.append(visit.tr("ordered for the class"))
         case .charge(.service): parts.append(whyCharged(service: line))
         case .subsidised where line.budget > .zero: parts.append(visit.tr("the family pays nothing"))
-        case .subsidised: parts.append(visit.tr("paid by a subsidy as a whole"))
+        case .subsidised: parts.append(visit.tr("fully paid by a subsidy"))
         case .reversal: parts.append(visit.tr("the sale was cancelled"))
         case .refund(_, let asker):
             if let asker { parts.append(visit.tr("asked by: %@", who(asker, isStaff: false))) }
@@ -140,10 +140,10 @@ struct StatementRows {
         case .topUp, .returned, .transfer, .payout: break
         }
         if line.budget > .zero {
-            let words = visit.tr("price %@, of it from the budget %@", visit.money(line.price), visit.money(line.budget))
+            let words = visit.tr("price %@, of which the budget pays %@", visit.money(line.price), visit.money(line.budget))
             parts.append(words + (line.categories.map { read.seesGrounds ? " (\($0))" : "" } ?? ""))
         }
-        if line.subsidised > .zero { parts.append(visit.tr("of it by a subsidy: %@", visit.money(line.subsidised))) }
+        if line.subsidised > .zero { parts.append(visit.tr("paid by a subsidy: %@", visit.money(line.subsidised))) }
         // What happened at the cash desk says so itself.
         if let place = place(line), !hasPlaceApart, ![.topUp(.cashDesk), .returned(.cashDesk)].contains(line.happening) { parts.append(place) }
         if let payment = line.payment { parts.append(visit.tr("payment no. %@", payment)) }
@@ -155,7 +155,7 @@ struct StatementRows {
             let named = who(by, isStaff: line.happening.isOfStaff || line.cardOrigin != nil, keeper: line.keeper)
             parts.append(by == visit.viewer.personID ? visit.tr("made by you") : named)
         }
-        if line.isReversed { parts.append(visit.tr("given back later")) }
+        if line.isReversed { parts.append(visit.tr("returned later")) }
         return parts.joined(separator: "; ")
     }
 
@@ -180,15 +180,15 @@ struct StatementRows {
     func place(_ line: StatementLine) -> String? {
         switch line.happening {
         case .charge, .subsidised, .reversal, .refund, .refusal:
-            line.device.map { _ in line.till ?? visit.tr("till of the canteen") }
-        case .topUp(.cashDesk), .returned(.cashDesk): visit.tr("cash desk of the school")
+            line.device.map { _ in line.till ?? visit.tr("canteen till") }
+        case .topUp(.cashDesk), .returned(.cashDesk): visit.tr("school cash desk")
         case .topUp(.bankCard), .returned(.bankCard):
             line.what.isEmpty || line.what == TopUp.sbp ? nil : visit.tr("card %@", line.what)
         // The payment system or bank, as its contract with the school names it.
         case .topUp(.terminal), .topUp(.bankRegister), .returned(.terminal), .returned(.bankRegister):
             line.what.isEmpty ? nil : line.what
         // Who gives cash has his number at the desk.
-        case .payout: line.keeper == nil ? visit.tr("to a bank account") : visit.tr("cash desk of the school")
+        case .payout: line.keeper == nil ? visit.tr("to a bank account") : visit.tr("school cash desk")
         case .transfer, .correction: nil
         }
     }

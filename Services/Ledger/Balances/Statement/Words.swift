@@ -67,7 +67,7 @@ extension Visit {
         case .dailyLimit: tr("over the daily limit")
         case .noAccount: tr("no account")
         case .accountClosed: tr("the account is closed")
-        case .tooLate: tr("the answer would have come too late")
+        case .tooLate: tr("timed out, and the sale was cancelled")
         case .withdrawn: tr("withdrawn")
         case .banned: tr("banned by the parents")
         }
@@ -98,11 +98,11 @@ extension Visit {
     /// What the picture of a month says aloud.
     func pictureWords(_ picture: MonthPicture, opening: Money, _ sums: MonthPicture.DaySums) -> MonthPicture.Words {
         var description = tr(
-            "At the beginning of the month %@, money in %@, by the class's request %@, personal purchases %@.",
+            "Opening balance %@, money in %@, class meals %@, personal purchases %@.",
             money(opening), money(sums.topUps), money(sums.collective), money(sums.personal))
         if sums.services > .zero { description += " " + tr("Paid services: %@.", money(sums.services)) }
         if let today = picture.today, let balance = picture.balanceToday {
-            description += " " + tr("On %@ there is %@.", format.date(today), money(balance))
+            description += " " + tr("Balance on %@: %@.", format.date(today), money(balance))
         }
         return MonthPicture.Words(
             sum: { format.amount($0) }, title: tr("%@: balance and spending by day", monthTitle(picture.month)),

@@ -9,7 +9,7 @@ enum CashOutInputs {
     static let details = Input.text(
         "details", .tr("For a bank: whose account, its number and the bank's code (БИК)"),
         maximumLength: AskCashOut.longestDetails
-    ).explained(.tr("Write where the bank is to send it."))
+    ).explained(.tr("Enter the bank details."))
     static let paper = Input.recorded(
         "paper", .tr("Number of the order"), maximumLength: 40,
         error: .tr("Write the number of the order by which it is paid."))

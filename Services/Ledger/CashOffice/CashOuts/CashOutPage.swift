@@ -227,11 +227,11 @@ struct CashOutForm {
         case .notAnAmount:
             FieldErrors(["amount": visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most))])
         case .notEnough(let available):
-            FieldErrors(["amount": visit.tr("There is not so much free on the account: %@ can be taken.", visit.money(max(available, .zero)))])
-        case .waitsAlready: FieldErrors(["id": visit.tr("A request of this account waits already.")])
-        case .noDetails: FieldErrors(["details": visit.tr("Write where the bank is to send it.")])
+            FieldErrors(["amount": visit.tr("Not enough money is available: you can withdraw %@.", visit.money(max(available, .zero)))])
+        case .waitsAlready: FieldErrors(["id": visit.tr("This account already has a request.")])
+        case .noDetails: FieldErrors(["details": visit.tr("Enter the bank details.")])
         case .repeatedWithOtherContents:
-            FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")])
+            FieldErrors(["id": visit.tr("This form was already sent with other details. No second request was made.")])
         case .idTaken:
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was paid.")])
         case .hasEnded: FieldErrors(["id": visit.tr("This request has been paid, refused or taken back meanwhile.")])

@@ -30,7 +30,7 @@ struct RequestsForm {
         let inputs = Self.inputs
         let (code, action, typed, lastDay, reason) = try await visit.formReader()
             .read(inputs.account, inputs.action, inputs.number, inputs.lastDay, inputs.reason)
-        if action == .decline, reason == nil { throw FieldErrors(inputs.reason, visit.tr("Fill this in.")) }
+        if action == .decline, reason == nil { throw FieldErrors(inputs.reason, visit.tr("Fill in this field.")) }
         let number = typed.map { text in text.groupedDigits.flatMap { CertificateNumbers.isWellFormed($0) ? $0 : nil } ?? text }
         try await database.transaction { [outbox] tx in
             try tx.requireRegister(school)

@@ -10,8 +10,8 @@ struct SubsidyInputs: Inputs {
     let certificate = Input.recorded(
         "certificate", .tr("Number of the certificate"), maximumLength: GrantSubsidy.longestText)
     let issuer = Input.recorded("issuer", .tr("Issued by"), maximumLength: GrantSubsidy.longestText)
-    let from = Input.day("from", .tr("Valid from")).explained(.tr("Write a day."))
-    let until = Input.day("until", .tr("Valid to, this day included")).explained(.tr("Write a day."))
+    let from = Input.day("from", .tr("Valid from")).explained(.tr("Enter a date."))
+    let until = Input.day("until", .tr("Valid to, this day included")).explained(.tr("Enter a date."))
     let purpose = Input.choice("pays_for", .tr("May pay for"), of: SubsidyPurpose.allCases) { purpose in
         Phrase { $0.words(purpose) }
     }

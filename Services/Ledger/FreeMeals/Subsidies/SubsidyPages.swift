@@ -95,7 +95,7 @@ extension Visit {
         switch movement.kind {
         case "accrual": tr("Accrued")
         case "expiry": tr("Back to the municipality")
-        case "reversal": tr("Given back: %@", movement.what)
+        case "reversal": tr("Returned: %@", movement.what)
         case "correction": tr("Recount of meals")
         case "refund": tr("Refund: %@", movement.what)
         default: movement.what

@@ -32,7 +32,7 @@ struct HolderOrderForm {
             let debt: HolderDebt = try HolderDebt.named(by: visit, among: HolderDebt.all(claims, HolderOrder.all(of: school, in: tx)))
             if let known = debt.orders.first(where: { $0.id == id }) {
                 if known.amount == amount, known.payee == payee, known.number == number, known.day == day { return }
-                throw FieldErrors(inputs.id, visit.tr("This form was already sent with other contents. Nothing was asked a second time."))
+                throw FieldErrors(inputs.id, visit.tr("This form was already sent with other details. No second request was made."))
             }
             let left: Money = debt.debtor.school == school ? debt.left : .zero
             guard amount <= left else {

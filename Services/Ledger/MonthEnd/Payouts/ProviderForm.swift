@@ -39,7 +39,7 @@ struct ProviderForm {
             if let known = try tx.providerOrders(to: provider, of: school).first(where: { $0.id == id }) {
                 if known.amount == amount, known.payee == payee, known.number == number, known.day == day { return }
                 throw FieldErrors([
-                    "id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")
+                    "id": visit.tr("This form was already sent with other details. No second request was made.")
                 ])
             }
             guard amount > .zero else { throw FieldErrors(inputs.amount, visit.tr("Write a sum above zero.")) }
@@ -77,7 +77,7 @@ struct ProviderForm {
             if let known = try tx.providerOrders(to: provider, of: school).first(where: { $0.id == id }) {
                 if known.amount == amount, known.number == number, known.day == day { return }
                 throw FieldErrors([
-                    "id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")
+                    "id": visit.tr("This form was already sent with other details. No second request was made.")
                 ])
             }
             guard amount <= -debt.unpaid else {

@@ -230,7 +230,7 @@ extension Visit {
         case ("payout", _): tr("Paid out through a bank")
         case ("charge", _) where line.provider != nil: tr("Paid services: %@", line.provider ?? "")
         case ("refund", _) where line.provider != nil: tr("Refunds of paid services: %@", line.provider ?? "")
-        case ("charge", _): line.purchase == "collective" ? tr("Meals by the class's request") : tr("Personal purchases")
+        case ("charge", _): line.purchase == "collective" ? tr("Meals ordered for the class") : tr("Personal purchases")
         case ("reversal", _): tr("Sales that were not completed")
         case ("refund", _): tr("Refunds of mistaken charges")
         default: "\(line.kind), \(line.side)"

@@ -67,7 +67,7 @@ struct AutoTopUpForms: Sendable {
         case .notTaken: FieldErrors(inputs.source, visit.tr("This account cannot be topped up online just now."))
         case .feeChanged: FieldErrors(inputs.agrees, visit.tr("The fee has changed. Read the terms once more."))
         case .capTooLow:
-            FieldErrors(AutoTopUpInputs().cap, visit.tr("The limit must hold one debit at least: %@.", total))
+            FieldErrors(AutoTopUpInputs().cap, visit.tr("The limit must cover at least one debit: %@.", total))
         case .noAddress: FieldErrors(inputs.email, visit.tr("Write an e-mail address: the receipt is sent there."))
         case .nothingSaved:
             FieldErrors(inputs.source, visit.tr("Nothing is linked any more. Link a card or an account."))

@@ -5,7 +5,7 @@ import Web
 struct AutoTopUpInputs: Inputs {
     let below: Input<Money> = .sum("below", .tr("When the balance is below"), in: CardRules.least...CardRules.most)
     let amount: Input<Money> = .sum("amount", .tr("Add to the account"), in: CardRules.least...CardRules.most)
-    let cap: Input<Money> = .sum("cap", .tr("In a month at most"), in: CardRules.least...AutoTopUpRules.maximumCap)
+    let cap: Input<Money> = .sum("cap", .tr("Monthly limit"), in: CardRules.least...AutoTopUpRules.maximumCap)
 
     static let usual = AutoTopUp.Sums(
         below: Money(roubles: 300), amount: Money(roubles: 1000), cap: Money(roubles: 5000))

@@ -135,7 +135,7 @@ extension AutoTopUpPage {
         let sums: AutoTopUp.Sums? = isChosen ? inputs.read(reader, noting: &wrong) : nil
         let fee: Money = sums.map { CardRules.fee(of: $0.amount, at: read.terms.fee) } ?? .zero
         if let sums, sums.amount + fee > sums.cap {
-            wrong[inputs.cap] = visit.tr("The limit must hold one debit at least: %@.", visit.money(sums.amount + fee))
+            wrong[inputs.cap] = visit.tr("The limit must cover at least one debit: %@.", visit.money(sums.amount + fee))
         }
         let isOffered: Bool = isTaken && wrong[inputs.cap] == nil
         offer = isOffered ? sums.map { Self.offer($0, fee: fee, instead: current, read, sent) } : nil
@@ -161,7 +161,7 @@ extension AutoTopUpPage {
         if isSuspended {
             trouble =
                 read.account.isOpen
-                ? visit.tr("It does not hold at the child's new school, and nothing is debited. Set it up again.")
+                ? visit.tr("It does not apply at the child's new school, so nothing is debited. Set it up again.")
                 : visit.tr("The pupil has left the school, and nothing is debited. If the order is cancelled, it works again.")
         } else if let coming, coming.state == .announced, visit.now > coming.announcedAt + 600 {
             trouble = visit.tr(
@@ -172,7 +172,7 @@ extension AutoTopUpPage {
         } else if topUp.state == .active, topUp.refusals > 0, let reason = read.debits.first(where: { $0.state == .refused })?.reason,
             case .onceMore(let cause) = AutoTopUpRules.Refusal(reason)
         {
-            let again: String = visit.tr("We try once more on the next day, and warn you before.")
+            let again: String = visit.tr("We will try again the next day, and warn you first.")
             trouble = words.sentence(cause).map { coming == nil ? "\($0) \(again)" : $0 }
         }
         var pause: [String] = topUp.state == .paused && !isSuspended ? [words.pause(of: topUp)] : []

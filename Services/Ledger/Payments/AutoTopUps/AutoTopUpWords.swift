@@ -78,7 +78,7 @@ struct AutoTopUpWords {
         case .replaced: nil
         case .stopped: visit.tr("You have stopped it.")
         case .notLinked: visit.tr("The bank did not save your card or account.")
-        case .notEnoughMoney: visit.tr("There is not enough money at your bank.")
+        case .notEnoughMoney: visit.tr("Your card or bank account lacks funds.")
         case .bankLimit: visit.tr("Your bank's limit on payments is used up.")
         case .declined: visit.tr("Your bank refused the payment.")
         case .revoked: visit.tr("The permission for debits was withdrawn at your bank.")

@@ -48,7 +48,7 @@ struct CardForm: Sendable {
             case .otherShop: throw FieldErrors(["amount": TopUpShares.apartWords(visit)])
             case .notAnAmount: throw FieldErrors(["amount": CardPage.sumWords(visit)])
             case .accountClosed: throw FieldErrors(["amount": visit.tr("The account is closed: the pupil has left the school.")])
-            case .feeChanged: throw FieldErrors(["amount": visit.tr("The fee has changed. Look at the sum once more.")])
+            case .feeChanged: throw FieldErrors(["amount": visit.tr("The fee has changed. Check the amount.")])
             case .noAddress: throw FieldErrors(["email": visit.tr("Write an e-mail address: the receipt is sent there.")])
             case .tooManyOpen:
                 throw FieldErrors([

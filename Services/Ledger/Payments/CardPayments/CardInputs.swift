@@ -13,7 +13,7 @@ enum CardInputs {
     static let fee = Input.whole("fee", in: Int.min...Int.max)
     static let email = Input.raw(
         "email", .tr("E-mail for the receipt"), isTrimmed: true,
-        hint: .tr("The bank sends the receipts there. We keep the address while this money needs receipts.")
+        hint: .tr("The bank sends receipts there. We keep the address only as long as they are needed.")
     ).assisted(type: "email", autocomplete: "email")
     static let isJustMade = Input.tick("go", value: "1")
 }

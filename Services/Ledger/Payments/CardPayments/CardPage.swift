@@ -275,11 +275,11 @@ extension Visit {
     fileprivate func words(_ payment: CardPayment, paid: Money, paysDues: Bool) -> (String, String) {
         switch payment.state {
         case .asked:
-            (tr("Waiting for the bank"), tr("The bank has not answered yet. We ask it again by ourselves; nothing is paid twice."))
+            (tr("Waiting for the bank"), tr("The bank has not answered yet. We will keep checking; you will not pay twice."))
         case .open:
-            (tr("Waiting for the bank"), tr("You pay %@ on the bank's page. When you have paid, this page says so by itself.", money(paid)))
+            (tr("Waiting for the bank"), tr("Pay %@ on the bank's page. This page will then update automatically.", money(paid)))
         case .credited where paysDues:
-            (tr("%@ is on the account", money(payment.amount)), tr("What waits to be paid will be charged within a few minutes."))
+            (tr("%@ is on the account", money(payment.amount)), tr("Outstanding charges will be paid within a few minutes."))
         case .credited: (tr("%@ is on the account", money(payment.amount)), tr("It can be spent at once."))
         case .cancelled where payment.reason == CardRules.testShop, .refused where payment.reason == CardRules.testShop:
             (tr("Nothing was paid"), tr("The school's shop is a test shop, which takes no real money. Tell the school's accountant."))

@@ -62,6 +62,6 @@ struct TopUpShares: Sendable {
     }
 
     static func apartWords(_ visit: Visit) -> String {
-        visit.tr("One of these accounts cannot be topped up in this payment. Look at the sums once more.")
+        visit.tr("One of these accounts cannot be topped up in this payment. Check the amounts.")
     }
 }

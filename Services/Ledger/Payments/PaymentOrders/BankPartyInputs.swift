@@ -120,7 +120,7 @@ struct BankPartyInputs: Inputs, ReadableInput {
         guard let typed = reader[correspondent] else { return }
         if typed.isEmpty {
             if !CheckDigits.isBankOfRussia(bic) {
-                errors[correspondent] = visit.tr("Write all its digits: there are %@.", 20)
+                errors[correspondent] = visit.tr("Enter all %@ digits.", 20)
             }
         } else if !CheckDigits.isCorrespondent(typed, of: bic) {
             errors[correspondent] = unfit

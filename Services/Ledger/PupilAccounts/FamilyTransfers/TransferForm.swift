@@ -45,7 +45,7 @@ struct TransferForm {
             FieldErrors(inputs.amount, visit.tr("Write a sum above zero and up to %@.", visit.money(TransferInFamily.most)))
         case .notEnough(let available):
             FieldErrors(
-                inputs.amount, visit.tr("There is not so much on the account: %@ can be moved.", visit.money(max(available, .zero))))
+                inputs.amount, visit.tr("Not enough money: you can transfer up to %@.", visit.money(max(available, .zero))))
         case .sameChild, .noAccount, .receiverClosed:
             FieldErrors(inputs.to, visit.tr("Choose one of your children."))
         case .repeatedWithOtherContents:

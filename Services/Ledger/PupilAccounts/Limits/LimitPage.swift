@@ -53,7 +53,7 @@ struct LimitForm {
     private static let limit = Input.raw("limit", isTrimmed: true)
     fileprivate static let below = Input.sum(
         "below", .tr("Notify me when the balance falls below"), upTo: SetLowBalance.most,
-        hint: .tr("Empty: no notice. It comes once each time a purchase takes the balance under this sum.")
+        hint: .tr("Leave empty for no alert. We tell you once when a purchase takes the balance below it.")
     ).explained(
         Phrase {
             $0.tr("Write a sum above zero and up to %@, or leave the field empty.", $0.money(SetLowBalance.most))

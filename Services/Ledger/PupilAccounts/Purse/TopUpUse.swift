@@ -32,7 +32,7 @@ struct TopUpUse: Equatable, Sendable {
         guard overdraft > .zero || !paid.isEmpty || !unpaid.isEmpty || !lessons.isEmpty else { return [] }
         var sentences: [String] = overdraft > .zero ? [visit.tr("%@ will cover the debt of the account.", visit.money(overdraft))] : []
         sentences += paid.map { visit.tr("%@ will be charged for «%@».", visit.money($0.amount), $0.what) }
-        sentences += unpaid.map { visit.tr("It is not enough for «%@» (%@), which will go on waiting.", $0.what, visit.money($0.amount)) }
+        sentences += unpaid.map { visit.tr("It will not yet cover «%@» (%@).", $0.what, visit.money($0.amount)) }
         var spendable: Money = left
         for lesson in lessons {
             let price: String = visit.money(lesson.amount)
@@ -40,7 +40,7 @@ struct TopUpUse: Equatable, Sendable {
                 spendable -= lesson.amount
                 sentences.append(visit.tr("Later the teacher will charge %@ for «%@».", price, lesson.what))
             } else {
-                sentences.append(visit.tr("It is not enough for «%@» (%@), which will go on waiting.", lesson.what, price))
+                sentences.append(visit.tr("It will not yet cover «%@» (%@).", lesson.what, price))
             }
         }
         let rest: String = visit.money(spendable.absolute)

@@ -359,7 +359,7 @@ struct RefundForm {
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence what went wrong.")])
         case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge waits for a decision already.")])
         case .repeatedWithOtherContents:
-            FieldErrors(["id": visit.tr("This form was already sent with other contents. Nothing was asked a second time.")])
+            FieldErrors(["id": visit.tr("This form was already sent with other details. No second request was made.")])
         case .idTaken:
             FieldErrors(["id": visit.tr("Its number belongs to another movement. Refuse it and have it asked for once more; nothing was given back.")])
         case .ownRequest: FieldErrors(["answer": visit.tr("You asked for it yourself: somebody else must decide.")])

@@ -93,7 +93,7 @@ import Testing
         let fresh = try await RenewRecoveryCodes(personID: olga, password: "gz7mtk4q", now: now).run(school.database, school.box, school.bench)
         expect(isWrong(try await prove(try await ticket("olga", at: now), codes[4].text, at: now)))
         expect(isIn(try await prove(try await ticket("olga", at: now), fresh[0].text, at: now)))
-        await #expect(throws: ProfileRefused(fields: ["codes-password": "This is not your password."])) {
+        await #expect(throws: ProfileRefused(fields: ["codes-password": "Incorrect password."])) {
             _ = try await RenewRecoveryCodes(personID: olga, password: "wrongpass", now: now).run(school.database, school.box, school.bench)
         }
     }
@@ -215,7 +215,7 @@ import Testing
         try await school.give("G1", login: "olga")
         _ = try await setUp("G1")
         let (olga, now) = (try await school.id("G1"), school.now)
-        await #expect(throws: ProfileRefused(fields: ["end-password": "This is not your password."])) {
+        await #expect(throws: ProfileRefused(fields: ["end-password": "Incorrect password."])) {
             try await EndSecondFactor(personID: olga, password: "wrongpass", now: now).run(school.database, school.letters, school.bench)
         }
         try await EndSecondFactor(personID: olga, password: "gz7mtk4q", now: now).run(school.database, school.letters, school.bench)

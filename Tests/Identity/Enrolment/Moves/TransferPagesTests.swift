@@ -52,7 +52,7 @@ import Web
             let asked = try await mother.post(path, ["school": String(other), "class": target.text])
             #expect(asked.location == path + "?done=asked")
             let waiting = try await mother.get(asked.location ?? "")
-            for text in ["Заявление передано", "ждёт принимающую школу", "Ещё ждём:", "Счёт, Карты, Диета и питание, Дневник и оценки", "Отозвать"] {
+            for text in ["Заявление передано", "ждёт ответа принимающей школы", "Ещё ждём:", "Счёт, Карты, Диета и питание, Дневник и оценки", "Отозвать"] {
                 #expect(waiting.body.contains(text), "\(text)")
             }
             let twice = try await mother.post(path, ["class": target.text])

@@ -183,7 +183,7 @@ import Testing
     }
 
     @Test("The consent to health data says who reads them in each of its states") func healthWords() {
-        for (state, words) in [(ConsentState.open, "Even without it"), (.given, "Once it is taken back"), (.withdrawn, "Nobody")] {
+        for (state, words) in [(ConsentState.open, "Until you decide"), (.given, "If you withdraw it"), (.withdrawn, "Nobody")] {
             #expect(ConsentPurpose.health.effect(in: state, isOfChild: true, isAwaited: state == .open).hasPrefix(words))
         }
     }

@@ -152,7 +152,7 @@ import Testing
         }
         let differing = RegisterByCode(
             code: code, login: "anna.vetrova", password: "gz7mtk4q", repeated: "gz7mtk4x", address: "10.0.0.1", now: school.now)
-        try await expectEqual(school.register(differing), .refused(["repeated": "The two passwords differ."]))
+        try await expectEqual(school.register(differing), .refused(["repeated": "The passwords do not match."]))
     }
 
     @Test("D-03: a new school takes what a password manager proposes; one that forbids signs goes on doing so when its list says nothing of them")

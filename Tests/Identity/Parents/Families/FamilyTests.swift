@@ -245,8 +245,8 @@ extension School {
         }
         let (father, stranger) = (try await school.id("G2"), try await school.id("G3"))
         let code = try await school.invite("G1", ["P1"], [.meals]).code.text
-        try await expectEqual(add(code, father), .refused("You see this child already."))
-        try await expectEqual(add(code, try await school.id("G1")), .refused("You see this child already."))
+        try await expectEqual(add(code, father), .refused("This child is already added."))
+        try await expectEqual(add(code, try await school.id("G1")), .refused("This child is already added."))
         try await expectEqual(school.rights("G2")?.children.first?.topics, Topic.allCases)
         // It was not used up: who needs it enters it (ID-25).
         try await expectEqual(add(code, stranger), .added(PersonName(surname: "Ветрова", given: "Анна", patronymic: "Михайловна")))

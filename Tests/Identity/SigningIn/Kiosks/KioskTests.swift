@@ -173,7 +173,7 @@ import Web
             let path = "/identity/children/\(child.text)/pin"
             try await expect(mother.get("/identity/profile").body.lowercased().contains(path))
             for (pin, repeated, text) in [
-                ("123", "123", "Нужны четыре цифры."), ("1234", "1234", "пробуют первым"), ("4827", "4828", "введён по-разному"),
+                ("123", "123", "Нужны четыре цифры."), ("1234", "1234", "легко подобрать"), ("4827", "4828", "не совпали"),
                 (String(account.suffix(4)), String(account.suffix(4)), "Выберите друг"),
             ] {
                 let refused = try await mother.post(path, ["pin": pin, "repeated": repeated])

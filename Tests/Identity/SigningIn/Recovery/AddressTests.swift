@@ -89,7 +89,7 @@ import Testing
     @Test("ID-24: another address needs the password, counts when confirmed, and the old one is told")
     func changing() async throws {
         try await registered()
-        await #expect(throws: ProfileRefused(fields: ["contact-password": "This is not your password."])) {
+        await #expect(throws: ProfileRefused(fields: ["contact-password": "Incorrect password."])) {
             try await change("G1", email: "third@example.org", password: "wrong")
         }
         try await change("G1", email: "olga.v@example.org", password: "")

@@ -212,7 +212,7 @@ import Testing
                 personID: here.personID, sessionID: here.id, current: current, password: password, repeated: password, now: school.now
             ).run(school.database, school.outbox, school.bench, nil)
         }
-        await #expect(throws: ProfileRefused(fields: ["current": "This is not your password."])) { try await change("wrongpass", "kw3xtp9r") }
+        await #expect(throws: ProfileRefused(fields: ["current": "Incorrect password."])) { try await change("wrongpass", "kw3xtp9r") }
         await #expect(throws: ProfileRefused(fields: ["password": FieldMessage(PasswordRefused.hasSigns.text)])) { try await change("gz7mtk4q", "kw3.xtp9r") }
         try await change("gz7mtk4q", "kw3xtp9r")
         guard case .renewed = try await renew(here.renewal.text, after: 10) else { Issue.record("this one ended"); return }
@@ -229,7 +229,7 @@ import Testing
             try await ChangeLogin(personID: olga, login: login, password: password, now: school.now).run(school.database, school.bench)
         }
         await #expect(throws: ProfileRefused(fields: ["login": FieldMessage(LoginRefused.isTaken.text)])) { try await change("Irina") }
-        await #expect(throws: ProfileRefused(fields: ["login-password": "This is not your password."])) { try await change("olga.v", "wrongpass") }
+        await #expect(throws: ProfileRefused(fields: ["login-password": "Incorrect password."])) { try await change("olga.v", "wrongpass") }
         await #expect(throws: ProfileRefused(fields: ["login": FieldMessage(PasswordRefused.isLogin.text)])) { try await change("gz7mtk4q") }
         try await change("olga.v")
         _ = try signedIn(try await school.signIn("olga.v"))

@@ -13,7 +13,7 @@ import Web
 @testable import JournalCore
 
 /// A year that was not passed, from the list of results to the second attempt. Today is Friday, 20 November 2026.
-@Suite("Years not passed", .serialized, .database(JournalService.migrations)) struct DebtTests {
+@Suite("Subjects to retake", .serialized, .database(JournalService.migrations)) struct DebtTests {
     private let school = School()
 
     @Test("FM-10: a 2 for the year has two dated attempts; a pass takes its place before the family's eyes") func attempts() async throws {

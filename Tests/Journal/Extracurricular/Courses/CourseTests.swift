@@ -82,7 +82,7 @@ import Web
             try await expectEqual(states(), ["signedUp", "waiting"])
             let own = try await egor.get("/journal/courses")
             Self.isWhole(own)
-            #expect(own.body.contains("в очереди") && own.body.contains("Вы первый в очереди"))
+            #expect(own.body.contains("в очереди") && own.body.contains("в очереди никого нет"))
             let read = try await director.get(address)
             Self.isWhole(read)
             for text in ["Белова Маша", "Агапов Егор", "записан", "в очереди", "Занято мест: 1 из 1"] {

@@ -64,7 +64,7 @@ import Testing
                 id: .v7(), child: school.masha, title: "Питание", certificate: "17", issuer: "УСЗН", validFrom: school.today - 9,
                 validUntil: school.today + 20, purpose: .any, amount: .roubles(300), rhythm: .once, by: school.accountant)
             let tills: [(id: UUID?, name: String?)] = [
-                (renamed, "Буфет"), (ended, "Ларёк"), (unheard, language == "ru" ? "касса столовой" : "till of the canteen"), (nil, nil),
+                (renamed, "Буфет"), (ended, "Ларёк"), (unheard, language == "ru" ? "касса столовой" : "canteen till"), (nil, nil),
             ]
             try await hear([
                 TillChanged(tillID: renamed, version: 2, schoolID: school.school, name: "Буфет"),
@@ -114,7 +114,7 @@ import Testing
     func ways(_ language: String) async throws {
         try await Cabinet.story(school) { cabinet in
             let isRussian = language == "ru"
-            let desk = isRussian ? "касса школы" : "cash desk of the school"
+            let desk = isRussian ? "касса школы" : "school cash desk"
             var expected: [UUID: (place: String?, how: String)] = [:]
 
             // In cash, taken by an accountant and by one who has left the school.

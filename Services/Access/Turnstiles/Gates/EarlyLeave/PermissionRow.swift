@@ -56,7 +56,7 @@ extension PermissionRow {
         let permissions: [LeavePermission] = try LeavePermission.lapsed(at: school, on: [visit.today], in: tx)
         return try rows(permissions, of: pupils, withdrawal: nil, for: visit, in: tx).map { row in
             var lapsed: PermissionRow = row
-            lapsed.lapse = visit.tr("Does not hold: this person's rights have ended")
+            lapsed.lapse = visit.tr("Not valid: this person's rights have ended")
             return lapsed
         }
     }

@@ -13,7 +13,7 @@ struct Particulars: Sendable, Equatable {
         /// English; the catalogue has the Russian.
         var text: String {
             switch self {
-            case .address: "Convenient address for lessons"
+            case .address: "Preferred address for lessons"
             case .passport: "Series and number of your passport"
             case .passportIssued: "Issued by whom and when"
             case .registeredAt: "Your registered address"

@@ -44,13 +44,13 @@ struct GosuslugiPage: Page {
             sentence = visit.tr("The school knows you by your SNILS, and your account at Gosuslugi has none. Without it nobody can be let in.")
             steps = [
                 visit.tr("Open «My data» at Gosuslugi and enter the SNILS."),
-                visit.tr("Wait until the portal has checked it: mostly some minutes."),
+                visit.tr("Wait for the portal to check it, usually a few minutes."),
                 visit.tr("Come back here and sign in once more."),
             ]
             self.again = again
         case .refused(.wrongSnils):
             title = visit.tr("The SNILS at Gosuslugi has a mistake")
-            sentence = visit.tr("The number that the portal told cannot be right: its check digits do not fit.")
+            sentence = visit.tr("The number from the portal is invalid: its check digits do not match.")
             steps = [visit.tr("Compare the number in «My data» at Gosuslugi with your papers and put it right."), visit.tr("Come back here and sign in once more.")]
             self.again = again
         case .refused(.notConfirmed):
@@ -72,7 +72,7 @@ struct GosuslugiPage: Page {
             self.again = again
         case .refused(.unknown):
             title = visit.tr("The school does not know your SNILS yet")
-            sentence = visit.tr("You have signed in at Gosuslugi, but the school has entered your SNILS for nobody.")
+            sentence = visit.tr("You have signed in at Gosuslugi, but your SNILS is not in the school's lists.")
             steps = [
                 curator.map { visit.tr("Tell your SNILS to the curator of your school: %@.", $0) } ?? visit.tr("Tell your SNILS to the curator of your school."),
                 visit.tr("Until then sign in with your login and password."),
@@ -84,18 +84,18 @@ struct GosuslugiPage: Page {
             steps = []
             self.again = again
         case .over:
-            title = visit.tr("This sign-in is over")
-            sentence = visit.tr("The way back from Gosuslugi is good once, for a quarter of an hour, and only in the browser in which it began.")
+            title = visit.tr("Sign-in has expired")
+            sentence = visit.tr("Finish signing in through Gosuslugi within 15 minutes, in the browser where you started.")
             steps = []
             self.again = again
         case .away:
-            title = visit.tr("Gosuslugi does not answer")
+            title = visit.tr("Gosuslugi is unavailable")
             sentence = visit.tr("The portal is down or very slow just now. Your login and password work without it.")
             steps = []
             self.again = again
         case .wrongAnswer:
-            title = visit.tr("The answer of Gosuslugi could not be taken")
-            sentence = visit.tr("Something in the portal's answer was not as it must be, so nobody was signed in. The operator finds the reason in the log.")
+            title = visit.tr("Gosuslugi sent an invalid reply")
+            sentence = visit.tr("We could not sign you in. The operator can find the reason in the log.")
             steps = []
             self.again = again
         case .tooMany:

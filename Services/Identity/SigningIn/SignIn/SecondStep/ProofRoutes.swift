@@ -32,7 +32,7 @@ struct ProofRoutes: Sendable {
         } catch let refused as ProfileRefused {
             throw FieldErrors(refused.fields.mapValues(visit.sentence))
         } catch is HashingBusy {
-            throw FieldErrors(fields.proof, visit.tr("Too many people sign in at this moment. Try again in a minute."))
+            throw FieldErrors(fields.proof, visit.tr("Too many people are signing in. Try again in a minute."))
         }
         let renewal = RenewSession(token: visit.cookie(SessionToken.renewalCookie) ?? "", now: now)
         let renewed = try await cabinet.database.transaction { transaction -> (OpenedSession, SignedInPerson)? in

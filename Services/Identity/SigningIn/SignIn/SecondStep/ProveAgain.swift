@@ -28,7 +28,7 @@ struct ProveAgain: Sendable {
         }
         guard let found = try SecondFactor.timeCode(of: personID, confirmed: true, box, in: transaction),
             let step = found.code.step(of: code, at: now, after: found.lastStep)
-        else { return FieldMessage("This code is not right.") }
+        else { return FieldMessage("Incorrect code.") }
         try transaction.execute("update second_factor set last_step = \(step) where person_id = \(personID)")
         try Guessing.forgiveFactor(personID.text, address: address, device: nil, in: transaction)
         return nil

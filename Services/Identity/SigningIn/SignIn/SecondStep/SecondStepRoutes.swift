@@ -33,7 +33,7 @@ struct SecondStepRoutes: Sendable {
             return try await SignInRoutes(cabinet: cabinet).enter(visit, session, device: device, to: place)
         case .wrong(let left):
             return again(
-                visit.tr("This code is not right.") + " " + visit.trn(left, "%d attempt left.", "%d attempts left."),
+                visit.tr("Incorrect code.") + " " + visit.trn(left, "%d attempt left.", "%d attempts left."),
                 .unprocessableContent)
         case .wait(let until):
             return again(
@@ -78,7 +78,7 @@ struct SecondStepRoutes: Sendable {
             return (codes, session, device)
         }
         guard let entered else {
-            return try await setUp(visit, ticket: ticket, to: to ?? "", wrong: visit.tr("This code is not right."))
+            return try await setUp(visit, ticket: ticket, to: to ?? "", wrong: visit.tr("Incorrect code."))
         }
         return try await SignInRoutes(cabinet: cabinet).enter(visit, entered.session, device: entered.device, to: to) { next in
             FirstRecoveryCodesPage(title: visit.tr("Recovery codes"), codes: entered.codes.map(\.text), next: next)

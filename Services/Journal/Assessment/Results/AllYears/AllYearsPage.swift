@@ -77,10 +77,10 @@ extension AllYearsPage {
         func date(_ day: Day) -> String { visit.format.date(day, thisYear: visit.today.year) }
         if debt.isRepeated(orders) { return "\(debt.subject): " + visit.tr("the year is repeated") }
         if debt.isFailed(by: visit.today) {
-            return "\(debt.subject): " + visit.tr("the debt was not made up for") + ". " + Debt.choices(visit)
+            return "\(debt.subject): " + visit.tr("the retake was not passed") + ". " + Debt.choices(visit)
         }
         let next = debt.attempts.filter { $0.value.value == nil }.min { $0.key < $1.key }
-        var when = next.map { visit.tr("can be made up for on %@", date($0.value.day)) } ?? visit.tr("the school names the day")
+        var when = next.map { visit.tr("can be retaken on %@", date($0.value.day)) } ?? visit.tr("the school will set a date")
         if next?.key == Debt.attempts.upperBound { when += ", " + visit.tr("before a commission") }
         return "\(debt.subject): \(when). " + visit.tr("The last day is %@.", date(debt.term.lastDay))
     }

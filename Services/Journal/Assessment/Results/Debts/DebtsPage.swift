@@ -55,7 +55,7 @@ extension DebtsPage {
             return (record, pupils, debts, try PupilOrders(of: pupils.map(\.id), school: school, in: tx))
         }
         let byID = Dictionary(pupils.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
-        title = visit.tr("Years not passed")
+        title = visit.tr("Subjects to retake")
         self.school = record.name
         let found = debts.compactMap { debt -> Row? in
             guard let pupil = byID[debt.personID] else { return nil }

@@ -80,10 +80,10 @@ extension [MarkStep] {
     func words(_ index: Int, _ visit: Visit) -> String {
         let step = self[index]
         let before = index > 0 ? self[index - 1] : nil
-        if step.ended { return visit.tr("the mark %@ was taken away", step.value) }
+        if step.ended { return visit.tr("the mark %@ was removed", step.value) }
         if before?.ended == true { return visit.tr("the mark %@ was given again", step.value) }
         guard let old = before?.value ?? step.previous else { return visit.tr("the mark %@ was given", step.value) }
-        return old == step.value ? visit.tr("the words beside it were changed") : visit.tr("corrected from %@ to %@", old, step.value)
+        return old == step.value ? visit.tr("the comment was changed") : visit.tr("corrected from %@ to %@", old, step.value)
     }
 }
 

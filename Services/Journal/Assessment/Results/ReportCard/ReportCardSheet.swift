@@ -50,7 +50,7 @@ enum ReportCardSheet {
                 .init(visit.tr("Teacher"), width: 20),
             ],
             rows: card.subjects.flatMap(\.marks).map { TableRow(line($0, visit)) })
-        let heading = visit.tr("Marks with their works")
+        let heading = visit.tr("Marks and assignments")
         return Spreadsheet(name: visit.tr("Marks"), heading: heading, facts: facts(card, visit), table: table)
     }
 

@@ -9,7 +9,7 @@ import Web
 /// A pupil chooses a course, answers when a place is offered to him, and takes his choice back.
 struct ChooseCourse {
     struct Fields: Inputs {
-        let period = Input.identifier("period", .tr("When I want to learn"))
+        let period = Input.identifier("period", .tr("Preferred time"))
         let second = Input.identifier("second", .tr("My second choice"), hint: .tr("You go there if too few pupils choose this course."))
             .optional
     }
@@ -22,7 +22,7 @@ struct ChooseCourse {
     let outbox: Outbox
 
     static let closed = Problem(.conflict, "Nobody can sign up for this course now")
-    static let passed = Problem(.conflict, "This place has gone to the next who waited")
+    static let passed = Problem(.conflict, "This place has gone to the next in line")
     static let begun = Problem(.conflict, "The course has begun: tell its teacher that you want to leave")
 
     /// Returns the course in the request's path, the signed-in pupil, and his sign-up if he has one.
@@ -81,7 +81,7 @@ struct ChooseCourse {
         let offers = try CourseOffer.found("id = (select offer_id from course_period where id = \(second))", in: transaction)
         guard let offer = offers.first, let period = offer.periods.first(where: { $0.id == second }), offer.id != first.id,
             offer.isOpen(at: visit.now), offer.isFor(pupil)
-        else { throw FieldErrors(inputs.second, visit.tr("Choose another course for which one can sign up now.")) }
+        else { throw FieldErrors(inputs.second, visit.tr("Choose another course that is open for sign-up.")) }
         let clash =
             try CourseClash.withLessons(of: pupil, offer, period, in: transaction)
             ?? CourseClash.withCourses(of: pupil.id, offer, period, besides: [first.id], in: transaction)

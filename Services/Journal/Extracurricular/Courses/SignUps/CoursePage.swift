@@ -59,7 +59,7 @@ extension CoursePage {
         reason = state.map { "\(visit.tr("You have chosen this course:")) \($0.text(visit))" } ?? offer.window(visit)
         let periods = zip(offer.periods, read.lists).filter { period, _ in period.isOpen(on: visit.today) }.map { period, list in
             let places =
-                list.free > 0 ? visit.trn(list.free, "%d free place", "%d free places") : visit.tr("no free places: one can wait")
+                list.free > 0 ? visit.trn(list.free, "%d free place", "%d free places") : visit.tr("full, with a waiting list")
             return (value: period.id, title: "\(period.text(visit)): \(places)")
         }
         let inputs = ChooseCourse.inputs

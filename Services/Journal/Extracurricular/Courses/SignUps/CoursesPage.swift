@@ -81,7 +81,7 @@ extension CoursesPage {
             ]
             return Row(
                 title: offer.title, detail: words.compactMap(\.self).joined(separator: " · "),
-                places: free > 0 ? visit.trn(free, "%d free place", "%d free places") : visit.tr("no free places: one can wait"),
+                places: free > 0 ? visit.trn(free, "%d free place", "%d free places") : visit.tr("full, with a waiting list"),
                 address: offer.choosing)
         }
         hasOffers = !offers.isEmpty
@@ -104,10 +104,10 @@ extension CoursesPage {
             isOffered: isOffered, address: offer.choosing,
             withdrawal: mayLeave
                 ? Confirmation(
-                    id: "leave-\(offer.id.text)", button: visit.tr("Take my choice back"), heading: offer.title,
-                    sentence: visit.tr("Your place goes to the next who waits."),
+                    id: "leave-\(offer.id.text)", button: visit.tr("Cancel my sign-up"), heading: offer.title,
+                    sentence: visit.tr("Your place goes to the next in line."),
                     action: Routes.address("/journal/courses/{offer}/withdrawal", offer.id),
-                    decision: visit.tr("Take my choice back")) : nil)
+                    decision: visit.tr("Cancel my sign-up")) : nil)
     }
 
     private static func note(
@@ -118,15 +118,15 @@ extension CoursesPage {
         case .signedUp: return visit.tr("Whether the course opens is decided on %@.", moment(offer.closes))
         case .waiting:
             let before = read.lists[period.id]?.all.count { $0.state == .waiting && $0.number < signUp.number } ?? 0
-            if before == 0 { return visit.tr("You are the first who waits.") }
+            if before == 0 { return visit.tr("You are first in line.") }
             return visit.trn(before, "%d pupil waits before you.", "%d pupils wait before you.")
-        case .offered: return signUp.offeredUntil.map { visit.tr("Answer until %@, or the place goes to the next.", moment($0)) }
+        case .offered: return signUp.offeredUntil.map { visit.tr("Answer by %@, or you will lose the place.", moment($0)) }
         case .declined: return signUp.offeredUntil.map { _ in visit.tr("You did not answer in time: the place has gone to the next.") }
-        case .admitted: return visit.tr("The group is there; it begins on %@.", visit.format.date(period.from))
+        case .admitted: return visit.tr("The group is formed and starts on %@.", visit.format.date(period.from))
         case .notOpened:
             let second = read.signUps.first { $0.periodID == signUp.secondID && $0.state.isOpen }
             let other = second.flatMap { one in read.offers.first { $0.id == one.offerID } }
-            return other.map { visit.tr("You are in your second choice: %@.", $0.title) }
+            return other.map { visit.tr("You got your second choice: %@.", $0.title) }
                 ?? visit.tr("You can choose another course as long as its sign-up is open.")
         }
     }

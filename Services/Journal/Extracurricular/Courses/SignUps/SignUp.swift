@@ -19,7 +19,7 @@ struct SignUp: Sendable, Equatable {
             case .offered: visit.tr("a place is offered")
             case .declined: visit.tr("declined")
             case .admitted: visit.tr("admitted")
-            case .notOpened: visit.tr("the course does not open")
+            case .notOpened: visit.tr("the course will not run")
             }
         }
     }

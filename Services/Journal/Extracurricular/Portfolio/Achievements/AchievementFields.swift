@@ -40,13 +40,13 @@ extension AchievementFields {
         self.section = section.id.text
         let isCourse = section.kind == .presence
         title = renderer.field(
-            inputs.title, achievement?.title, label: isCourse ? visit.tr("What it is called") : visit.tr("What it was"),
+            inputs.title, achievement?.title, label: isCourse ? visit.tr("What it is called") : visit.tr("Achievement title"),
             hint: isCourse ? visit.tr("For example: Robotics, Music school") : visit.tr("For example: All-Russian olympiad in biology"))
         subject = renderer.field(inputs.subject, achievement?.subject).askingAboutSpelling
         // What the school has taken out of the list since stays where it stands.
         let kept = achievement?.form.flatMap { section.forms.contains($0) ? nil : [$0] } ?? []
         let forms = (section.forms + kept).map { (value: Optional($0), title: $0) }
-        form = forms.isEmpty ? nil : renderer.field(inputs.participation, achievement?.form, among: forms, blank: visit.tr("not said"))
+        form = forms.isEmpty ? nil : renderer.field(inputs.participation, achievement?.form, among: forms, blank: visit.tr("not stated"))
         day = renderer.field(inputs.day, achievement?.day ?? visit.today, label: isCourse ? visit.tr("Attended since") : visit.tr("When"))
         let people = teachers.map { (value: Optional($0.id), title: $0.name.full) }
         let preparer: UUID? = achievement?.preparedBy ?? teachers.first?.id

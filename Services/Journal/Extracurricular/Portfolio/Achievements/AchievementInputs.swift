@@ -37,10 +37,10 @@ struct AchievementInputs: Inputs {
     /// How many days in the past an achievement may be dated: a portfolio goes back to the first grade.
     private static let maximumDaysAgo = 12 * 366
 
-    let title = Input.line("title", maximumLength: Achievement.maximumTitleLength).ifEmpty(.tr("Write what it is."))
+    let title = Input.line("title", maximumLength: Achievement.maximumTitleLength).ifEmpty(.tr("Enter a title."))
     let subject = Input.line("subject", .tr("Subject or field"), maximumLength: Achievement.maximumLineLength).optional
     let participation = Input.storedName("form", .tr("Form of participation")).optional
-    let day = Input.day("day").within(days: -maximumDaysAgo...0).explained(.tr("A day that has been, today at the latest."))
+    let day = Input.day("day").within(days: -maximumDaysAgo...0).explained(.tr("Enter today's date or an earlier one."))
     let teacher = Input.identifier("teacher", .tr("Teacher who coached"), hint: .tr("It will also appear in the teacher's portfolio."))
         .optional
     let files = Input.file("files", hint: .tr("Any file will do, a photo as well.")).many

@@ -42,12 +42,12 @@ enum PortfolioDone: String, CaseIterable {
 
     var words: String {
         switch self {
-        case .added: "It stands in the portfolio."
+        case .added: "Added to the portfolio."
         case .saved: "Saved"
-        case .removed: "It is gone from the portfolio."
+        case .removed: "Removed from the portfolio."
         case .confirmed: "Confirmed: it counts now."
         case .returned: "Returned; the family reads why."
-        case .changed: "It has been changed meanwhile. Look once more."
+        case .changed: "This entry has changed. Check it again."
         case .locked: "This is confirmed: only a teacher can change it."
         }
     }

@@ -80,7 +80,7 @@ extension ApplicationPage {
         lines =
             [
                 deadline.map { DataLine(visit.tr("The organisation should answer by"), visit.format.date($0)) },
-                application.agreedPart.map { DataLine(visit.tr("The parents' part that was agreed to"), visit.format.money($0)) },
+                application.agreedPart.map { DataLine(visit.tr("Agreed parents' co-payment"), visit.format.money($0)) },
             ].compactMap(\.self) + (read.data?.lines(visit) ?? [])
         contract = read.contract.map { Routes.address("/journal/children/{child}/contracts/{contract}", child, $0) }
         withdrawal =

@@ -94,7 +94,7 @@ struct ApplyForms {
         _ refusal: AppliedGroup.Refusal, _ group: AppliedGroup, _ visit: Visit, asksBirthday: Bool = true
     ) -> FieldErrors {
         switch refusal {
-        case .closed: FieldErrors(Self.inputs.group, visit.tr("This group takes nobody at the moment."))
+        case .closed: FieldErrors(Self.inputs.group, visit.tr("This group is not enrolling now."))
         case .over: FieldErrors(Self.inputs.group, visit.tr("The period of this group is over."))
         case .noTimes: FieldErrors(Self.inputs.group, visit.tr("This group has no timetable yet."))
         case .age(let age):

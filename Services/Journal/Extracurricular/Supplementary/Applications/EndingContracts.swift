@@ -41,7 +41,7 @@ struct EndingContracts: Encodable, Sendable, Equatable {
             default: visit.tr("Contracts end on %@, %@.", day, visit.trn(left, "in %d day", "in %d days"))
             }
         count = lastDays.count
-        sentence = when + " " + visit.tr("Not prolonged yet: %@.", lastDays.count)
+        sentence = when + " " + visit.tr("Not renewed yet: %@.", lastDays.count)
         prolongation = Routes.address("/journal/schools/{school}/study-contracts/prolongation", organisation)
         button = visit.trn(lastDays.count, "Prolong %d contract", "Prolong %d contracts")
         contracts = Routes.address("/journal/schools/{school}/study-contracts", organisation)

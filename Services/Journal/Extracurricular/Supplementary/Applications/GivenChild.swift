@@ -10,7 +10,7 @@ struct GivenChild: Sendable, Equatable {
 
     struct Fields: Inputs {
         let certificate = Input.digits("certificate", .tr("Number of the certificate"), count: 10, hint: .tr("Ten digits."))
-            .explained(.tr("The ten digits that stand on the certificate."))
+            .explained(.tr("The ten digits shown on the certificate."))
         let name = GivenChild.name.ifEmpty(GivenChild.wholeName).checked(GivenChild.wholeName) { name, _ in name.contains(" ") }
         let born = Input.day("born", .tr("Born on"))
             .checked(GivenChild.birthday) { day, visit in
@@ -23,7 +23,7 @@ struct GivenChild: Sendable, Equatable {
     /// The field for a child's full name without further checks, as an organisation's form uses it.
     static let name = Input.line("name", .tr("The child's full name"), maximumLength: 150)
     private static let wholeName = Phrase.tr("Surname, given name and patronymic, as on the certificate.")
-    private static let birthday = Phrase.tr("The day on which the child was born.")
+    private static let birthday = Phrase.tr("Enter the child's date of birth.")
     private static let oldest = 20
 
     /// Reads the three fields; throws `FieldErrors` with all their errors, together with `others`.

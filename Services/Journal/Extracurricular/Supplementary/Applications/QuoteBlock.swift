@@ -58,7 +58,7 @@ extension QuoteBlock {
     private static func year(_ quote: Quote, isNext: Bool, awaitsIssue: Bool = false, _ visit: Visit) -> Year {
         let money = visit.format.money
         var lines = [DataLine(visit.tr("Price"), money(quote.price))]
-        var notes = isNext ? [visit.tr("The next financial year has its own contract, if the organisation prolongs this one.")] : []
+        var notes = isNext ? [visit.tr("The next financial year has its own contract, if the organisation renews this one.")] : []
         switch quote.outlook {
         case .split(let split):
             lines += [
@@ -66,11 +66,11 @@ extension QuoteBlock {
                 DataLine(visit.tr("The parents pay"), money(split.parentsPart)),
                 DataLine(visit.tr("Remains on the certificate"), money(split.balanceLeft)),
             ]
-            if awaitsIssue { notes.append(visit.tr("These sums hold if the certificate is issued and activated.")) }
+            if awaitsIssue { notes.append(visit.tr("These sums apply once the certificate is issued and activated.")) }
             if !isNext, split.parentsPart > .zero {
-                notes.append(visit.tr("The parents' part is taken from the child's account month by month."))
+                notes.append(visit.tr("Your co-payment is taken from the child's account each month."))
             }
-        case .noNominal: notes.append(visit.tr("What the certificate pays is not known yet: it has no nominal for this year."))
+        case .noNominal: notes.append(visit.tr("What the certificate pays is not known yet: its value this year is not set."))
         case .capReached: notes.append(ContractWords.why(.cap, visit))
         }
         return Year(

@@ -40,7 +40,7 @@ struct SentData: Sendable, Equatable {
 
     func lines(_ visit: Visit) -> [DataLine] {
         [
-            (visit.tr("Who applies"), guardian), (visit.tr("Passport"), data.passport), (visit.tr("Issued by and on"), data.passportIssued),
+            (visit.tr("Applicant"), guardian), (visit.tr("Passport"), data.passport), (visit.tr("Issued by and on"), data.passportIssued),
             (visit.tr("Registered address"), data.registeredAt), (visit.tr("The child's document"), data.childDocument),
         ].compactMap { title, value in value.map { DataLine(title, $0) } }
     }

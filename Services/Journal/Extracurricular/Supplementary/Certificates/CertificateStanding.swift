@@ -28,7 +28,7 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
         var words: [String] = []
         if hasExpired {
             tag = .plain(visit.tr("expired"))
-            words.append(visit.tr("A certificate holds until the child is eighteen. Its last day was %@.", lastDay ?? ""))
+            words.append(visit.tr("A certificate is valid until the child turns 18. Its last day was %@.", lastDay ?? ""))
         } else if copy.isActive(on: today) {
             tag = .plain(visit.tr("activated"))
             if let lastDay, account?.lastDay?.year == today.year { words.append(visit.tr("Its last day is %@.", lastDay)) }
@@ -36,14 +36,14 @@ struct CertificateStanding: Encodable, Sendable, Equatable {
                 words.append(visit.tr("The number %@ is being checked.", number))
             }
             if account?.claims.isEmpty == false || account?.isNumberShared == true {
-                words.append(visit.tr("The records disagree about its number. That will be settled without you; it works meanwhile."))
+                words.append(visit.tr("The records disagree about its number. Staff will correct them; it works meanwhile."))
             }
         } else {
             if let number = copy.requestedNumber {
                 tag = .wait(visit.tr("being checked"))
                 words.append(
                     number.isEmpty
-                        ? visit.tr("The keeper of the register has your request for a certificate.")
+                        ? visit.tr("Your request for a certificate has been sent.")
                         : visit.tr("Your request for the number %@ is being checked.", number))
             } else if copy.number != nil {
                 tag = .wait(visit.tr("issued, not activated"))

@@ -68,11 +68,11 @@ extension CertificateYearBlock {
     private static func sums(_ balance: CertificateBalance, nominal: Money, _ visit: Visit) -> Sums {
         let shown = visit.format.money(nominal)
         let (roubles, rest) = visit.format.parts(balance.free)
-        var words = [visit.tr("The nominal is %@.", shown)]
+        var words = [visit.tr("Its value is %@.", shown)]
         if let yearly = balance.yearly, yearly > nominal {
-            words = [visit.tr("The nominal is %@ of the whole year's %@.", shown, visit.format.money(yearly))]
+            words = [visit.tr("Its value is %@ of the full year's %@.", shown, visit.format.money(yearly))]
         }
-        if balance.chosenOn != nil { words.append(visit.tr("A programme is chosen, so it shrinks no more.")) }
+        if balance.chosenOn != nil { words.append(visit.tr("A programme is chosen, so the value is fixed.")) }
         if balance.free > .zero { words.append(visit.tr("What is left lapses after 31 December.")) }
         return Sums(
             nominal: nominal, free: balance.free, reserved: balance.reserved, paid: balance.paid, roubles: roubles, rest: rest,

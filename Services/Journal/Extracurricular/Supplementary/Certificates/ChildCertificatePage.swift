@@ -156,7 +156,7 @@ extension ChildCertificatePage {
         let balance = copy.balance(of: today.year, on: today)
         thisYear = CertificateYearBlock(balance, contracts: read.contracts, visit)
         let lacksNominal = copy.number != nil && copy.account?.hasExpired(on: today) != true && balance.nominal == nil
-        noNominal = lacksNominal && !balance.isCapReached ? visit.tr("The nominal for %@ is not set yet.", "\(today.year)") : nil
+        noNominal = lacksNominal && !balance.isCapReached ? visit.tr("The value for %@ is not set yet.", "\(today.year)") : nil
         programmes = balance.programmes.map { Self.programmes($0, read.contracts, visit) }
         regulation = copy.terms.flatMap { $0.regulation.isEmpty ? nil : $0.regulation }
         contact = copy.terms.flatMap { $0.contact.isEmpty ? nil : $0.contact }
@@ -199,7 +199,7 @@ extension ChildCertificatePage {
         case .active: visit.tr("The certificate with this number is active already.")
         case .activated: visit.tr("The certificate is activated, the settings are saved.")
         case .protected: visit.tr("The protection is saved.")
-        case .address: visit.tr("The convenient address is saved.")
+        case .address: visit.tr("Your preferred address is saved.")
         case nil: visit.isAsked(.saved) ? visit.tr("Saved") : nil
         }
     }
@@ -218,7 +218,7 @@ extension ChildCertificatePage {
         let inputs = SettleCertificate.protection
         let visit = form.visit
         let asksBirthday = read.born == nil || form.errors[inputs.born] != nil
-        let hint = visit.tr("Needed unless enrolment is forbidden: programmes are for an age.")
+        let hint = visit.tr("Needed unless enrolment is forbidden: programmes have age limits.")
         return Setting(
             value: read.protection?.presence.title(visit) ?? visit.tr("%@, until you choose", PresenceCheck.safeDefault.title(visit)),
             action: Routes.address("/journal/children/{child}/certificate/protection", read.child.id),

@@ -53,7 +53,7 @@ struct SettleCertificate {
         let choice = Self.choice(reader, known, noting: &errors)
         let born = reader.read(Self.protection.born, noting: &errors) ?? birthday
         if born == nil, let choice, choice.presence != .forbidden, errors[Self.protection.born] == nil {
-            errors[Self.protection.born] = visit.tr("The day on which the child was born.")
+            errors[Self.protection.born] = visit.tr("Enter the child's date of birth.")
         }
         guard errors.messages.isEmpty, let choice else { throw errors }
         let chosen = try await Self.protection(choice, known, fullName: known?.fullName, born: born)

@@ -62,7 +62,7 @@ struct ContractMoney: Encodable, Sendable, Equatable {
                     visit.format.date(from)))
         } else if let split = one.split {
             notes.append(visit.tr("A month is due in full if the contract stands on its first day, whatever the attendance."))
-            if split.parentsPart > .zero { notes.append(visit.tr("The parents' part is taken from the child's account month by month.")) }
+            if split.parentsPart > .zero { notes.append(visit.tr("Your co-payment is taken from the child's account each month.")) }
         } else {
             notes.append(visit.tr("If the parents' part is more than %@, you will be asked first.", visit.format.money(funding.agreedPart)))
         }

@@ -114,7 +114,7 @@ extension ContractPage {
             } else if let application {
                 visit.tr("By your application of %@, confirmed %@", visit.format.date(group.today(at: application.filedAt)), made)
             } else {
-                visit.tr("Prolonged by the organisation, %@", made)
+                visit.tr("Renewed by the organisation, %@", made)
             }
         refusal = read.mayDecide ? Self.refusal(own, action: refusing, visit) : nil
         scores = read.rating.map { RatingScore.all($0.scores, visit) } ?? []
@@ -179,7 +179,7 @@ extension ContractPage {
             ? visit.tr("The contract ends on 31 December because a certificate's money is given for one financial year.")
             : visit.tr("The contract ends on 31 December because it is made for one financial year.")
         let then = visit.tr(
-            "The group goes on until %@. The organisation prolongs the contract without a new application; you have seven days to refuse.",
+            "The group runs until %@. The organisation renews the contract without a new application; you have seven days to decline.",
             dated(own.group.ends, visit))
         return "\(why) \(then)"
     }
@@ -190,8 +190,8 @@ extension ContractPage {
         case nil: return nil
         case .refused:
             return Confirmation(
-                id: "refuse", button: visit.tr("Refuse"), heading: visit.tr("Refuse this contract?"), sentence: sentence, action: action,
-                decision: visit.tr("Refuse"))
+                id: "refuse", button: visit.tr("Decline"), heading: visit.tr("Decline the contract?"), sentence: sentence, action: action,
+                decision: visit.tr("Decline"))
         case .terminated:
             let endsToday = own.contract.lastDay(ifEndedOn: own.today) == nil
             return Confirmation(

@@ -7,8 +7,8 @@ enum ContractWords {
         switch state {
         case .waitsForLedger: .wait(visit.tr("the place is held, the money is being reserved"))
         case .waitsForParent: .wait(visit.tr("the place is held, waits for the parent's consent"))
-        case .awaiting: .wait(visit.tr("waits for your answer or for seven days"))
-        case .accepted: .plain(visit.tr("accepted, waits for the beginning"))
+        case .awaiting: .wait(visit.tr("awaiting your confirmation"))
+        case .accepted: .plain(visit.tr("accepted, not started yet"))
         case .active: .plain(visit.tr("in force"))
         case .ending: .plain(visit.tr("ends with this month"))
         case .finished: .plain(visit.tr("completed"))
@@ -21,7 +21,7 @@ enum ContractWords {
     static func why(_ failure: ContractFailure, _ visit: Visit) -> String {
         switch failure {
         case .notActive: visit.tr("The certificate is not active on the first day of study, so it pays nothing.")
-        case .noNominal: visit.tr("The certificate has no nominal for the year of this contract yet.")
+        case .noNominal: visit.tr("The certificate's value for this contract's year is not set yet.")
         case .cap: visit.tr("The limit of money for certificates is reached, so the certificate cannot pay.")
         case .noDays: visit.tr("The contract has no day of study that the certificate could pay for.")
         case .unanswered: visit.tr("The parents' part had grown, and the family did not agree to it in time.")
@@ -44,7 +44,7 @@ enum ContractWords {
     }
 
     static func tag(of application: StudyApplication, on today: Day, _ visit: Visit) -> Tag {
-        application.lapse(on: today) == nil ? tag(application.state, visit) : .wait(visit.tr("does not hold"))
+        application.lapse(on: today) == nil ? tag(application.state, visit) : .wait(visit.tr("not valid"))
     }
 
     /// Returns the note that an organisation sees beside a contract's state: a deadline, a last day, or why it ended.
@@ -60,13 +60,13 @@ enum ContractWords {
             return visit.tr("The parents' part is more than the family agreed to. It can answer until %@.", visit.format.date(until))
         }
         let lastDay = term.lastOn.map { visit.tr("The last day of study is %@.", visit.format.date($0)) }
-        let words = [contract.isClosedByFamily ? visit.tr("The family has decided so.") : nil, lastDay, contract.reason].compactMap(\.self)
+        let words = [contract.isClosedByFamily ? visit.tr("By the family's decision.") : nil, lastDay, contract.reason].compactMap(\.self)
         return words.isEmpty ? nil : words.joined(separator: " ")
     }
 
     static func tag(_ state: StudyApplication.State, _ visit: Visit) -> Tag {
         switch state {
-        case .filed: .wait(visit.tr("filed, waits for the organisation"))
+        case .filed: .wait(visit.tr("submitted, awaiting a reply"))
         case .confirmed: .plain(visit.tr("application confirmed"))
         case .rejected: .alarm(visit.tr("application rejected"))
         case .withdrawn: .plain(visit.tr("application withdrawn"))
@@ -99,8 +99,8 @@ enum ContractWords {
         case .applied: visit.tr("The application is with the organisation.")
         case .withdrawn: visit.tr("The application is withdrawn.")
         case .refused: visit.tr("You have refused. The place is free for others.")
-        case .terminated: visit.tr("Study is over as of today.")
-        case .over: visit.tr("There is nothing left to end.")
+        case .terminated: visit.tr("Lessons end as of today.")
+        case .over: visit.tr("This contract has ended.")
         case .rated: visit.tr("Thank you, your rating is saved.")
         case .confirmed: visit.tr("The child is enrolled.")
         case .rejected: visit.tr("The application is rejected, the family reads why.")
@@ -115,7 +115,7 @@ enum ContractWords {
         case .changed: visit.tr("The contract has changed meanwhile. Read it once more.")
         case .ending: visit.tr("The contract is terminated. Study goes on until the end of this month, which is paid in full.")
         case .programmes: visit.tr("The child has as many programmes at the budget's expense as the certificate allows.")
-        case .lapsed: visit.tr("This application does not hold at present.")
+        case .lapsed: visit.tr("This application is not valid at present.")
         case .share: visit.tr("The share is recorded. Its money goes back to the certificate and to the parents.")
         }
     }

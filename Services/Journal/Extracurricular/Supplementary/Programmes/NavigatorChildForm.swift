@@ -9,7 +9,7 @@ struct NavigatorChildForm {
     struct Fields: Inputs {
         private static let birthday = Phrase.tr("Write the child's date of birth.")
 
-        let born = Input.day("born", .tr("Date of birth"), hint: .tr("Programmes are for an age, which counts on the first day of study."))
+        let born = Input.day("born", .tr("Date of birth"), hint: .tr("Programmes have age limits, which apply on the first day of study."))
             .checked(birthday) { day, visit in day <= visit.today && visit.today.year - day.year <= 25 }.explained(birthday).optional
         let address = ConvenientAddressInputs()
     }

@@ -80,7 +80,7 @@ extension NavigatorPage {
         child = chosen.id
         settings = chosen.settings
         let born = chosen.born.map {
-            visit.tr("%@ was born on %@: what is for another age is not shown.", chosen.name, visit.format.date($0, thisYear: 0))
+            visit.tr("%@ was born on %@, so programmes for other ages are hidden.", chosen.name, visit.format.date($0, thisYear: 0))
         }
         let near = chosen.nearness(visit)
         known = [born, near].allSatisfy { $0 == nil } ? nil : [born, near].compactMap(\.self).joined(separator: " ")
@@ -107,7 +107,7 @@ extension NavigatorPage {
             : visit.trn(found.count, "%d programme", "%d programmes")
         nothing = .empty(
             visit.tr("There is no such programme"),
-            visit.tr("Try another word, another day or a longer way. Only what one can apply for is shown."))
+            visit.tr("Try another word, day or distance. Only programmes open for applications are shown."))
         next = isMore ? Self.address(visit, after: after + Self.pageSize) : nil
         organisations = Routes.address("/journal/organisations", query: ["child": chosen.id])
     }

@@ -5,7 +5,7 @@ import Web
 struct ProgrammeInputs: Inputs {
     let title = Input.line("title", .tr("What the programme is called"), maximumLength: Programme.maximumTitleLength)
         .ifEmpty(.tr("Write at least a word."))
-    let direction = Input.choice("direction", .tr("Direction"), of: Programme.Direction.allCases, title: { .tr($0.english) })
+    let direction = Input.choice("direction", .tr("Field of study"), of: Programme.Direction.allCases, title: { .tr($0.english) })
     let about = Input.text("about", .tr("What is learned, and what it gives"), maximumLength: Programme.maximumTextLength).or("")
     let fromAge = Input.whole("from-age", .tr("Youngest age"), in: Programme.youngest...Programme.oldest)
     let untilAge = Input.whole(
@@ -40,7 +40,7 @@ struct ProgrammeGroupInputs: Inputs {
     let from = Input.time("from-{row}").optional
     let until = Input.time("until-{row}").optional
     let isOpen = Input<Bool>.choice(
-        "open", .tr("Applications"), among: [("yes", true, .tr("families can apply")), ("no", false, .tr("nobody new is taken now"))]
+        "open", .tr("Applications"), among: [("yes", true, .tr("families can apply")), ("no", false, .tr("enrolment is closed"))]
     ).or(true)
 
     private static func day(_ name: String, _ label: Phrase) -> Input<Day> {

@@ -87,7 +87,7 @@ extension ProgrammePage {
         about = programme.about.split(whereSeparator: \.isNewline).map(String.init)
         let place = [organisation.address, chosen.distance(to: organisation, visit) ?? ""]
         let said: [(name: String, value: String)] = [
-            (visit.tr("Direction"), visit.tr(programme.direction.english)),
+            (visit.tr("Field of study"), visit.tr(programme.direction.english)),
             (visit.tr("For whom"), ProgrammeWords.ages(programme.ages, visit)),
             (visit.tr("Payment"), ProgrammeWords.price(programme, visit)),
             (visit.tr("Academic hours"), programme.hours.map { "\($0)" } ?? ""),
@@ -105,7 +105,7 @@ extension ProgrammePage {
             return Group(
                 id: group.id, title: group.title, period: ProgrammeWords.period(group, visit),
                 times: ProgrammeWords.times(group.times, visit),
-                places: group.isOpen ? ProgrammeWords.places(group.free, visit) : visit.tr("nobody new is taken now"),
+                places: group.isOpen ? ProgrammeWords.places(group.free, visit) : visit.tr("enrolment is closed"),
                 isFull: !group.isOpen || group.free == 0, unsuitable: unsuitable,
                 clash: read.busy?.clash(with: group, visit),
                 apply: suits && chosen.mayApply

@@ -7,13 +7,13 @@ import Web
 struct SearchFields: Sendable {
     struct Query: Inputs {
         let words = Input.line("q", .tr("What to look for"), maximumLength: 200).assisted(type: "search").or("")
-        let direction = Input.choice("direction", .tr("Direction"), of: Programme.Direction.allCases)
+        let direction = Input.choice("direction", .tr("Field of study"), of: Programme.Direction.allCases)
         let municipality = Input.storedName("municipality", .tr("Municipality"))
         let within = Input<Int>.choice(
-            "within", .tr("From your convenient address"), among: SearchFields.distances.map { ("\($0)", $0, nil) })
+            "within", .tr("From your preferred address"), among: SearchFields.distances.map { ("\($0)", $0, nil) })
         let weekday = Input.whole("weekday", .tr("Weekday"), in: 1...7)
         let from = Input.time("from", .tr("Not earlier than")).optional
-        let until = Input.time("until", .tr("Over by")).optional
+        let until = Input.time("until", .tr("Ends by")).optional
         let payment = Input.choice("payment", .tr("Payment"), of: Programme.Payment.allCases)
         let hasFreePlaces = Input<Bool>.choice("places", .tr("Places"), among: [("free", true, nil)]).or(false)
         let forSpecialNeeds = Input<Bool>.choice("needs", .tr("Special needs"), among: [("special", true, nil)]).or(false)
@@ -70,7 +70,7 @@ struct SearchFields: Sendable {
     static func direction(_ chosen: Programme.Direction?, _ visit: Visit) -> Field {
         FormRenderer(for: visit, typed: nil).field(
             inputs.direction, chosen, among: Programme.Direction.allCases.map { ($0, visit.tr($0.english)) },
-            blank: visit.tr("Any direction"))
+            blank: visit.tr("Any field"))
     }
 
     static func municipality(_ chosen: String?, _ all: [String], _ visit: Visit) -> Field {
