@@ -1,6 +1,6 @@
 """What the frame keeps from page to page: the chosen child, and the menu of a parent who works at the school."""
 
-from conftest import DESK, PASSWORD, PHONE, sign_in, submit
+from conftest import DESK, PASSWORD, PHONE, fits, sign_in, submit
 from playwright.sync_api import Page, expect
 
 
@@ -19,6 +19,13 @@ def test_the_diary_begins_high_and_the_bar_hides_no_focus(visitor):
     for _ in range(60):
         page.keyboard.press("Tab")
         assert page.evaluate(is_clear), page.evaluate("document.activeElement.outerHTML")
+
+
+def test_text_that_a_readers_own_style_enlarges_fits_too(visitor):
+    page = visitor("guardian", PHONE).go("/")
+    page.evaluate("document.documentElement.style.fontSize = '200%'")
+    expect(page.locator("body")).to_have_css("overflow-wrap", "anywhere")
+    fits(page)
 
 
 def test_the_chosen_child_stays_in_every_service(visitor, family):

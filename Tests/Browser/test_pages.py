@@ -1,16 +1,22 @@
 """Every page of everybody, on a phone and on a desk: it ends within three screens, nothing sticks out, everything has a name, the
 keyboard reaches it.
 
-The walk opens the pages that are listed here, and one of each other kind that their links lead to.
+The walk opens the pages that are listed here, and one of each other kind that their links lead to. The pages of families and of
+the public, and everybody's first page, are also checked by axe-core and with enlarged text.
 """
 import re
 from collections import deque
 from urllib.parse import urlsplit
 
 import pytest
+from accessibility import axe_violations, large_text_faults
 from conftest import DESK, PASSWORD, PHONE, give_login, sign_in
 
 SCREENS = 3
+#: Whose every page gets the costlier checks; of the others only the first one does.
+AUDITED = {"guardian", "pupil", None}
+#: Where contrast is checked too: all pages take their colours from the same few tokens.
+COLOURED = {"/", "/identity/sign-in", "/journal/diary", "/notifier/parts"}
 #: The kinds of pages that may be longer, and why.
 LONG = {
     "/notifier/parts": "a catalogue of every part of the interface, for developers",
@@ -191,10 +197,11 @@ def test_pages(visitor, demo, family, met, who):
             continue
         measured.add(page.url)
         met.add(kind_of(page.url))
+        is_audited = who in AUDITED or len(measured) == 1
         # The next page is loaded at the width at which this one ends: half of them begin on a phone, half on a desk.
-        wrong += [f"{path} at {page.viewport_size['width']}: {what}" for what in faults(page)]
+        wrong += [f"{path} at {page.viewport_size['width']}: {what}" for what in faults(page, is_audited, path in COLOURED)]
         page.set_viewport_size(DESK if page.viewport_size == PHONE else PHONE)
-        wrong += [f"{path} at {page.viewport_size['width']}: {what}" for what in faults(page)]
+        wrong += [f"{path} at {page.viewport_size['width']}: {what}" for what in faults(page, is_audited, path in COLOURED)]
         for link in page.evaluate(LINKS):
             if kind_of(link) not in met and not NO_PAGE.search(kind_of(link)):
                 met.add(kind_of(link))
@@ -220,7 +227,7 @@ def test_a_municipality_reads_its_tabs_and_is_sent_to_no_school(visitor):
     assert page.evaluate("[...document.querySelectorAll('nav a')].filter(a => a.scrollWidth > a.clientWidth).length") == 0
 
 
-def faults(page):
+def faults(page, is_audited=False, with_contrast=False):
     """What is wrong with a page at its present width."""
     width, height, sticks_out, wrong = page.evaluate(MEASURES)
     assert width == page.viewport_size["width"]
@@ -234,4 +241,6 @@ def faults(page):
         return [e.tagName, s.outlineStyle !== 'none' || s.boxShadow !== 'none', b.width > 0 && b.bottom > 0]; }""")
     if focus[0] == "BODY" or not focus[1] or not focus[2]:
         wrong.append(f"Tab leads to {focus}")
+    if is_audited and page.viewport_size == PHONE:
+        wrong += axe_violations(page, with_contrast) + large_text_faults(page)
     return wrong

@@ -47,6 +47,15 @@ if (!renewalAddress && !isAway && remembered("till")) {
   localStorage.removeItem("till");
 }
 
+// A media query sees the browser's text size, but not text that the reader's own style sheet or an extension has enlarged.
+for (const sheet of document.querySelectorAll("[data-large-text]")) {
+  const root = document.documentElement, usual = sheet.media;
+  new ResizeObserver(() => {
+    const media = root.clientWidth < 18.7 * parseFloat(getComputedStyle(root).fontSize) ? "screen" : usual;
+    if (sheet.media !== media) setTimeout(() => { sheet.media = media; });
+  }).observe(root);
+}
+
 // What changed, for those who hear the page: one calm sentence, never a whole list.
 const voice = document.getElementById("said");
 const say = (text) => { if (voice && text && voice.textContent !== text) voice.textContent = text; };

@@ -7,6 +7,7 @@
 self.frameFiles = [
   "[[asset:zvonok.css]]",
   "[[asset:frame.css]]",
+  "[[asset:large-text.css]]",
   "[[asset:app.js]]",
   "[[asset:stay.js]]",
   "[[asset:pocket.js]]",
