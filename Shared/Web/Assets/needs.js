@@ -16,11 +16,11 @@ for (const list of /** @type {NodeListOf<HTMLDetailsElement>} */ (document.query
     wanted.append(...lines.map((line) => line.cloneNode(true)));
     patch(part(selector), wanted);
   };
-  // On a phone, a school that is mostly set up keeps its first screen for the day's work.
+  // On a phone and among a head's decisions, a school that is at work keeps its first screen for the day's work.
   const wide = matchMedia("(min-width: 48rem)");
   const fold = () => {
     const [open, done] = [".needs-open", ".needs-done"].map((selector) => part(selector).children.length);
-    list.open = wide.matches || open >= done;
+    list.open = (wide.matches && !list.closest("[data-pending]")) || (open >= done && !document.querySelector(".presence"));
   };
   wide.addEventListener("change", fold);
   const show = () => {

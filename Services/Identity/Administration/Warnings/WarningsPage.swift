@@ -9,6 +9,8 @@ struct WarningsPage: Page {
         let text: String
         let action: String
         let address: String
+        /// Whether the line is advice, which never stands above the page.
+        var isProposal: Bool = false
     }
 
     static let template = "warnings/lines"
@@ -39,7 +41,7 @@ struct WarningsPage: Page {
         }
         let proposal = Line(
             text: visit.tr("One stolen password can open the whole school."), action: visit.tr("Require the second step"),
-            address: Routes.address("/identity/schools/{school}/rules", school))
+            address: Routes.address("/identity/schools/{school}/rules", school), isProposal: true)
         // Until the school has chosen, the list of its needs asks about the second step.
         let hasChosen: [Bool] = try await database.rows(
             "select second_factor or has_chosen_second_step from school where id = \(school)", as: Bool.self)

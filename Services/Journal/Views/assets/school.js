@@ -1,32 +1,24 @@
-// The head's first page: counts what waits for a decision once Notifier's lines have come, and hides the block when nothing does.
+// The head's first page: moves what other services ask of the reader into the list of decisions.
 "use strict";
 {
-  const block = /** @type {HTMLElement} */ (document.querySelector("[data-decisions]"));
-  const count = /** @type {HTMLElement} */ (block.querySelector(".n"));
-  const fragment = /** @type {HTMLElement} */ (block.querySelector("[data-fragment]"));
-  const show = () => {
-    const lines = block.querySelectorAll("li").length;
-    const isWhole = !block.querySelector(".unloaded");
-    count.textContent = String(lines);
-    count.hidden = !isWhole;
-    block.hidden = isWhole && !lines;
-  };
-  new MutationObserver(show).observe(fragment, { childList: true });
-  show();
-  // A figure that is followed by a <template data-decision> waits for the reader: it becomes a line of the decisions.
-  const figures = document.querySelector(".figures");
+  const otherDecisions = /** @type {HTMLElement} */ (document.querySelector("[data-pending] > [data-fragment]"));
   const take = () => {
-    /** @type {Iterable<HTMLTemplateElement>} */
-    const lines = figures?.querySelectorAll("template[data-decision]") ?? [];
-    for (const line of lines) {
-      fragment.before(line.content);
+    // A figure that is followed by a <template data-decision> waits for the reader.
+    for (const line of /** @type {NodeListOf<HTMLTemplateElement>} */ (document.querySelectorAll(".figures template[data-decision]"))) {
+      otherDecisions.before(line.content);
       line.previousElementSibling?.remove();
       line.remove();
-      show();
+    }
+    // Only the first warning stays above the page; a proposal can wait until the day's decisions are made.
+    for (const warning of document.querySelectorAll(".school-warning:not(:first-child), .school-warning[data-proposal]")) {
+      const list = document.createElement("ul");
+      warning.removeAttribute("class");
+      list.appendChild(document.createElement("li")).append(warning, ...warning.querySelectorAll("a"));
+      otherDecisions[warning.hasAttribute("data-proposal") ? "after" : "before"](list);
     }
   };
-  if (figures) {
-    new MutationObserver(take).observe(figures, { childList: true, subtree: true });
-    take();
+  for (const source of document.querySelectorAll(".figures, [data-warnings]")) {
+    new MutationObserver(take).observe(source, { childList: true, subtree: true });
   }
+  take();
 }
