@@ -4,6 +4,7 @@ import Foundation
 import HTTPTypes
 import Kernel
 import Service
+import Postgres
 import Support
 import Testing
 import Web
@@ -123,6 +124,10 @@ import Web
             try await expect(!mother.get(address).body.contains("calendar.ics"))
             try await expect(mother.get("\(address)/calendar.ics").body.contains("STATUS:CANCELLED"))
             try await expect(mother.get("\(address)/calendar.ics").body.contains("SUMMARY:Отменено: "))
+            try await expectEqual(director.post("\(address)/change", good).status, .conflict)
+            try await school.database.execute(
+                "update school_event set cancelled_at = null, begins_at = now() - interval '2 hours', ends_at = now() - interval '1 hour'")
+            for action in ["change", "end"] { try await expectEqual(director.post("\(address)/\(action)", good).status, .conflict) }
         }
     }
 }

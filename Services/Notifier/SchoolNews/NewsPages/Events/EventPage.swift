@@ -58,6 +58,12 @@ extension EventPage {
             school = try Directory.school(event.schoolID, in: tx)
             isOwn = try PublishingRight(of: viewer, in: tx).holds(for: event.schoolID)
         }
+
+        /// Throws unless the user may publish for the event's school, and the event is neither over nor cancelled.
+        func checkChangeable(at now: Date) throws {
+            guard isOwn else { throw Problem.notFound }
+            guard !event.isCancelled, event.facts.ends > now else { throw Problem(.conflict, "The event is over or cancelled") }
+        }
     }
 
     /// The event as an iCalendar file; importing it again updates the entry.

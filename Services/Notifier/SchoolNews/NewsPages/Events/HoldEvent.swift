@@ -49,7 +49,7 @@ struct HoldEvent: Sendable {
         let reader = try await visit.formReader()
         try await database.transaction { tx in
             let found = try EventPage.Found(id, for: visit.viewer, in: tx)
-            guard found.isOwn else { throw Problem.notFound }
+            try found.checkChangeable(at: visit.now)
             try SchoolEvent.change(id, to: Self.facts(reader, in: found.school?.zone ?? visit.zone), in: tx)
         }
         return .seeOther(Routes.address("/notifier/events/{event}", id, query: ["done": 1]))
@@ -58,7 +58,9 @@ struct HoldEvent: Sendable {
     func cancel(_ visit: Visit) async throws -> Answer {
         let id = try visit.uuid("event")
         try await database.transaction { tx in
-            guard try EventPage.Found(id, for: visit.viewer, in: tx).isOwn else { throw Problem.notFound }
+            let found: EventPage.Found = try EventPage.Found(id, for: visit.viewer, in: tx)
+            if found.isOwn, found.event.isCancelled { return }
+            try found.checkChangeable(at: visit.now)
             try SchoolEvent.cancel(id, at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/notifier/events/{event}", id))

@@ -25,7 +25,7 @@ extension WriteEventPage {
         let (known, right) = try await database.read { tx -> (EventPage.Found?, PublishingRight) in
             (try id.map { try EventPage.Found($0, for: visit.viewer, in: tx) }, try PublishingRight(of: visit.viewer, in: tx))
         }
-        if let known, !known.isOwn { throw Problem.notFound }
+        try known?.checkChangeable(at: visit.now)
         let facts = known?.event.facts
         let zone = known?.school?.zone ?? visit.zone
         let fields: [Field] = [
