@@ -62,6 +62,7 @@ struct NotifierRoutes {
         AnnouncementRoutes(database: database, catalogue: pages.catalogue, copies: copies) { id, now, tx in
             try Evening.refuseIfOver(id, at: now, in: tx)
             try trips.cancel(id, at: now, in: tx)
+            if try Poll.one(id, in: tx) != nil { try HoldPoll.end(id, at: now, in: tx) }
         }.add(to: &book)
         TripRoutes(writing: trips).add(to: &book)
         EveningRoutes(database: database, outbox: outbox, copies: copies).add(to: &book)

@@ -13,7 +13,7 @@ extension NotifierService {
             .records: """
             announcement announcement_reading news_story school_event
             trip trip_answer trip_contact trip_place trip_payment
-            question question_answered
+            question question_answered question_unreached
             poll poll_answer
             """,
             .settings: "school_page",

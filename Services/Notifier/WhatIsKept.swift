@@ -24,6 +24,7 @@ enum WhatIsKept {
         KeptTable("trip_payment", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("announcement_reading", about: ["person_id"], owner: "person_id", .deleted),
         KeptTable("poll_answer", about: ["child_id"], merely: ["answered_by"], isForGuardians: true, .deleted),
+        KeptTable("question_unreached", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("question_answered", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("busy_time", about: ["teacher_person_id"], .deleted),
         KeptTable("evening_offer", about: ["teacher_person_id"], .deleted),

@@ -25,6 +25,11 @@ def test_the_teacher_asks_and_a_mother_answers_from_her_home_page(visitor):
 
     page.reload()
     expect(page.locator(".poll-totals li").filter(has_text="В зоопарк")).to_contain_text("100")
+    page.get_by_role("link", name="Изменить или продлить").click()
+    page.get_by_label("Дополнение").fill("Автобус бесплатный")
+    fits(page)
+    submit(page, "Сохранить и сообщить родителям")
+    expect(page.get_by_text("Автобус бесплатный")).to_be_visible()
     fits(page)
     page.locator("#close > summary").click()
     submit(page, "Завершить опрос")

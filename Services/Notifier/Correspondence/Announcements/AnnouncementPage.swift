@@ -42,7 +42,7 @@ extension AnnouncementPage {
                 ? Routes.address("/notifier/announcements/{announcement}/confirmation", id) : nil,
             read: visit.words(catalogue).tr(found.isWoman ? "Read (she)" : "Read (he)"),
             confirmed: isAsked ? told.confirmedAt.map { visit.tr("You confirmed it: %@", visit.format.moment($0, now: visit.now)) } : nil,
-            readers: found.isOwn ? Routes.address("/notifier/announcements/{announcement}/readers", id) : nil,
+            readers: found.isOwn && !told.isAnonymous ? Routes.address("/notifier/announcements/{announcement}/readers", id) : nil,
             withdrawal: found.isOwn && !told.isWithdrawn && told.kind == .plain
                 ? Confirmation(
                     id: "withdraw", button: visit.tr("Take back"), heading: visit.tr("Take the announcement back?"),

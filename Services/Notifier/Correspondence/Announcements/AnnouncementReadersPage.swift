@@ -30,7 +30,7 @@ extension AnnouncementReadersPage {
         let id = try visit.uuid("announcement")
         let (announcement, groups) = try await database.read { tx -> (Announcement, [Group]) in
             let found = try AnnouncementPage.Found(id, for: visit, in: tx)
-            guard found.isOwn else { throw Problem.notFound }
+            guard found.isOwn, !found.announcement.isAnonymous else { throw Problem.notFound }
             return (found.announcement, try Self.groups(of: found.announcement, for: visit, in: tx))
         }
         let people = Set(groups.flatMap { $0.people.keys })

@@ -60,10 +60,11 @@ extension AnnouncementsPage {
             Row(
                 id: one.id, title: words.title(of: one),
                 note: [visit.posted(one.publishedAt), read.authors.line(one, visit)].joined(separator: " · "),
-                address: one.address, isNew: one.readAt == nil && readers == nil,
+                address: one.address, isNew: (one.isAnonymous ? !one.silent.isEmpty : one.readAt == nil) && readers == nil,
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn
-                    ? visit.tr("taken back") : readers.map { visit.trn($0, "%d person has read it", "%d people have read it") },
+                    ? visit.tr("taken back")
+                    : (one.isAnonymous ? nil : readers).map { visit.trn($0, "%d person has read it", "%d people have read it") },
                 kind: one.kind == .plain || one.title == visit.name(of: one.kind) ? nil : visit.name(of: one.kind),
                 plea: one.silent.isEmpty ? nil : one.question.map { words.plea(of: $0, for: []) })
         }

@@ -36,7 +36,8 @@ struct AskFamilies: Sendable {
         try tellAll(letter, as: announcement.id, heading: nil, note: nil, in: tx)
     }
 
-    /// Writes to the parents of the children for whom it is not answered.
+    /// Writes to the parents of the children for whom it is not answered, and records whom that does not reach.
+    /// An anonymous poll reminds every family, because the recipients would show who has answered.
     ///
     /// - Parameter suspended: the children whose answers do not count at present.
     @discardableResult
@@ -45,7 +46,7 @@ struct AskFamilies: Sendable {
             let letter = try Letter(of: id, at: now, in: tx), !letter.announcement.isWithdrawn
         else { return .nobodyIsSilent }
         guard question.mayRemind(at: now) else { return .tooSoon }
-        let answered: Set<UUID> = try Question.answered(id, in: tx).subtracting(suspended)
+        let answered: Set<UUID> = try letter.announcement.isAnonymous ? [] : Question.answered(id, in: tx).subtracting(suspended)
         let silent: [UUID] = try letter.children(in: tx).filter { !answered.contains($0) }
         guard !silent.isEmpty else { return .nobodyIsSilent }
         try tx.execute(
@@ -56,8 +57,9 @@ struct AskFamilies: Sendable {
             (0..<question.reminders).map { question.news(ofReminder: $0 + 1) }, from: parents, in: tx)
         let said: SendCopies.Said = letter.said(
             question.news(ofReminder: question.reminders + 1), asks: true,
-            heading: { $0.tr("Your answer is awaited: %@", $1) }, note: nil)
+            heading: { letter.announcement.isAnonymous ? $0.tr("Reminder: %@", $1) : $0.tr("Your answer is awaited: %@", $1) }, note: nil)
         try send(said, of: letter, to: parents, in: tx)
+        try UnreachedPupils.record(among: silent, of: letter.announcement, on: letter.dayOfRights, in: tx)
         return .reminded(children: silent.count)
     }
 
@@ -115,8 +117,8 @@ struct AskFamilies: Sendable {
         in tx: borrowing Transaction
     ) throws {
         let people: [UUID] = try letter.announcement.people(on: letter.today, withAbsentees: false, in: tx)
-        // The letters of a poll must not show who has answered.
-        let answered: Set<UUID> = try letter.announcement.kind == .trip ? Question.answered(letter.question.id, in: tx) : []
+        // The letters of an anonymous poll must not show who has answered.
+        let answered: Set<UUID> = try letter.announcement.isAnonymous ? [] : Question.answered(letter.question.id, in: tx)
         let silent: [UUID] = try letter.children(in: tx).filter { !answered.contains($0) }
         let asked: Set<UUID> =
             try letter.question.isOpen(at: letter.now)
@@ -168,13 +170,18 @@ extension AskFamilies {
         func said(_ id: UUID, asks: Bool, heading: Heading?, note: (@Sendable (Words) -> String)?) -> SendCopies.Said {
             let question: Question = question
             let zone: SchoolZone = school.zone
+            let isBlindRepeat: Bool = asks && announcement.isAnonymous && id != announcement.id
             var said = SendCopies.Said(
                 id: id, kind: .announcement, title: announcement.title, text: announcement.text, from: school.name,
                 school: school.id, place: announcement.isWithdrawn ? "/notifier/announcements" : announcement.address)
             said.note = { reader in
                 let words = Words(catalogue: reader.catalogue, language: reader.language, zone: zone)
                 let plea: String? = asks ? words.tr("Please answer by %@.", words.deadline(of: question)) : nil
-                let all: [String] = [note?(words), plea].compactMap(\.self)
+                let excuse: String? =
+                    isBlindRepeat
+                    ? words.tr("The poll is anonymous, so all families get this letter. If yours has answered, nothing more is needed.")
+                    : nil
+                let all: [String] = [note?(words), plea, excuse].compactMap(\.self)
                 return all.isEmpty ? nil : all.joined(separator: " ")
             }
             said.heading = heading

@@ -74,6 +74,7 @@ extension Question: Record {
 
 extension Question {
     /// Notes that it is answered for these children, and withdraws the unsent letters of parents who owe no more.
+    /// The letters of an anonymous poll stay, because staff can see that a letter was withdrawn.
     ///
     /// - Returns: those of the children for whom it was not answered before.
     @discardableResult
@@ -87,7 +88,7 @@ extension Question {
             on conflict do nothing returning child_id
             """, as: UUID.self)
         guard !new.isEmpty, let told = try Announcement.one(id, by: UUID(), in: tx), let question = told.question,
-            question.reminders > 0
+            question.reminders > 0, !told.isAnonymous
         else { return new }
         let parents: [UUID] = try answerers(for: new, on: today, in: tx)
         let family: [ChildRecord] = try Directory.children(
@@ -112,6 +113,13 @@ extension Question {
 
     /// Returns the adults who may answer for any of these children, as `Permission.answerQuestions` decides.
     static func answerers(for children: [UUID], on today: Day, in tx: borrowing Transaction) throws -> [UUID] {
+        Set(try answerersWithChildren(children, on: today, in: tx).map(\.parent)).sorted()
+    }
+
+    /// Returns each of those adults with each of the children for whom he may answer.
+    static func answerersWithChildren(
+        _ children: [UUID], on today: Day, in tx: borrowing Transaction
+    ) throws -> [(parent: UUID, child: UUID)] {
         let readers = try Directory.guardians(ofChildren: children, topic: .messages, on: today, in: tx)
         guard !readers.isEmpty else { return [] }
         let legal: [(UUID, UUID)] = try tx.rows(
@@ -123,7 +131,7 @@ extension Question {
         let both = readers.filter { reader in
             own[reader.guardianID, default: []].contains { _, child in child == reader.childID }
         }
-        return Set(both.map(\.guardianID)).sorted()
+        return both.map { (parent: $0.guardianID, child: $0.childID) }
     }
 }
 

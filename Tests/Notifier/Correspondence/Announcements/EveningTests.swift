@@ -101,6 +101,7 @@ import Testing
             try await expectEqual(mother.get("\(page)/list").status, .notFound)
             try await expectEqual(organiser.json("\(page)/families")["booked"] as? Int, 1)
             try await expect(organiser.post("\(page)/reminder").location.hasSuffix("reminded=2"))
+            try await expectEqual((organiser.json("\(page)/families")["unreached"] as? String)?.split(separator: ";").count, 2)
 
             try await teacher.post("\(page)/offer", [("room", "21"), ("slot", "19:40")])
             try await expectEqual(values("time", "booked", mother, page), ["18:00", "19:00"])

@@ -136,6 +136,9 @@ import Testing
             let reminder = "Школа 1: Ждём вашего ответа: Куда поедем"
             try await expectEqual(subjects(to: people.mother), [reminder])
             try await expectEqual(number("reminders from question"), [1])
+            let unreached: String? = school.people.first { $0.id == mothers[2].children[0].id }?.name.listed
+            try await expectEqual(teacher.json(path(poll))["unreached"] as? String, unreached)
+            try await expect(!mother.get(path(poll)).body.contains("Напоминание не дойдёт"))
             try await expect(!(subjects(to: people.other) + subjects(to: people.aunt)).contains(reminder))
             try await expectEqual(waiting(mother).first?.hasPrefix("Маша · "), true)
             for option in ["0", "0", "1"] { try await mother.post(first, [("option", option)]) }
@@ -154,6 +157,43 @@ import Testing
             try await expectEqual(counts(poll, mother), [0, 2, 0])
             try await expect(!mother.get(path(poll)).body.contains(school.pupil(0).name.surname))
             try await expectEqual(waiting(browsers.of(mothers[2])), [])
+        }
+    }
+
+    @Test("PO-4: the wording changes until the first answer, the deadline and the note until closing", arguments: [false, true])
+    func edits(isAnonymous: Bool) async throws {
+        try await school.story { browsers in
+            let people = try await family()
+            let teacher: Browser = try await browsers.of(school.person(.classTeacher))
+            let other: Browser = try await browsers.of(people.other)
+            let poll: UUID = try await make(by: teacher, isAnonymous ? [("anonymous", "yes")] : [])
+            let edit: String = path(poll) + "/edit"
+            let answer: String = ballot(poll, people.children[1])
+            let later: [(String, String)] = [("until", (school.today + 9).iso), ("note", "Автобус бесплатный")]
+            try await expectEqual(browsers.of(school.person(.director, of: 1)).post(edit, later).status, .notFound)
+            for wrong in [("headline", ""), ("options", "Цирк"), ("until", (school.today - 1).iso)] {
+                try await expectEqual(teacher.post(edit, [wrong]).status, .unprocessableContent)
+            }
+            for _ in 1...2 { try await teacher.post(edit, [("options", "Цирк\nКаток\nМузей\nПарк")]) }
+            try await expectEqual(number("changes from question"), [1])
+            let stale = try await other.post(answer, [("option", "0"), ("wording", "1")])
+            #expect(stale.body.contains("опрос изменился") && stale.body.contains("name=\"wording\" value=\"2\""))
+            for _ in 1...2 { try await other.post(answer, [("option", "3"), ("wording", "2")]) }
+            try await expectEqual(number("count(*) from family_change where person_id = \(people.mother.id)"), [1])
+            let told: String = try await browsers.of(people.mother).get(FamilyChanges.address).body
+            #expect(told.contains("Парк") != isAnonymous && told.contains(people.other.name.surname) != isAnonymous)
+
+            let late = try await teacher.post(edit, later + [("options", "Лес\nОзеро")])
+            #expect(late.status == .unprocessableContent && late.body.contains("Озеро") && late.body.contains("Автобус"))
+            try await expect(teacher.post(edit, later).location.hasSuffix("done=changed"))
+            try await expectEqual(number("count(*) from question where closes_at = \(SchoolZone.moscow.start(of: school.today + 10))"), [1])
+            try await expect(other.get(path(poll)).body.contains("Автобус бесплатный"))
+            try await expectEqual(waiting(other), [])
+            try await expectEqual(isAnonymous ? number("unnest(totals) from poll") : counts(poll, teacher), [0, 0, 0, 1])
+            let asked: SQL = "count(*) from letter where person_id = \(people.other.id) and body_text like '%Ответить%'"
+            try await expectEqual(number(asked), [isAnonymous ? 1 : 0])
+            try await teacher.post(path(poll) + "/closing")
+            try await expectEqual(teacher.post(edit, later).status, .conflict)
         }
     }
 
@@ -265,7 +305,6 @@ import Testing
                     let child: UUID = mother.children[0].id
                     let address: String = ballot(poll, child)
                     let sent: [(String, String)] = chosen.map { ("option", $0) }
-                    // A refused page is stored for a while.
                     let refused = try await browser.post(address, sent + [("option", "7")])
                     #expect(refused.status == .unprocessableContent && !refused.body.contains(" checked"))
                     async let one = browser.post(address, sent).location

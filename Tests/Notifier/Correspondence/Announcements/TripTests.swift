@@ -50,6 +50,7 @@ import Testing
                 #expect(answer.status == .ok && answer.headers[.contentType] == "application/pdf")
             }
             try await expect(trip.teacher.post("\(trip.address)/reminder").location.hasSuffix("done=reminded"))
+            try await expect(trip.teacher.get(trip.address).body.contains("Напоминание не дойдёт"))
             let again: [TripPlaceChanged] = try await trip.school.database.read {
                 try TripPlaces.page(KeysetPage(limit: 100), in: $0)
             }

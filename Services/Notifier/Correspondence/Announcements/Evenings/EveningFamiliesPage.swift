@@ -42,6 +42,8 @@ struct EveningFamiliesPage: Page {
     let removal: String?
     /// When the silent were last reminded.
     let remindedAt: String?
+    /// The silent pupils whose parents the reminder did not reach.
+    let unreached: String?
     /// The address that reminds the silent; nil if there are none, booking is over, or that was lately done.
     let reminder: String?
     let cancellation: Confirmation?
@@ -116,6 +118,7 @@ extension EveningFamiliesPage {
             remindedAt: question?.remindedAt.map {
                 visit.tr("The silent were reminded %@.", visit.format.moment($0, now: visit.now))
             },
+            unreached: try UnreachedPupils(of: question, at: visit.now, in: tx).names(among: pupils.filter { !decided.contains($0.id) }),
             reminder: mayRemind && pupils.contains { !decided.contains($0.id) }
                 ? Routes.address("/notifier/evenings/{evening}/reminder", evening.id) : nil,
             cancellation: evening.isAhead(at: visit.now)

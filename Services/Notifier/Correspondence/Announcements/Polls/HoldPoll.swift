@@ -20,18 +20,13 @@ struct HoldPoll: Sendable {
         let poll = Poll(
             id: .v7(at: visit.now), details: details, options: options, allowsSeveral: allowsSeveral,
             isAnonymous: isAnonymous, anonymous: Poll.Totals(answers: 0, byOption: options.map { _ in 0 }))
-        // Letters show the announcement alone.
-        let text: String = ([details].filter { !$0.isEmpty } + options.map { "— \($0)" }).joined(separator: "\n")
         let asking: AskFamilies = asking
         try await database.transaction { tx in
             let places = try AnnouncementPlaces(of: visit.viewer, in: tx)
             let (school, chosen) = try WriteAnnouncement.place(Set(classes), at: reader[inputs.school], among: places)
-            let closesAt: Date = try Directory.zone(of: school, in: tx).start(of: lastDay + 1)
-            guard closesAt > visit.now else {
-                throw FieldErrors(inputs.lastDay, visit.tr("Choose a day from today on, within a year."))
-            }
+            let closesAt: Date = try Self.deadline(after: lastDay, at: school, for: visit, in: tx)
             let announcement = Announcement(
-                id: poll.id, schoolID: school, writtenBy: visit.viewer.personID, title: title, text: text,
+                id: poll.id, schoolID: school, writtenBy: visit.viewer.personID, title: title, text: poll.text,
                 audiences: Set(chosen.map { Audience(.guardians, $0) }), asksConfirmation: false,
                 publishedAt: visit.now, lastDay: lastDay, isWithdrawn: false, readAt: nil, confirmedAt: nil,
                 kind: .poll)
@@ -39,6 +34,13 @@ struct HoldPoll: Sendable {
             try poll.add(in: tx)
         }
         return PollPage.after(.made, poll.id)
+    }
+
+    /// Returns the end of a poll's last day by its school's clock; throws `FieldErrors` if that has passed.
+    static func deadline(after lastDay: Day, at school: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> Date {
+        let closesAt: Date = try Directory.zone(of: school, in: tx).start(of: lastDay + 1)
+        guard closesAt > visit.now else { throw FieldErrors(inputs.lastDay, visit.tr("Choose a day from today on, within a year.")) }
+        return closesAt
     }
 
     func remind(_ visit: Visit) async throws -> Answer {
@@ -57,8 +59,7 @@ struct HoldPoll: Sendable {
         let id: UUID = try visit.uuid("poll")
         try await database.transaction { tx in
             guard try Self.lockOwn(id, for: visit, in: tx).isOpen(at: visit.now) else { return }
-            try AskFamilies.close(id, at: visit.now, in: tx)
-            try Poll.seal(only: id, at: visit.now, in: tx)
+            try Self.end(id, at: visit.now, in: tx)
         }
         return .seeOther(AnnouncementKind.poll.address(of: id))
     }
@@ -73,9 +74,15 @@ struct HoldPoll: Sendable {
         return .seeOther(AnnouncementKind.poll.address(of: id))
     }
 
+    /// Closes a poll, withdraws its unsent letters, and forgets who answered an anonymous one.
+    static func end(_ id: UUID, at now: Date, in tx: borrowing Transaction) throws {
+        try AskFamilies.close(id, at: now, in: tx)
+        try Poll.seal(only: id, at: now, in: tx)
+    }
+
     /// Locks the question of a poll that the user wrote or answers for; throws `Problem.notFound` for any other.
     @discardableResult
-    private static func lockOwn(_ id: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> Question {
+    static func lockOwn(_ id: UUID, for visit: Visit, in tx: borrowing Transaction) throws -> Question {
         let found = try AnnouncementPage.Found(id, for: visit, in: tx)
         guard found.isOwn, found.announcement.kind == .poll, let question = try Question.locked(id, in: tx) else {
             throw Problem.notFound

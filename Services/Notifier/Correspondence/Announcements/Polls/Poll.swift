@@ -11,14 +11,21 @@ struct Poll: Sendable {
     }
 
     let id: UUID
-    let details: String
-    let options: [String]
-    let allowsSeveral: Bool
+    var details: String
+    var options: [String]
+    var allowsSeveral: Bool
     let isAnonymous: Bool
     /// The anonymous answers; a named poll counts its `PollAnswer`s.
     let anonymous: Totals
     /// Whether it is over, and who answered is forgotten.
     var isSealed = false
+    /// The note that staff added while it was open; empty for none.
+    var addendum: String = ""
+    /// The version of its question and options, which an answer sends back.
+    var wording: Int = 1
+
+    /// The text of its announcement, which is all that letters show.
+    var text: String { ([details] + options.map { "— \($0)" } + [addendum]).filter { !$0.isEmpty }.joined(separator: "\n") }
 
     /// With fewer answers than these an anonymous poll shows no totals.
     static let fewestAnswers = 5
@@ -30,13 +37,14 @@ extension Poll: Record {
         try self.init(
             id: row["announcement_id"], details: row["details"], options: row["options"],
             allowsSeveral: row["allows_several"], isAnonymous: row["is_anonymous"],
-            anonymous: Totals(answers: row["answers"], byOption: row["totals"]), isSealed: row["is_sealed"])
+            anonymous: Totals(answers: row["answers"], byOption: row["totals"]), isSealed: row["is_sealed"],
+            addendum: row["addendum"], wording: row["wording"])
     }
 
     static func one(_ id: UUID, in tx: borrowing Transaction) throws -> Poll? {
         try tx.records(
             """
-            select announcement_id, details, options, allows_several, is_anonymous, answers, totals, is_sealed
+            select announcement_id, details, options, allows_several, is_anonymous, answers, totals, is_sealed, addendum, wording
             from poll where announcement_id = \(id)
             """, as: Poll.self
         ).first
@@ -48,6 +56,23 @@ extension Poll: Record {
             insert into poll (announcement_id, details, options, allows_several, is_anonymous, totals)
             values (\(id), \(details), \(options), \(allowsSeveral), \(isAnonymous), \(anonymous.byOption)::integer[])
             """)
+    }
+
+    /// Returns whether any family has answered, after which the question and options cannot change.
+    func hasAnswers(in tx: borrowing Transaction) throws -> Bool {
+        try isAnonymous ? anonymous.answers > 0 : !PollAnswer.all(to: id, in: tx).isEmpty
+    }
+
+    /// Stores an edit in the poll and its announcement, under the question's lock.
+    func save(title: String, lastDay: Day, in tx: borrowing Transaction) throws {
+        let totals: [Int] = anonymous.answers == 0 ? options.map { _ in 0 } : anonymous.byOption
+        try tx.execute(
+            """
+            update poll set details = \(details), options = \(options), allows_several = \(allowsSeveral),
+                totals = \(totals)::integer[], addendum = \(addendum), wording = \(wording)
+            where announcement_id = \(id)
+            """)
+        try tx.execute("update announcement set title = \(title), body = \(text), last_on = \(lastDay) where id = \(id)")
     }
 
     /// Counts an anonymous answer, under the question's lock. The statement carries the new totals, not the choice.
@@ -76,6 +101,9 @@ extension Poll: Record {
             """, as: UUID.self)
         guard !over.isEmpty else { return 0 }
         try tx.execute("delete from question_answered where announcement_id = any(\(over))")
+        // A replica of the previous release records readings during an upgrade.
+        try tx.execute("delete from announcement_reading where announcement_id = any(\(over))")
+        try FamilyChange.forget(about: over, in: tx)
         return try tx.execute(
             """
             update poll set is_sealed = true, totals = case when answers < \(fewestAnswers) then '{}' else totals end
@@ -95,8 +123,8 @@ struct PollAnswer: Sendable, Equatable {
             .map { child, chosen in PollAnswer(childID: child, chosen: chosen) }
     }
 
-    /// Stores it in place of the child's earlier one.
-    func give(to poll: UUID, by parent: UUID, at now: Date, in tx: borrowing Transaction) throws {
+    /// Stores it in place of the child's earlier one, and returns whether the family's answer changed.
+    func give(to poll: UUID, by parent: UUID, at now: Date, in tx: borrowing Transaction) throws -> Bool {
         try tx.execute(
             """
             insert into poll_answer as known (poll_id, child_id, chosen, answered_by, answered_at)
@@ -104,6 +132,6 @@ struct PollAnswer: Sendable, Equatable {
             on conflict (poll_id, child_id) do update
                 set chosen = excluded.chosen, answered_by = excluded.answered_by, answered_at = excluded.answered_at
                 where known.chosen <> excluded.chosen
-            """)
+            """) > 0
     }
 }

@@ -36,8 +36,21 @@ struct PollInputs: Inputs {
     private static func text(of lines: [String]) -> String { lines.joined(separator: "\n") }
 }
 
-/// The field of an answer to a poll.
+/// The fields that change an open poll. What is omitted stays as it is.
+struct PollChangeInputs: Inputs {
+    let headline: Input<String?> = HoldPoll.inputs.headline.optional
+    let options: Input<[String]?> = HoldPoll.inputs.options.optional
+    /// It is read only together with `options`, because an unticked box is not sent.
+    let allowsSeveral: Input<Bool> = HoldPoll.inputs.allowsSeveral
+    let details: Input<String> = HoldPoll.inputs.details
+    let lastDay: Input<Day?> = HoldPoll.inputs.lastDay.optional
+    let addendum: Input<String> = Input.text("note", .tr("Added note, if needed"), maximumLength: 1_000).or("")
+}
+
+/// The fields of an answer to a poll.
 struct PollAnswerInputs: Inputs {
+    /// The version of the question and options that the form showed; if omitted, the present one.
+    let wording: Input<Int?> = Input.whole("wording", in: 1...1_000_000).optional
     /// Places in the poll's options, from 0.
     let chosen: Input<[Int]> = Input.whole("option", in: 0...Poll.numbersOfOptions.upperBound - 1).many
         .explained(.tr("Choose one of the answers."))

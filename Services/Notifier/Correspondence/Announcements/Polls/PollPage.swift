@@ -32,7 +32,7 @@ struct PollPage: Page {
 
     /// What the form before the page did.
     enum Outcome: String, Sendable, CaseIterable {
-        case made, reminded, answered, answeredBefore
+        case made, reminded, answered, answeredBefore, changed
     }
 
     static let template = "polls/show"
@@ -46,6 +46,11 @@ struct PollPage: Page {
     /// Its author and audience.
     let note: String
     let details: String?
+    /// The note that staff added after publishing it.
+    let addendum: String?
+    let isAnonymous: Bool
+    /// The version of the question and options, which an answer sends back.
+    let wording: Int
     /// Who will learn what; it stands above the forms.
     let promise: String?
     let allowsSeveral: Bool
@@ -63,6 +68,10 @@ struct PollPage: Page {
     /// Where «Напомнить» goes; nil when nobody can be reminded now.
     let reminder: String?
     let reminded: String?
+    /// The pupils whose parents the reminder did not reach; in an anonymous poll, whether they have answered or not.
+    let unreached: String?
+    /// The address of the form that changes it; only for the staff, while it is open.
+    let change: String?
     let closing: Confirmation?
     let withdrawal: Confirmation?
 
@@ -79,29 +88,32 @@ extension PollPage {
         let told: Announcement = found.announcement
         let ballots: [Ballot] = read.ballots(visit)
         let holds: Bool = found.isOwn && read.isOpen
-        let silent: [ChildRecord] = read.poll.isAnonymous ? [] : read.silent
-        let mayRemind: Bool = holds && !read.silent.isEmpty && read.question.mayRemind(at: visit.now)
+        let silent: [ChildRecord] = read.silent
+        let mayRemind: Bool = holds && read.count < read.expected && read.question.mayRemind(at: visit.now)
         self.init(
-            title: told.title, done: visit.query(Self.outcome).map { Self.words(of: $0, visit) },
+            title: told.title, done: visit.query(Self.outcome).map { Self.words(of: $0, in: read.poll, visit) },
             wrong: errors?[AnswerPoll.inputs.chosen]
                 ?? (told.isWithdrawn ? visit.tr("The poll was taken back: nobody else sees it.") : nil),
             state: read.state(visit.words(catalogue, zone: read.zone)),
             note: [found.authors.line(told, visit), found.people].joined(separator: " · "),
             details: read.poll.details.isEmpty ? nil : read.poll.details,
+            addendum: read.poll.addendum.isEmpty ? nil : read.poll.addendum, isAnonymous: read.poll.isAnonymous, wording: read.poll.wording,
             promise: read.isOpen ? read.promise(isOwn: found.isOwn, visit) : nil,
             allowsSeveral: read.poll.allowsSeveral, ballots: ballots,
             options: read.totals == nil && ballots.allSatisfy { $0.address == nil } ? read.poll.options : [],
             turnout: holds
-                ? visit.tr("Answers: %@ of %@", read.count, read.count + read.silent.count)
+                ? visit.tr("Answers: %@ of %@", read.count, read.expected)
                 : read.isOpen ? nil : visit.tr("Answers: %@", read.count),
             bars: read.bars,
             withheld: read.isOpen || read.totals != nil
                 ? nil : visit.tr("There are fewer than five answers, so nobody sees the totals."),
-            silent: read.names(of: silent), silentTitle: silent.isEmpty ? nil : visit.tr("No answer: %@", silent.count),
+            silent: read.pupils.names(of: silent), silentTitle: silent.isEmpty ? nil : visit.tr("No answer: %@", silent.count),
             reminder: mayRemind ? Routes.address("/notifier/polls/{poll}/reminder", id) : nil,
             reminded: (holds && !read.question.mayRemind(at: visit.now) ? read.question.remindedAt : nil).map {
                 visit.tr("Reminded %@. You can remind again six hours later.", visit.format.moment($0, now: visit.now))
             },
+            unreached: read.unreached.names(among: read.poll.isAnonymous ? read.pupils : silent),
+            change: holds ? Routes.address("/notifier/polls/{poll}/edit", id) : nil,
             closing: holds
                 ? Confirmation(
                     id: "close", button: visit.tr("Close the poll"), heading: visit.tr("Close the poll now?"),
@@ -118,10 +130,11 @@ extension PollPage {
                 : nil)
     }
 
-    private static func words(of outcome: Outcome, _ visit: Visit) -> String {
+    private static func words(of outcome: Outcome, in poll: Poll, _ visit: Visit) -> String {
         switch outcome {
         case .made: visit.tr("The parents are asked.")
-        case .reminded: visit.tr("Those who have not answered are reminded.")
+        case .changed: visit.tr("The poll is changed, and the parents are told.")
+        case .reminded: poll.isAnonymous ? visit.tr("All families are reminded.") : visit.tr("Those who have not answered are reminded.")
         case .answered: visit.tr("Thank you, your answer is counted.")
         case .answeredBefore: visit.tr("An answer for this child is counted already. Only the first one counts.")
         }
@@ -143,7 +156,7 @@ extension PollReading {
                 ? nil : visit.tr("The school sees who chose what. An answer can be changed until closing.")
         }
         return [
-            visit.tr("It is kept that an answer was given, not which. So an answer cannot be changed."),
+            visit.tr("The school sees neither who answered nor what they chose. An answer cannot be changed."),
             visit.tr("The totals appear after the poll closes, if there are at least five answers."),
         ].joined(separator: " ")
     }
@@ -183,16 +196,7 @@ extension PollReading {
             return PollPage.Bar(
                 title: title, count: count,
                 percent: totals.answers == 0 ? 0 : (count * 200 + totals.answers) / (totals.answers * 2),
-                leads: count == most, names: names(of: pupils.filter { answers[$0.id]?.contains(place) == true }))
+                leads: count == most, names: pupils.names(of: pupils.filter { answers[$0.id]?.contains(place) == true }))
         }
-    }
-
-    /// The pupils' names, with their classes where the poll has several; nil for nobody.
-    fileprivate func names(of children: [ChildRecord]) -> String? {
-        let hasSeveral: Bool = Set(pupils.map(\.classID)).count > 1
-        let all: [String] = children.map { child in
-            [child.listedName, hasSeveral ? child.className?.text : nil].compactMap(\.self).joined(separator: ", ")
-        }
-        return all.isEmpty ? nil : all.joined(separator: "; ")
     }
 }

@@ -16,12 +16,13 @@ struct PollReading: Sendable {
     let count: Int
     /// The user's children for whom he may answer.
     let own: [ChildRecord]
-    /// The children for whom it is answered.
+    /// The children for whom it is answered; of an anonymous poll, only the user's own.
     let answered: Set<UUID>
     /// A named poll's answers, by child.
     let answers: [UUID: [Int]]
     /// For whoever holds the poll: the children whom it asks about today, and those with a named answer.
     let pupils: [ChildRecord]
+    let unreached: UnreachedPupils
 
     init(_ found: AnnouncementPage.Found, for visit: Visit, in tx: borrowing Transaction) throws {
         let announcement: Announcement = found.announcement
@@ -35,7 +36,7 @@ struct PollReading: Sendable {
         own = try AskedFamily(of: visit.viewer, at: visit.now, in: tx).children.filter(announcement.asks(about:))
         let named: [PollAnswer] = try poll.isAnonymous ? [] : PollAnswer.all(to: poll.id, in: tx)
         answers = Dictionary(named.map { ($0.childID, $0.chosen) }) { $1 }
-        answered = try poll.isAnonymous ? Question.answered(poll.id, in: tx) : Set(named.map(\.childID))
+        answered = try poll.isAnonymous ? Question.answered(poll.id, in: tx).intersection(own.map(\.id)) : Set(named.map(\.childID))
         if poll.isAnonymous {
             count = poll.anonymous.answers
             totals = !isOpen && count >= Poll.fewestAnswers ? poll.anonymous : nil
@@ -47,8 +48,12 @@ struct PollReading: Sendable {
         let asked: [ChildRecord] = try found.isOwn ? announcement.children(on: zone.day(of: visit.now), in: tx) : []
         let gone: Set<UUID> = found.isOwn ? Set(named.map(\.childID)).subtracting(asked.map(\.id)) : []
         pupils = try asked + Directory.childrenBySurname(gone.sorted(), in: tx)
+        unreached = try UnreachedPupils(of: found.isOwn ? question : nil, at: visit.now, in: tx)
     }
 
-    /// Those of `pupils` for whom nobody has answered.
-    var silent: [ChildRecord] { pupils.filter { !answered.contains($0.id) } }
+    /// Those of `pupils` for whom nobody has answered; nobody in an anonymous poll.
+    var silent: [ChildRecord] { poll.isAnonymous ? [] : pupils.filter { !answered.contains($0.id) } }
+
+    /// How many answers there can be. It does not show whether a pupil who has left had answered anonymously.
+    var expected: Int { max(count, pupils.count) }
 }

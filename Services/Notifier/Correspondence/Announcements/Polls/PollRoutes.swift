@@ -12,7 +12,8 @@ struct PollRoutes: Sendable {
         let database: Database = database
         let catalogue: Catalogue = catalogue
         let holding = HoldPoll(database: database, asking: AskFamilies(copies: copies))
-        let answering = AnswerPoll(database: database)
+        let answering = AnswerPoll(database: database, catalogue: catalogue)
+        let changing: ChangePoll = ChangePoll(database: database, asking: holding.asking)
         book.page("/notifier/polls/new", .writeAnnouncements, about: .anySchool) {
             try await WritePollPage(for: $0, database)
         }
@@ -22,6 +23,10 @@ struct PollRoutes: Sendable {
         book.page("/notifier/polls/{poll}", .readMessages, about: .oneself, inputs: PollPage.outcome) {
             try await PollPage(for: $0, database, catalogue)
         }
+        book.page("/notifier/polls/{poll}/edit", .writeAnnouncements, about: .anySchool) { try await ChangePollPage(for: $0, database) }
+        book.form(
+            "/notifier/polls/{poll}/edit", .writeAnnouncements, about: .anySchool, inputs: ChangePoll.inputs,
+            again: { try await ChangePollPage(for: $0, database, errors: $1) }, { try await changing.change($0) })
         book.post("/notifier/polls/{poll}/reminder", .writeAnnouncements, about: .anySchool) {
             try await holding.remind($0)
         }
@@ -35,5 +40,7 @@ struct PollRoutes: Sendable {
             "/notifier/children/{child}/polls/{poll}/answer", .answerQuestions, about: .child(parameter: "child"),
             inputs: AnswerPoll.inputs, again: { try await PollPage(for: $0, database, catalogue, errors: $1) },
             { try await answering.answer($0) })
+        // Even a line without the child would stand among the same family's other requests. This covers the style sheet too.
+        book.omitFromLog(pathsContaining: "/polls")
     }
 }

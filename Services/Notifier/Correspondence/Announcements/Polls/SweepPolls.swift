@@ -7,7 +7,7 @@ struct SweepPolls: ScheduledJob {
     static let name = "anonymous polls sealed"
 
     let context: JobContext
-    var pause: Duration { .seconds(600) }
+    var pause: Duration { .seconds(60) }
 
     func round(at now: Date) async throws -> Int {
         _ = try await database.transaction { try Poll.seal(at: now, in: $0) }

@@ -41,6 +41,8 @@ struct TripAnswersView: Encodable, Sendable {
     let paid: String?
     /// Where «Напомнить» posts; nil while it would send nothing.
     let reminder: String?
+    /// The silent pupils whose parents the reminder did not reach.
+    let unreached: String?
     let reminded: String?
     let paper: PaperForm?
     let consents: String?
@@ -66,6 +68,7 @@ extension TripAnswersView {
             paid: owing > 0 ? visit.tr("paid so far: %@", visit.format.money(paid)) : nil,
             reminder: mayRemind && !roll.pupils(.silent).isEmpty
                 ? Routes.address("/notifier/trips/{trip}/reminder", trip.id) : nil,
+            unreached: roll.unreached.names(among: roll.pupils(.silent).map(\.record)),
             reminded: trip.question.remindedAt.map {
                 visit.tr("Last reminder: %@", visit.format.moment($0, now: visit.now))
             },

@@ -19,6 +19,7 @@ struct TripRoll: Sendable {
     let pupils: [Pupil]
     /// Those who answered.
     let people: [UUID: PersonRecord]
+    let unreached: UnreachedPupils
 
     init(of trip: Trip, for staff: TripStaff, at now: Date, in tx: borrowing Transaction) throws {
         let consents: [UUID: TripConsent] = try TripConsent.all(of: trip, shownAt: now, in: tx)
@@ -35,6 +36,7 @@ struct TripRoll: Sendable {
             + children.filter { $0.className == nil }
         self.trip = trip
         self.staff = staff
+        unreached = try UnreachedPupils(of: trip.question, at: now, in: tx)
         pupils = ordered.map { child in
             let home: String? = classes.count > 1 && trip.asks(about: child) ? child.className?.text : nil
             return Pupil(

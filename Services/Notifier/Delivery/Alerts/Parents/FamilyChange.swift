@@ -25,12 +25,15 @@ struct FamilyChange: Sendable {
         let today: Day = try Directory.zone(of: record.schoolID, in: tx).day(of: now)
         let allowed: [UUID] = try Directory.guardians(ofChildren: [child], topic: deed.topic, on: today, in: tx).map(\.guardianID)
         let due: Date? = deed.isSecret ? nil : now + Self.gathering
+        // A secret change stores no author, and takes no number from the sequence, whose gaps would count the voters' other parents.
+        let author: UUID = deed.isSecret ? child : by
+        let id: SQL = deed.isSecret ? "-1 - (random() * 1e15)::bigint" : "default"
         for reader in try TellOtherParents.parents(of: child, but: by, on: today, in: tx) where allowed.contains(reader) {
             guard try !takesBackUntold(for: reader, in: tx) else { continue }
             try tx.execute(
                 """
-                insert into family_change (person_id, child_id, changed_by, about, deed, path, day, changed_at, due_at)
-                values (\(reader), \(child), \(by), \(about), \(JSON(deed)), \(path),
+                insert into family_change (id, person_id, child_id, changed_by, about, deed, path, day, changed_at, due_at) overriding system value
+                values (\(id), \(reader), \(child), \(author), \(about), \(JSON(deed)), \(path),
                     coalesce(\(deed.day)::date, (select \(Invitation.day) from announcement a where a.id = \(about))), \(now), \(due))
                 """)
         }

@@ -20,7 +20,9 @@ struct FamilyChanges: Sendable {
 
         func phrase(_ words: Words) -> String { deed.phrase(teacher: teacher ?? words.tr("somebody who is no more here"), words) }
 
-        func authorName(_ words: Words) -> String { author ?? words.tr("somebody who is no more here") }
+        func authorName(_ words: Words) -> String {
+            deed.isSecret ? words.tr("your family") : author ?? words.tr("somebody who is no more here")
+        }
     }
 
     static let address: String = "/notifier/family-changes"
