@@ -7,7 +7,7 @@ extension NotifierService {
         omitted: [
             .secrets: "push_device push_key access_letter",
             .personal: """
-            message message_copy appeal appeal_entry letter_choice alert_choice alert_reader information_application
+            message message_copy message_hours appeal appeal_entry letter_choice alert_choice alert_reader information_application
             evening evening_offer evening_meeting evening_released_meeting evening_wait
             """,
             .records: """

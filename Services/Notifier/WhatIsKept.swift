@@ -36,6 +36,7 @@ enum WhatIsKept {
         // What he wrote goes from everybody's box, what he got from his.
         KeptTable("message", about: ["written_by"], hides: ["words"], shown: KeptRows.messages, .deleted),
         KeptTable("message_copy", about: ["person_id"], owner: "person_id", .deleted),
+        KeptTable("message_hours", about: ["person_id"], owner: "person_id", .deleted),
         AttachedFile.kept(on: KeptRows.thingsWithFiles),
         KeptTable("alert_choice", about: ["person_id", "child_id"], owner: "person_id", .deleted),
         KeptTable("alert_reader", about: ["person_id"], owner: "person_id", .deleted),

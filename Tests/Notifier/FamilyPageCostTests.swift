@@ -74,7 +74,7 @@ import Testing
                 "/notifier/home", "/notifier/unread", "/notifier/children/\(child.id.text)/day", "/notifier/messages",
                 "/notifier/messages?box=sent", "/notifier/messages?words=Ветров", "/notifier/messages/new", message, ofChild,
                 "/notifier/messages/new?answers=\(try id(of: message).text)", "/notifier/announcements", "/notifier/news",
-                "/notifier/events", "/notifier/appeals", "/notifier/subscription", "/notifier/kept",
+                "/notifier/events", "/notifier/appeals", "/notifier/subscription", "/notifier/kept", "/notifier/messages?box=received",
             ].map { $0.addingPercentEncoding(withAllowedCharacters: .urlQueryAllowed) ?? $0 }
             let ofMother = common + [answer, "/notifier/appeals/new", "/notifier/children/\(child.id.text)/kept"]
             for (browser, paths) in [(mother, ofMother), (pupil, common), (head, ["/notifier/messages/new", "/notifier/messages/log"])] {

@@ -58,6 +58,28 @@ struct AlertChoices: Sendable {
     }
 }
 
+extension AlertChoices {
+    /// The stored kind, and the form's value, of the e-mail that says only who has written a message.
+    static let messageNotes: String = "message-notes"
+
+    /// Returns whether somebody is mailed who wrote to him. By default an adult is, unless he has switched copies of messages off.
+    func wantsMessageNotes(_ person: UUID, isPupil: Bool) -> Bool {
+        func choice(_ kind: String) -> Bool? {
+            chosen[Key(person: person, child: person, kind: kind, channel: AlertChannel.email.rawValue)]
+        }
+        return choice(Self.messageNotes) ?? (!isPupil && choice(AlertKind.messages.rawValue) != false)
+    }
+
+    static func chooseMessageNotes(_ isOn: Bool, for person: UUID, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            insert into alert_choice (person_id, child_id, kind, channel, is_on)
+            values (\(person), \(person), \(messageNotes), \(AlertChannel.email.rawValue), \(isOn))
+            on conflict (person_id, child_id, kind, channel) do update set is_on = excluded.is_on
+            """)
+    }
+}
+
 extension QuietHours {
     /// Returns each person's quiet hours, or the default ones if none are chosen.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: QuietHours] {

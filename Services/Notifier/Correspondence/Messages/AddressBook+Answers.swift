@@ -6,12 +6,11 @@ import Postgres
 
 /// The rules for replies, which follow today's rights rather than those at the time of the original message.
 extension AddressBook {
-    /// Returns the recipients of a reply to a received message; nil if the writer may not reply.
+    /// Returns the recipients of a reply in a message's thread; nil if the writer may not reply.
     static func addressees(
         answering message: Message, as writer: Viewer, at now: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> Addressees? {
-        guard !message.isOwn, try !isEmpty(of: writer, at: now, in: tx) else { return nil }
-        let author = message.writtenBy
+        guard let author = message.partner, try !isEmpty(of: writer, at: now, in: tx) else { return nil }
         let between = message.schools
         let plain = Addressees(people: [author: true], schools: between)
         let pupil = try Directory.child(author, in: tx)

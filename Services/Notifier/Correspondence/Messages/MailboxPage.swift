@@ -4,7 +4,7 @@ import Kernel
 import Postgres
 import Web
 
-/// What the reader got and what he sent (MS-01), to be ordered, searched and marked (MS-06, MS-07).
+/// The reader's threads, and the folders of what he got and sent (MS-01), to be ordered, searched and marked (MS-06, MS-07).
 struct MailboxPage: Page {
     struct Row: Encodable, Sendable, Equatable {
         let id: UUID
@@ -44,6 +44,14 @@ struct MailboxPage: Page {
     let fates: String?
     /// The URL of the applications for alerts; only for users who manage people.
     let applications: String?
+    /// The threads, which are shown unless a folder is asked for. A program's search returns only `rows`.
+    let threads: ThreadList?
+    /// The URL of the threads' updates.
+    let live: String?
+    /// What a link to a message carries along, so that the reader returns to this page.
+    let placeQuery: String
+    /// The URL of the reader's hours for messages; only for staff.
+    let hours: String?
 }
 
 extension MailboxPage {
@@ -58,6 +66,8 @@ extension MailboxPage {
         let managesPeople: Bool
         /// How many appeals wait for the reader.
         let waiting: Int
+        let threads: ThreadList?
+        let isStaff: Bool
     }
 
     private static let pageSize = 50
@@ -72,14 +82,9 @@ extension MailboxPage {
         let today = visit.today
         let read = try await database.read { tx -> Reading in
             var place: MailboxPlace = asked
-            var messages: [Message] = try box.messages(
-                sent: isSent, order: order, words: words, after: place.page * Self.pageSize, from: place.start,
-                limit: Self.pageSize + 1, in: tx)
-            // The reader has deleted all of the last page.
-            if messages.isEmpty, place.start != nil {
-                place = place.turned(to: 0)
-                messages = try box.messages(sent: isSent, order: order, words: words, limit: Self.pageSize + 1, in: tx)
-            }
+            place.isFolder = true
+            let messages: [Message] = asked.isFolder || visit.wantsJSON ? try Self.folder(of: box, at: &place, in: tx) : []
+            let showsThreads: Bool = !asked.isFolder && (words.isEmpty || !visit.wantsJSON)
             let lines: [String]
             if isSent {
                 let addressed = try Addressed(messages, on: today, in: tx)
@@ -93,7 +98,9 @@ extension MailboxPage {
                 unread: UnreadPost(of: box.owner, in: tx).messages,
                 lines: lines, isHead: !Directory.places(of: visit.viewer, .seeCorrespondence, in: tx).isEmpty,
                 managesPeople: !Directory.places(of: visit.viewer, .managePeople, in: tx).isEmpty,
-                waiting: Appeal.waiting(for: visit.viewer.personID, in: tx))
+                waiting: Appeal.waiting(for: visit.viewer.personID, in: tx),
+                threads: showsThreads ? ThreadList(at: asked, for: visit, in: tx) : nil,
+                isStaff: !Directory.roles(of: box.owner, in: tx).isEmpty)
         }
         let rows = zip(read.messages, read.lines).prefix(Self.pageSize).map { message, who in
             Row(
@@ -109,24 +116,31 @@ extension MailboxPage {
         }
         self.init(
             title: visit.tr("Messages"),
-            boxes: visit.boxes(isSent ? .sent : .received, unread: read.unread, waiting: read.waiting), box: isSent ? "sent" : "received",
+            boxes: visit.boxes(isSent ? .sent : asked.isFolder ? .received : .threads, unread: read.unread, waiting: read.waiting),
+            box: isSent ? "sent" : "received",
             words: search.field, order: Self.orders(order, isSent: isSent, visit),
             rows: rows, hasRows: !rows.isEmpty, isSent: isSent,
             number: page, start: read.place.start?.id, isStartBehind: read.place.start?.isBehind ?? false,
             sorting: order.rawValue, searched: words,
-            pager: page == 0 && next == nil
-                ? nil
-                : Pager(
-                    visit.tr("Pages"), visit.tr("Page %@", page + 1),
-                    before: page == 0 ? nil : asked.turned(to: page - 1).address, visit.tr("Newer"),
-                    after: next.map { asked.turned(to: page + 1, from: $0).address }, visit.tr("Older")),
-            empty: !rows.isEmpty
-                ? nil
-                : words.isEmpty
-                    ? .empty(visit.tr("No messages yet"), visit.tr("What you write and what is written to you appears here."))
-                    : .empty(visit.tr("Nothing was found"), visit.tr("Try another word, or only its beginning.")),
+            pager: read.place.pager(next: next.map { read.place.turned(to: page + 1, from: $0) }, visit),
+            empty: rows.isEmpty ? asked.emptyState(visit) : nil,
             log: read.isHead ? "/notifier/messages/log" : nil, fates: read.managesPeople ? "/notifier/fates" : nil,
-            applications: read.managesPeople ? "/notifier/applications" : nil)
+            applications: read.managesPeople ? "/notifier/applications" : nil, threads: read.threads,
+            live: asked.isFolder ? nil : "/notifier/messages/live" + asked.queryString, placeQuery: read.place.queryString,
+            hours: read.isStaff ? "/notifier/messages/hours" : nil)
+    }
+
+    /// Reads a page of a folder and one message more. If all of the last page was deleted, `place` turns to the page before.
+    private static func folder(of box: Mailbox, at place: inout MailboxPlace, in tx: borrowing Transaction) throws -> [Message] {
+        func read(_ place: MailboxPlace, _ tx: borrowing Transaction) throws -> [Message] {
+            try box.messages(
+                sent: place.isSent, order: place.order, words: place.words, after: place.page * pageSize, from: place.start,
+                limit: pageSize + 1, in: tx)
+        }
+        let messages: [Message] = try read(place, tx)
+        guard messages.isEmpty, place.start != nil else { return messages }
+        place = place.turned(to: max(0, place.page - 1))
+        return try read(place, tx)
     }
 
     private static func orders(_ chosen: Mailbox.Order, isSent: Bool, _ visit: Visit) -> Field {
@@ -146,7 +160,7 @@ extension MailboxPage {
 
 extension Visit {
     enum Box {
-        case received, sent, appeals
+        case threads, received, sent, appeals
     }
 
     /// The parts of «Messages», for the partial `tabs`.
@@ -156,8 +170,10 @@ extension Visit {
         LinkRow(
             tr("Messages"),
             [
+                .init(tr("Conversations"), "/notifier/messages", isCurrent: current == .threads),
                 .init(
-                    unread == 0 ? tr("Received") : tr("Received, %@ new", unread), "/notifier/messages", isCurrent: current == .received),
+                    unread == 0 ? tr("Received") : tr("Received, %@ new", unread), "/notifier/messages?box=received",
+                    isCurrent: current == .received),
                 .init(tr("Sent messages"), "/notifier/messages?box=sent", isCurrent: current == .sent),
                 .init(
                     waiting == 0 ? tr("Questions and complaints") : tr("Questions and complaints, %@ wait", waiting), "/notifier/appeals",

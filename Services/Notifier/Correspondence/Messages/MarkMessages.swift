@@ -15,7 +15,7 @@ extension Mailbox {
         case .read:
             try tx.execute("update message_copy set read_at = \(now) where \(own) and read_at is null and not is_sent")
             try SendCopies.withdraw(messages, from: [owner], in: tx)
-        case .unread: try tx.execute("update message_copy set read_at = null where \(own) and not is_sent")
+        case .unread: try tx.execute("update message_copy set read_at = null, note_id = null where \(own) and not is_sent")
         case .delete:
             // Of two who delete the last copies at once, the second must see what the first has done.
             try tx.execute(
@@ -26,6 +26,15 @@ extension Mailbox {
             try SendCopies.withdraw(messages, from: [owner], in: tx)
             try forget(messages, in: tx)
         }
+    }
+
+    /// Returns who wrote those of the messages that this mailbox has received.
+    func writers(of messages: [UUID], in tx: borrowing Transaction) throws -> [UUID] {
+        try tx.rows(
+            """
+            select distinct m.written_by from message_copy c join message m on m.id = c.message_id
+            where c.person_id = \(owner) and c.message_id = any(\(messages)) and not c.is_sent
+            """, as: UUID.self)
     }
 
     /// Erases the text and files of messages that are in no mailbox any more; the heads' log still lists them.

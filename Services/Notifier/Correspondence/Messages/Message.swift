@@ -21,6 +21,8 @@ struct Message: Sendable, Equatable {
     var link: String?
     /// The schools that the writer and the recipients share.
     var schools: Set<UUID> = []
+    /// The other person of its thread; nil for the owner's own message to many.
+    var partner: UUID?
 }
 
 extension Message: Record {
@@ -30,7 +32,7 @@ extension Message: Record {
             answers: row["answers"], audiences: Set(row["audiences", as: [String].self].compactMap(Audience.init(key:))),
             files: row["files"],
             sentAt: row["sent_at"], isOwn: row["is_sent"], readAt: row["read_at"], link: row["link"],
-            schools: Set(row["school_ids", as: [UUID].self]))
+            schools: Set(row["school_ids", as: [UUID].self]), partner: row["partner"])
     }
 }
 
@@ -60,11 +62,18 @@ struct Mailbox: Sendable {
         let isBehind: Bool
     }
 
-    private static let columns: SQL = """
-        select m.id, m.written_by, m.subject, m.body, m.signature, m.answers, m.audiences, m.files, m.sent_at, c.is_sent, c.read_at, m.link,
-            m.school_ids
-        from message_copy c join message m on m.id = c.message_id
+    /// The SQL for the only recipient of the message `m`; null if it went to a group or to several people.
+    static let soleRecipient: SQL = """
+        (select (array_agg(r.person_id))[1] from message_copy r
+        where m.audiences = '{}' and r.message_id = m.id and not r.is_sent having count(*) = 1)
         """
+    /// The SQL for ``Message/partner`` of the message `m` and the owner's copy `c`.
+    static let partner: SQL = "(case when c.is_sent then \(soleRecipient) else m.written_by end)"
+    static let fields: SQL = """
+        m.id, m.written_by, m.subject, m.body, m.signature, m.answers, m.audiences, m.files, m.sent_at, c.is_sent, c.read_at, m.link,
+            m.school_ids, \(partner) as partner
+        """
+    private static let columns: SQL = "select \(fields) from message_copy c join message m on m.id = c.message_id"
 
     private func found(_ rest: SQL, in tx: borrowing Transaction) throws -> [Message] {
         try tx.records("\(Self.columns) where c.person_id = \(owner) and c.deleted_at is null and \(rest)", as: Message.self)

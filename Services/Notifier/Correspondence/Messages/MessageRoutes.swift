@@ -1,6 +1,7 @@
 import Directory
 import Files
 import Foundation
+import HTTPTypes
 import Postgres
 import Web
 
@@ -34,19 +35,37 @@ struct MessageRoutes: Sendable {
         book.page("/notifier/messages/log", .seeCorrespondence, about: .anySchool, inputs: CorrespondencePage.day) {
             try await CorrespondencePage(for: $0, database)
         }
-        book.page("/notifier/messages/{message}", .readMessages, about: .oneself, inputs: Input<Bool>.done) { try await open($0) }
+        book.page("/notifier/messages/hours", .readMessages, about: .oneself, inputs: Input<Bool>.saved) {
+            try await MessageHoursPage(for: $0, database)
+        }
+        book.form(
+            "/notifier/messages/hours", .readMessages, about: .oneself, inputs: SetMessageHours.inputs,
+            again: { try await MessageHoursPage(for: $0, database, errors: $1) }, { try await SetMessageHours(database: database).save($0) }
+        )
+        let live: LiveThreads = LiveThreads(database: database, pages: copies.pages)
+        book.live("/notifier/messages/live", .readMessages, about: .oneself, inputs: MailboxPlace.query) { live.list($0) }
+        book.page("/notifier/messages/{message}", .readMessages, about: .oneself, inputs: Input<Bool>.done.and(MailboxPlace.query)) {
+            try await open($0)
+        }
+        book.live("/notifier/messages/{message}/live", .readMessages, about: .oneself, inputs: LiveThreads.first) {
+            try await live.thread($0)
+        }
+        book.form(
+            "/notifier/messages/{message}/replies", .readMessages, about: .oneself, most: AttachedFile.mostOfForm,
+            inputs: ReplyForm.Fields(), again: { try await sending.refusedReply($0, $1) }, { try await sending.reply($0) })
         book.get("/notifier/messages/{message}/files/{file}", .readMessages, about: .oneself) { try await file($0) }
     }
 
-    /// Returns a message's page and marks the message as read.
+    /// Returns a message's page and marks what it shows as read; for a program, only that message.
     private func open(_ visit: Visit) async throws -> MessagePage {
         let id = try visit.uuid("message")
         let box = Mailbox(owner: visit.viewer.personID)
-        let (page, isNew) = try await database.read { tx in
-            guard let message = try box.message(id, in: tx) else { throw Problem.notFound }
-            return (try MessagePage.of(message, for: visit, in: tx), !message.isOwn && message.readAt == nil)
+        let (page, thread) = try await database.read { try MessagePage.read(FormRenderer(for: visit, typed: nil), in: $0) }
+        let seen: [UUID] = thread.unread.filter { !visit.wantsJSON || $0 == id }
+        if !seen.isEmpty, visit.method != .head {
+            try await database.transaction { try box.mark(seen, .read, at: visit.now, in: $0) }
+            await LiveThreads.wake([box.owner, thread.partner].compactMap(\.self), database)
         }
-        if isNew { try await database.transaction { try box.mark([id], .read, at: visit.now, in: $0) } }
         return page
     }
 
@@ -55,8 +74,12 @@ struct MessageRoutes: Sendable {
         let inputs = Self.marking
         let (mark, messages) = try reader.read(inputs.mark, inputs.messages)
         let box = Mailbox(owner: visit.viewer.personID)
-        try await database.transaction { try box.mark(messages, mark, at: visit.now, in: $0) }
-        return .seeOther(MailboxPlace(reader, words: reader[inputs.place.words] ?? "").address)
+        let writers: [UUID] = try await database.transaction { tx in
+            try box.mark(messages, mark, at: visit.now, in: tx)
+            return try box.writers(of: messages, in: tx)
+        }
+        await LiveThreads.wake([box.owner] + writers, database)
+        return .seeOther(MailboxPlace(reader).address)
     }
 
     /// Returns an attached file, if the message is in the user's mailbox.

@@ -16,15 +16,40 @@ struct SendMessage: Sendable {
 
     func send(_ visit: Visit) async throws -> Answer {
         do {
-            return try await deliver(visit)
+            return .seeOther(Routes.address("/notifier/messages/{message}", try await deliver(visit), query: ["done": 1]))
         } catch let reached as WritingRate.Reached {
             return try await reached.answer(visit, beside: Self.inputs.text) {
                 try await WriteMessagePage(for: visit, database, errors: $0)
             }
+        } catch is MayNotReply {
+            throw Problem.notFound
         }
     }
 
-    private func deliver(_ visit: Visit) async throws -> Answer {
+    /// Sends what was typed under a thread, and returns to that thread.
+    func reply(_ visit: Visit) async throws -> Answer {
+        let answered: UUID = try visit.uuid("message")
+        let box: Mailbox = Mailbox(owner: visit.viewer.personID)
+        guard try await database.read({ try box.message(answered, in: $0) })?.partner != nil else { throw Problem.notFound }
+        do {
+            let id: UUID = try await deliver(visit, under: answered)
+            return .seeOther(Routes.address("/notifier/messages/{message}", id) + MailboxPlace(visit.queryReader).queryString)
+        } catch let reached as WritingRate.Reached {
+            return try await reached.answer(visit, beside: Self.inputs.text) { try await refusedReply(visit, $0) }
+        } catch is MayNotReply {
+            throw FieldErrors(Self.inputs.text, visit.tr("You cannot write to this person any more."))
+        }
+    }
+
+    func refusedReply(_ visit: Visit, _ errors: FieldErrors) async throws -> MessagePage {
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
+        return try await database.read { try MessagePage.read(form, in: $0).page }
+    }
+
+    /// The writer does not have the message, or today's rights allow no reply to it.
+    private struct MayNotReply: Error {}
+
+    private func deliver(_ visit: Visit, under answered: UUID? = nil) async throws -> UUID {
         let reader = try await visit.formReader()
         let inputs = Self.inputs
         var errors = FieldErrors()
@@ -32,7 +57,7 @@ struct SendMessage: Sendable {
         if reader[inputs.text] == "", reader[inputs.files] == [], link == nil, errors[inputs.link] == nil {
             errors[inputs.text] = visit.tr("Write something, or attach a file.")
         }
-        let answers = reader[inputs.answers]
+        let answers = answered ?? reader[inputs.answers]
         let chosen = answers == nil ? reader.read(inputs.recipients, noting: &errors) ?? [] : []
         if chosen.isEmpty, answers == nil { errors[inputs.recipients] = visit.tr("Choose whom you write to.") }
         let (subject, text, files) = try reader.read(inputs.subject, inputs.text, inputs.files, besides: errors)
@@ -40,7 +65,7 @@ struct SendMessage: Sendable {
         let title = subject.isEmpty ? Self.title(text, files, link) : subject
         let copies = copies
         let words = [text, link].compactMap(\.self).filter { !$0.isEmpty }.joined(separator: "\n\n")
-        try await database.transaction { tx in
+        let recipients: [UUID] = try await database.transaction { tx in
             let to = try Self.addressees(chosen, answering: answers, visit, in: tx)
             guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("Nobody of them can be reached now.")) }
             try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
@@ -53,9 +78,13 @@ struct SendMessage: Sendable {
             ) {
                 kept.isEmpty ? nil : $0.trn(kept.count, "%d file is in your account.", "%d files are in your account.")
             }
-            try copies.send(said, to: Array(to.people.keys), at: visit.now, in: tx)
+            let people: [UUID] = Array(to.people.keys)
+            try copies.send(said, to: people, at: visit.now, in: tx)
+            try MessageNotes(copies: copies).send(of: said, by: visit.viewer.personID, to: people, at: visit.now, in: tx)
+            return people
         }
-        return .seeOther(Routes.address("/notifier/messages/{message}", id, query: ["done": 1]))
+        await LiveThreads.wake(recipients + [visit.viewer.personID], database)
+        return id
     }
 
     private static func name(of person: UUID, in tx: borrowing Transaction) throws -> String {
@@ -78,7 +107,7 @@ struct SendMessage: Sendable {
         if let answered {
             guard let message = try Mailbox(owner: writer.personID).message(answered, in: tx),
                 let to = try AddressBook.addressees(answering: message, as: writer, at: visit.now, on: today, in: tx)
-            else { throw Problem.notFound }
+            else { throw MayNotReply() }
             return to
         }
         let book = try AddressBook(of: writer, at: visit.now, in: tx)
@@ -102,6 +131,7 @@ struct SendMessage: Sendable {
             values (\(id), \(writer), \(subject), \(text), \(signature), \(answers), \(to.schools.sorted()), \(to.audiences.map(\.key).sorted()),
                 \(files.count), \(now), \(SearchWords.vector([subject, text] + files.map(\.name))), \(link))
             """)
+        LiveThreads.touch(Array(to.people.keys))
         let people = to.people.sorted { $0.key < $1.key }
         try tx.execute(
             """

@@ -16,6 +16,8 @@ struct WriteMessagePage: Page {
         var isClassTeacher = false
         /// The label «class teacher», when `note` names only the person's subjects.
         var office: String?
+        /// The person's hours for messages.
+        var hours: String?
     }
 
     /// People who belong together: the teachers of a class.
@@ -112,7 +114,7 @@ extension WriteMessagePage {
             let today = visit.today
             signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
             if let answering {
-                guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx),
+                guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx), !message.isOwn,
                     let to = try AddressBook.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
                 else { throw Problem.notFound }
                 isCopied = to.people.count > 1
@@ -171,14 +173,16 @@ extension WriteMessagePage {
             let members = audiences.map { (audience: $0, listed: all.of($0).filter { $0.personID != visit.viewer.personID }) }
             let people = try Directory.people(members.flatMap(\.listed).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
             let pupils = Dictionary(try Directory.children(people.values.filter(\.isPupil).map(\.id), in: tx).map { ($0.id, $0) }) { $1 }
+            let hours: [UUID: MessageHours] = try MessageHours.of(people.values.filter { !$0.isPupil }.map(\.id), in: tx)
             return members.reduce(into: [:]) { byAudience, one in
                 let known = Correspondents(of: one.audience, all, people: people, pupils: pupils)
-                byAudience[one.audience] = boxes(of: one.listed, in: one.audience, known, ticked, visit)
+                byAudience[one.audience] = boxes(of: one.listed, in: one.audience, known, hours, ticked, visit)
             }
         }
 
         private static func boxes(
-            of members: [Audience.Member], in audience: Audience, _ people: Correspondents, _ ticked: Set<String>, _ visit: Visit
+            of members: [Audience.Member], in audience: Audience, _ people: Correspondents, _ hours: [UUID: MessageHours],
+            _ ticked: Set<String>, _ visit: Visit
         ) -> [Box] {
             Dictionary(grouping: members, by: \.personID).map { id, own -> Box in
                 let subjects = own.flatMap(\.subjects)
@@ -192,7 +196,8 @@ extension WriteMessagePage {
                 return Box(
                     id: "to-\(key.replacing(" ", with: "-"))", value: key, name: people.name(id, visit), note: note,
                     isTicked: ticked.contains(key), isClassTeacher: isClassTeacher,
-                    office: isClassTeacher && !subjects.isEmpty ? visit.tr("class teacher") : nil)
+                    office: isClassTeacher && !subjects.isEmpty ? visit.tr("class teacher") : nil,
+                    hours: hours[id].map { visit.tr("Hours for messages: %@.", $0.text(visit.format)) })
             }.sorted { (NameOrder(text: $0.name), $0.id) < (NameOrder(text: $1.name), $1.id) }
         }
     }

@@ -25,7 +25,7 @@ enum AlertPreset: String, Sendable, CaseIterable {
     /// Says which of the kinds that the reader is offered it brings.
     func explanation(of kinds: [AlertKind], by channels: [AlertChannel], _ visit: Visit) -> String {
         func names(_ kinds: [AlertKind]) -> String {
-            kinds.map { visit.name(of: $0).lowercased() }.joined(separator: "; ")
+            kinds.map { ($0 == .messages ? visit.tr("Who has written to you") : visit.name(of: $0)).lowercased() }.joined(separator: "; ")
         }
         let calendar: String = visit.tr(
             "Bells and holidays are told on their eve from 17:00; by e-mail in the evening letter, if it is still to come."
@@ -35,7 +35,7 @@ enum AlertPreset: String, Sendable, CaseIterable {
         case .quiet: return visit.tr("No notifications. The evening letter and your account stay as they are.")
         case .everything: return visit.tr("A notification of every event: there may be many in a day.") + exception
         case .important:
-            let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) }
+            let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) || $0 == .messages }
             let rung: [AlertKind] =
                 channels.contains(.push) ? kinds.filter { $0.isOn(by: .push) && !mailed.contains($0) } : []
             guard !mailed.isEmpty else {

@@ -34,6 +34,7 @@ struct ChooseAlerts: Sendable {
                     )
                 },
                 for: reader, in: tx)
+            try AlertChoices.chooseMessageNotes(on.contains(AlertChoices.messageNotes), for: reader, in: tx)
             try tx.execute(
                 """
                 insert into alert_reader (person_id, quiet_from, quiet_until) values (\(reader), \(from.iso)::time, \(until.iso)::time)
@@ -53,6 +54,7 @@ struct ChooseAlerts: Sendable {
                 }
             }
             try AlertChoices.choose(chosen, for: visit.viewer.personID, in: tx)
+            try AlertChoices.chooseMessageNotes(preset != .quiet, for: visit.viewer.personID, in: tx)
         }
         return .seeOther("/notifier/subscription?saved=1")
     }

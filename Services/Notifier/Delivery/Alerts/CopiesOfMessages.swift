@@ -9,6 +9,8 @@ import Web
 /// It is the same choice as on «Подписка», shown on «Профиль – Мои данные».
 struct CopiesOfMessages: Encodable, Sendable {
     let isOn: Bool
+    /// Whether the user is mailed who has written to him.
+    let wantsNotes: Bool
     /// The explanation shown while the user has no address that copies could go to.
     let note: String?
 
@@ -16,8 +18,10 @@ struct CopiesOfMessages: Encodable, Sendable {
         book.get("/notifier/subscription/copies", .readMessages, about: .oneself) { visit in
             let reader = visit.viewer.personID
             let copies = try await database.read { tx in
-                CopiesOfMessages(
-                    isOn: try AlertChoices(of: [reader], in: tx).isOn(.messages, by: .email, for: reader, about: reader),
+                let choices: AlertChoices = try AlertChoices(of: [reader], in: tx)
+                return CopiesOfMessages(
+                    isOn: choices.isOn(.messages, by: .email, for: reader, about: reader),
+                    wantsNotes: choices.wantsMessageNotes(reader, isPupil: visit.viewer.isPupil),
                     note: try AlertChannel.email.reached([reader], in: tx).isEmpty
                         ? visit.tr("Letters come when your address is entered in the profile and confirmed.") : nil)
             }
@@ -25,11 +29,15 @@ struct CopiesOfMessages: Encodable, Sendable {
             return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
         }
         let box = Input.box("copies", value: "on")
-        book.post("/notifier/subscription/copies", .readMessages, about: .oneself, inputs: box) { visit in
+        let notes: Input<Bool> = Input.box("notes", value: "on")
+        book.post("/notifier/subscription/copies", .readMessages, about: .oneself, inputs: box.and(notes)) { visit in
             let reader = visit.viewer.personID
-            let isOn = try await visit.formReader().has(box)
+            let form: FormReader = try await visit.formReader()
+            let isOn = form.has(box)
+            let wantsNotes: Bool = form.has(notes)
             try await database.transaction {
                 try AlertChoices.choose([(child: reader, kind: .messages, channel: .email, isOn: isOn)], for: reader, in: $0)
+                try AlertChoices.chooseMessageNotes(wantsNotes, for: reader, in: $0)
             }
             return .seeOther("/identity/profile?done=copies")
         }

@@ -44,6 +44,8 @@ struct SendCopies: Sendable {
         var answerBy: Date?
         /// Whether it goes out in quiet hours too.
         var isPressing: Bool = false
+        /// How long it waits at least.
+        var delay: TimeInterval = 0
 
         fileprivate func subject(_ words: Words) -> String { heading?(words, title) ?? title }
         fileprivate var alert: AlertKind { kind == .announcement ? .announcements : .messages }
@@ -74,7 +76,7 @@ struct SendCopies: Sendable {
         let reached = Set(wanted).filter { reach.gets($0, from: said.school) }.sorted()
         guard !reached.isEmpty else { return }
         let zones = try Directory.zones(of: reached, in: tx)
-        let hours = try QuietHours.of(reached, in: tx)
+        let hours: Hours = try Hours(for: said, to: reached, at: now, in: tx)
         let languages = try Language.ofReaders(reached, in: tx)
         let devices = channel == .push ? Dictionary(grouping: try PushDevice.of(reached, in: tx), by: \.personID) : [:]
         let pings = reached.flatMap { person -> [Ping] in
@@ -88,19 +90,21 @@ struct SendCopies: Sendable {
                 Ping(
                     id: .v7(at: now), personID: person, channel: channel, deviceID: place, kind: said.alert, about: said.id,
                     title: text.title, text: text.text, path: said.path,
-                    expiresAt: min(now.addingTimeInterval(said.alert.lifetime), said.answerBy ?? .distantFuture),
-                    notBefore: said.isPressing ? now : (hours[person] ?? .usual).next(after: now, in: zone), schoolID: said.school)
+                    expiresAt: min(hours.opening(person).addingTimeInterval(said.alert.lifetime), said.answerBy ?? .distantFuture),
+                    notBefore: hours.due(person, in: zone), schoolID: said.school)
             }
         }
         try PingQueue.add(pings, at: now, in: tx)
     }
 
-    private func write(_ said: Said, to wanted: [UUID], at now: Date, in tx: borrowing Transaction) throws {
-        guard !wanted.isEmpty else { return }
+    /// Queues the e-mail regardless of choices, and returns those who have an address for it.
+    @discardableResult
+    func write(_ said: Said, to wanted: [UUID], at now: Date, in tx: borrowing Transaction) throws -> [UUID] {
+        guard !wanted.isEmpty else { return [] }
         let readers = try MailReaders.of(wanted, in: tx)
         let addresses = try ContactAddress.emails(of: wanted, in: tx)
         let zones = try Directory.zones(of: wanted, in: tx)
-        let hours = try QuietHours.of(wanted, in: tx)
+        let hours: Hours = try Hours(for: said, to: wanted, at: now, in: tx)
         let letters = wanted.sorted().compactMap { person -> QueuedLetter? in
             guard let reader = readers[person], let email = addresses[person]?.of(said.school) else { return nil }
             let zone = zones[person] ?? .moscow
@@ -112,8 +116,8 @@ struct SendCopies: Sendable {
                 text: pages.render(sheet, template: "alert/said-text", language: reader.language) ?? "",
                 html: pages.render(sheet, template: "alert/said", language: reader.language) ?? "",
                 name: "\(said.kind.rawValue).\(said.id.text).\(person.text)", unsubscribeToken: reader.token,
-                expiresAt: min(now.addingTimeInterval(7 * 86_400), said.answerBy ?? .distantFuture),
-                notBefore: said.isPressing ? now : (hours[person] ?? .usual).next(after: now, in: zone))
+                expiresAt: min(hours.opening(person).addingTimeInterval(7 * 86_400), said.answerBy ?? .distantFuture),
+                notBefore: hours.due(person, in: zone))
         }
         func mail(_ letter: QueuedLetter) -> SharedAddresses.Mail {
             let language: Language = readers[letter.personID]?.language ?? .russian
@@ -122,6 +126,27 @@ struct SendCopies: Sendable {
         }
         let covered: [SharedAddresses.Mail: Date] = try SharedAddresses.covered(among: letters.map(mail), in: tx)
         try LetterQueue.add(letters.filter { covered[mail($0)] == nil }, at: now, in: tx)
+        return letters.map(\.personID)
+    }
+
+    /// When each recipient may be disturbed.
+    private struct Hours {
+        private let earliest: Date
+        private let quiet: [UUID: QuietHours]
+        private let forMessages: [UUID: MessageHours]
+
+        init(for said: Said, to people: [UUID], at now: Date, in tx: borrowing Transaction) throws {
+            earliest = now.addingTimeInterval(said.delay)
+            quiet = said.isPressing ? [:] : try QuietHours.of(people, in: tx)
+            forMessages = said.kind == .message && !said.isPressing ? try MessageHours.of(people, in: tx) : [:]
+        }
+
+        /// Returns when a copy's lifetime begins, so that it outlasts a teacher's weekend.
+        func opening(_ person: UUID) -> Date { forMessages[person]?.next(after: earliest) ?? earliest }
+
+        func due(_ person: UUID, in zone: SchoolZone) -> Date {
+            forMessages[person]?.next(after: earliest) ?? quiet[person]?.next(after: earliest, in: zone) ?? earliest
+        }
     }
 
     /// Withdraws unsent copies of these messages or announcements, once they are read in the portal or removed.

@@ -68,6 +68,8 @@ struct SubscriptionPage: Page {
     let isOwnChoice: Bool
     let quietHours: String
     let parts: [Part]
+    /// Whether the user is mailed who has written to him.
+    let wantsNotes: Bool
     let fromField: Field
     let untilField: Field
     /// Consents without which no letter comes.
@@ -148,6 +150,7 @@ extension SubscriptionPage {
                     Self.kinds(of: child, modules, sharings))
             }
                 + [part(reader, visit.tr("The school and people"), nil, AlertKind.ofOneself)],
+            wantsNotes: choices.wantsMessageNotes(reader, isPupil: visit.viewer.isPupil),
             fromField: Self.hour(ChooseAlerts.inputs.from, hours.from, visit),
             untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit), missing: missing,
             addressNote: hasAddress
@@ -166,6 +169,7 @@ extension SubscriptionPage {
         let kinds: [AlertKind] = offered.flatMap(\.kinds).withoutRepeats.filter {
             !AlertKind.ofOneself.contains($0) || menu.contains($0.rawValue)
         }
+        let wantsNotes: Bool = choices.wantsMessageNotes(visit.viewer.personID, isPupil: visit.viewer.isPupil)
         return AlertPreset.allCases.map { preset in
             func agrees(_ kind: AlertKind, about child: UUID) -> Bool {
                 channels.allSatisfy { channel in
@@ -176,7 +180,8 @@ extension SubscriptionPage {
             return Preset(
                 value: preset.rawValue, title: preset.title(visit),
                 explanation: preset.explanation(of: kinds, by: channels, visit),
-                isChosen: offered.allSatisfy { one in one.kinds.allSatisfy { agrees($0, about: one.about) } })
+                isChosen: wantsNotes == (preset != .quiet)
+                    && offered.allSatisfy { one in one.kinds.allSatisfy { agrees($0, about: one.about) } })
         }
     }
 

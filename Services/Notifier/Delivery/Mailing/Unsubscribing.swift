@@ -66,6 +66,7 @@ struct Unsubscribing: Sendable {
             let children = name == "alerts" ? try Directory.grants(of: [person], on: visit.today, in: tx).map(\.childID) : [person]
             let off = children.flatMap { child in kinds.map { (child: child, kind: $0, channel: AlertChannel.email, isOn: false) } }
             try AlertChoices.choose(off, for: person, in: tx)
+            if kinds.contains(.messages) { try AlertChoices.chooseMessageNotes(false, for: person, in: tx) }
         }
         return page(visit, token, isDone: true)
     }

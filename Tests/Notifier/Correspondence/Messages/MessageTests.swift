@@ -222,13 +222,13 @@ import Web
                 let first = try await page("/notifier/messages?order=\(order.rawValue)")
                 let second = try await page(first.next).ids
                 #expect(first.ids.count == 50 && second.count > 5 && Set(first.ids).isDisjoint(with: second), "\(order)")
-                _ = try await reader.get("/notifier/messages/\(first.ids[0])")
+                _ = try await reader.json("/notifier/messages/\(first.ids[0])")
                 _ = try await reader.post("/notifier/messages/marked", [("box", "received"), ("act", "delete"), ("message", first.ids[1])])
                 try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 for _ in 1...3 { try await send("Ещё") }
                 try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 // The page's own first message is read, and then deleted by the page's form.
-                _ = try await reader.get("/notifier/messages/\(second[0])")
+                _ = try await reader.json("/notifier/messages/\(second[0])")
                 try await expect(page(first.next).ids.starts(with: second.prefix(5)), "\(order)")
                 let back = try await delete([second[0]], at: first.next)
                 #expect(back == first.next)

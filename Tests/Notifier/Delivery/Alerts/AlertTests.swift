@@ -225,6 +225,7 @@ import Testing
             func waiting() async throws -> [String] {
                 try await school.database.rows("select body_text from letter where kind = 'message' and state = 'waiting'", as: String.self)
             }
+            try await browser.post("/notifier/subscription/copies")
             try await expectEqual(writer.post("/notifier/messages", form).status, .seeOther)
             try await expect(waiting().isEmpty)
             let wanted = SubscriptionPage.value(mother.id, .messages, .email)

@@ -1,0 +1,60 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// Keeps an open thread, or the list of threads, up to date.
+struct LiveThreads: Sendable {
+    /// The oldest message on the open page, which stays there however many arrive.
+    static let first: Input<UUID> = Input.identifier("first")
+
+    let database: Database
+    let pages: Pages
+
+    /// Remembers whose mailboxes change, for the next time that the feed tells its changes.
+    static func touch(_ people: [UUID]) { LiveFeed.touch(people.map(mailbox)) }
+
+    /// Wakes these people's open pages. Call it after the commit.
+    static func wake(_ people: [UUID], _ database: Database) async {
+        guard !people.isEmpty else { return }
+        touch(people)
+        await LiveFeed.changes.tell(database)
+    }
+
+    /// A pupil's own identifier would also wake his parents' home page.
+    private static func mailbox(of person: UUID) -> UUID { .derived(from: person, "mailbox") }
+
+    func list(_ visit: Visit) -> AsyncStream<ServerEvent> {
+        events(for: visit, template: "messages/threads") { try ThreadList(at: MailboxPlace(visit.queryReader), for: visit, in: $0) }
+    }
+
+    func thread(_ visit: Visit) async throws -> AsyncStream<ServerEvent> {
+        let id: UUID = try visit.uuid("message")
+        let owner: UUID = visit.viewer.personID
+        let found: Message? = try await database.read { try Mailbox(owner: owner).message(id, in: $0) }
+        guard let message = found, let partner = message.partner else { throw Problem.notFound }
+        return events(for: visit, template: "messages/bubbles") { tx in
+            let thread: MessageThread = try MessageThread(of: message, .onward, from: visit.query(Self.first), owner: owner, in: tx)
+            return try ThreadView(thread, with: Directory.person(partner, in: tx)?.name.full ?? "", for: visit, in: tx)
+        }
+    }
+
+    private func events<View: Sendable>(
+        for visit: Visit, template: String, _ read: @escaping @Sendable (borrowing Transaction) throws -> View
+    ) -> AsyncStream<ServerEvent> {
+        let changes: AsyncStream<Void> = LiveFeed.changes.changes(of: Self.mailbox(of: visit.viewer.personID), beginsNow: true)
+        return AsyncStream(bufferingPolicy: .bufferingNewest(1)) { continuation in
+            let task: Task<Void, Never> = Task {
+                for await _ in changes {
+                    guard let view = try? await database.read({ try read($0) }),
+                        let fragment = pages.render(view, template: template, language: visit.language)
+                    else { break }
+                    continuation.yield(ServerEvent("change", fragment))
+                }
+                continuation.finish()
+            }
+            continuation.onTermination = { _ in task.cancel() }
+        }
+    }
+}
