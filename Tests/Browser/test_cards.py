@@ -1,4 +1,5 @@
 """Paying by bank card at the acquirer's emulator, and giving it back: the whole way as people walk it."""
+import base64
 import json
 import re
 import urllib.request
@@ -66,6 +67,27 @@ def test_one_payment_through_sbp_fills_two_accounts(visitor, family):
     expect(page.get_by_role("heading", name=re.compile("110\\s₽ зачислено на счёт"))).to_be_visible()
     expect(page.get_by_role("heading", level=1)).to_have_text("Пополнение через СБП")
     assert [balance(page, first), balance(page, second)] == [before[0] + 11_000, before[1] + 12_000]
+
+
+def test_the_saved_picture_is_the_code_on_the_page(visitor, family):
+    """The browser decodes the PNG, and every pixel equals the page's drawing, which holds the sum."""
+    page = visitor("guardian", PHONE).go(f"/ledger/children/{family[0]['id']}/top-up?amount=700,50")
+    with page.expect_download() as saved:
+        page.get_by_role("link", name="Сохранить QR-код").click()
+    assert re.fullmatch(r"qr-\d{10}\.png", saved.value.suggested_filename)
+    assert page.locator(".sheet-qr--pay").evaluate("""async (drawing, file) => {
+        const picture = await createImageBitmap(new Blob([Uint8Array.from(atob(file), byte => byte.charCodeAt(0))]));
+        const side = drawing.viewBox.baseVal.width * 8;
+        const [read, drawn] = [0, 1].map(() => new OffscreenCanvas(side, side).getContext("2d"));
+        read.drawImage(picture, 0, 0);
+        drawn.fillStyle = "white";
+        drawn.fillRect(0, 0, side, side);
+        drawn.scale(8, 8);
+        drawn.fillStyle = "black";
+        drawn.fill(new Path2D(drawing.querySelector(".sheet-qr-ink").getAttribute("d")));
+        const [actual, expected] = [read, drawn].map(canvas => canvas.getImageData(0, 0, side, side).data);
+        return actual.every((value, index) => value === expected[index]);
+    }""", base64.b64encode(saved.value.path().read_bytes()).decode())
 
 
 def test_a_link_with_a_sum_opens_on_the_buttons_that_pay(visitor, family):
