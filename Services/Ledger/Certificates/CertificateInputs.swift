@@ -12,7 +12,7 @@ struct CertificateInputs: Inputs {
     let account = Input.accountCode("account")
     let year = Input.whole("year", .tr("Year"), in: 2000...2100).explained(.tr("Write a year."))
     let number = Input.recorded("number", .tr("Certificate number"), maximumLength: GrantSubsidy.longestText)
-    let nominal = Input.sum("nominal", .tr("Nominal of the whole year"), in: Money.zero...EnterCertificate.most)
+    let nominal = Input.sum("nominal", .tr("Value for the whole year"), in: Money.zero...EnterCertificate.most)
         .explained(Phrase { $0.tr("Write a sum from 0 to %@.", $0.money(EnterCertificate.most)) })
     let programmes = Input.whole(
         "programmes", .tr("Programmes paid by the budget"), in: 0...EnterCertificate.mostProgrammes

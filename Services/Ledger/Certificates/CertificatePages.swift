@@ -80,7 +80,7 @@ extension CertificatePage {
             capMessage: isReached
                 ? visit.tr("The municipality has given out all the money of this year: certificates cannot pay for programmes now.") : nil,
             shown: balance?.nominal, shownText: balance?.nominal.map { visit.money($0) }, yearlyText: balance?.yearly.map { visit.money($0) },
-            chosen: balance?.chosenOn.map { visit.tr("A programme was chosen on %@: the nominal shrinks no more.", visit.date($0)) },
+            chosen: balance?.chosenOn.map { visit.tr("A programme was chosen on %@, so the value is fixed.", visit.date($0)) },
             months: months, hasMonths: balance?.chosenOn == nil && !months.isEmpty,
             regulation: Regulation.paragraphs(said.excerpt), hasRegulation: !said.excerpt.isEmpty,
             contact: Regulation.paragraphs(said.contact), hasContact: !said.contact.isEmpty,

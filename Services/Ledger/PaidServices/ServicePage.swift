@@ -68,13 +68,13 @@ extension ServicePage {
             } else if service.isOfTrip {
                 visit.whenTripIsReturned
             } else if !maySubscribe {
-                visit.tr("Only the guardian who let you in to the child's money can subscribe and unsubscribe.")
+                visit.tr("Only the parent who gave you access to this account can subscribe or unsubscribe.")
             } else if running != nil || reading.isOpen(service) && !isFull {
                 nil
             } else if isFull, reading.isOpen(service) {
                 visit.tr("All places are taken.")
             } else {
-                visit.tr("One cannot subscribe to this service now.")
+                visit.tr("This service is not available now.")
             }
         let leave = running.flatMap { maySubscribe ? Self.leave($0, service, reading, visit) : nil }
         self.init(
@@ -104,12 +104,12 @@ extension ServicePage {
         if let period {
             lines.append(
                 service.rhythm == .month && period.amount != service.price(on: period.first)
-                    ? visit.tr("Now %@ is charged, the share of the month until %@.", visit.money(now), visit.date(period.last))
+                    ? visit.tr("You pay %@ now, for the part of the month until %@.", visit.money(now), visit.date(period.last))
                     : visit.tr("Now %@ is charged.", visit.money(now)))
         } else if service.rhythm == .visit {
             lines.append(visit.tr("Nothing is charged now; each lesson is charged when the teacher notes it."))
         } else if isPaid {
-            lines.append(visit.tr("The period that runs is paid: nothing is charged now."))
+            lines.append(visit.tr("The current period is paid: nothing is charged now."))
         } else if let first = service.next(after: today, startsOn: startsOn) {
             lines.append(visit.tr("Nothing is charged now. %@ is charged on %@.", visit.money(first.amount), visit.date(first.first)))
         }
@@ -143,7 +143,7 @@ extension ServicePage {
         case .paidForGood: return nil
         case .afterPaid(let last):
             lines = [
-                visit.tr("The period that has begun is paid and does not come back: the service stays until %@.", visit.date(last)),
+                visit.tr("The current period is paid and is not refunded: the service continues until %@.", visit.date(last)),
                 visit.tr("After that nothing is charged any more."),
             ]
         case .atOnce: lines = [visit.tr("Nothing is owed: the service ends at once, and nothing is charged any more.")]
@@ -196,7 +196,7 @@ struct SubscriptionForm {
         case .noPlaces: FieldErrors(["service": visit.tr("All places are taken.")])
         case .subscribedAlready: FieldErrors(["service": visit.tr("The child is subscribed already.")])
         case .priceChanged(let due):
-            FieldErrors(["agreed": visit.tr("Now %@ would be charged, not what this page said before. Look once more and confirm.", visit.money(due))])
+            FieldErrors(["agreed": visit.tr("The amount has changed: you would pay %@ now. Check it and confirm.", visit.money(due))])
         case .notEnough(let due, let available):
             FieldErrors([
                 "agreed": visit.tr(

@@ -38,7 +38,7 @@ struct LoanRow: Encodable, Sendable, Equatable {
             ? Routes.address("/access/my-books/{loan}/prolongation", loan.id)
             : Routes.address("/access/library-loans/{loan}/prolongation", loan.id)
         prolongAddress = isAtHome && !hasLeft && loan.mayFamilyProlong ? prolongation : nil
-        note = isAtHome && loan.isProlonged ? visit.tr("prolonged") : nil
+        note = isAtHome && loan.isProlonged ? visit.tr("renewed") : nil
         loss =
             side == .librarian
             ? Confirmation(

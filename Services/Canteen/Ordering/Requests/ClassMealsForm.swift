@@ -37,7 +37,7 @@ struct ClassMealsForm {
         let was = Set(tickedBefore)
         let seen = Set(shown)
         let everybody: MealKind? = reader[inputs.forEverybody]
-        let closed = FieldErrors(["form": visit.tr("It is too late to change this day: the kitchen cooks already.")])
+        let closed = FieldErrors(["form": visit.tr("It is too late to change this day: cooking has started.")])
         try await database.transaction { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
             let ahead: RequestAhead? = try RequestAhead(at: record.schoolID, for: visit, in: tx)

@@ -29,7 +29,7 @@ struct OrderButton: Encodable, Sendable, Equatable {
         let isOrder = !place.order.isWanted || !place.isAtSchool
         wanted = isOrder ? "yes" : "no"
         title = isOrder ? place.mayStayHome ? visit.tr("Comes to school: order") : visit.tr("Order") : visit.tr("Cancel this day")
-        standing = isOrder ? visit.tr("Every day") : visit.tr("Cancel for good")
+        standing = isOrder ? visit.tr("Every day") : visit.tr("Stop ordering")
         isForOneDay = place.mayStayHome
     }
 }
@@ -81,7 +81,7 @@ struct OrderDone: Encodable, Sendable, Equatable {
             case .cancelled: visit.tr("Cancelled for %@.", date)
             case .orderedForGood: visit.tr("Ordered for every day from %@ on.", date)
             case .cancelledForGood: visit.tr("Cancelled for every day from %@ on.", date)
-            case .undone: visit.tr("It is as it was before.")
+            case .undone: visit.tr("The change is undone.")
             }
         func before(_ input: Input<Bool?>) -> String { input.text(of: visit.query(input), for: visit) }
         undo =
@@ -177,7 +177,7 @@ struct FamilyOrderForm {
                 }
                 return result
             } catch OrderMeals.Refused.closed {
-                throw Problem(.conflict, "It is too late to change this day: the kitchen cooks already.")
+                throw Problem(.conflict, "It is too late to change this day: cooking has started.")
             }
         }
         await CanteenNews.ordersChanged.tell(database)

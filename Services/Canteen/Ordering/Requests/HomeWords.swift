@@ -52,6 +52,6 @@ extension Place {
         guard let home, !isAtSchool || !isCookedFor else { return nil }
         guard isOrdered else { return home.isLate ? visit.tr("No meals: %@.", home.why(visit)) : home.sentence(visit) }
         // Money is no business of the child's own (AC-06).
-        return home.sentence(visit) + (visit.viewer.isPupil ? "" : " " + visit.tr("Who does not eat pays nothing."))
+        return home.sentence(visit) + (visit.viewer.isPupil ? "" : " " + visit.tr("Uneaten meals are not charged."))
     }
 }

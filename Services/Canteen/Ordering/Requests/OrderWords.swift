@@ -73,10 +73,10 @@ extension Place {
         case false?:
             let late: String =
                 absence?.isTrip == true
-                ? visit.tr("The kitchen heard of the trip when it cooked already.")
-                : visit.tr("The child does not come, but this was reported when the kitchen cooked already.")
+                ? visit.tr("The kitchen heard of the trip after cooking began.")
+                : visit.tr("The absence was reported after cooking had started.")
             let isPaid = rules?.isUneatenPaid == true && !isCovered && share > .zero
-            return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Who does not eat pays nothing."))
+            return late + " " + (isPaid ? visit.tr("The meal must be paid.") : visit.tr("Uneaten meals are not charged."))
         case nil:
             guard day >= visit.today else { return nil }
             guard order.family == true else { return visit.tr("Ordered with the class.") }

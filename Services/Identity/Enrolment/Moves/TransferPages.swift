@@ -50,7 +50,7 @@ struct ChildTransferPage: Page {
             waits
             ? Confirmation(
                 id: "withdrawal", button: visit.tr("Withdraw"), heading: visit.tr("Withdraw the request?"),
-                sentence: visit.tr("The child stays where he is. You can ask again at any time."),
+                sentence: visit.tr("Your child stays in the same class. You can ask again later."),
                 action: Routes.address("/identity/children/{child}/transfer/withdrawal", read.child), decision: visit.tr("Withdraw the request"))
             : nil
         let school = read.schools.first { $0.id == read.chosen } ?? read.schools.first

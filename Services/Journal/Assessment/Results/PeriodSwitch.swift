@@ -10,7 +10,7 @@ enum PeriodSwitch {
         let at = periods.all.firstIndex(of: period) ?? 0
         func step(_ index: Int) -> String? { periods.all.indices.contains(index) ? address(periods.all[index].key) : nil }
         return Pager(
-            visit.tr("Period"), period.title(visit), before: step(at - 1), visit.tr("The period before"), after: step(at + 1),
-            visit.tr("The period after"))
+            visit.tr("Period"), period.title(visit), before: step(at - 1), visit.tr("Previous period"), after: step(at + 1),
+            visit.tr("Next period"))
     }
 }

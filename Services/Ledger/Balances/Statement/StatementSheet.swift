@@ -29,7 +29,7 @@ enum StatementSheet {
             name: visit.tr("Statement"), heading: visit.tr("Personal account for meals") + " " + read.account.number.spacedNumber,
             facts: [
                 (visit.tr("From"), .day(read.filter.first)), (visit.tr("To"), .day(read.filter.last)),
-                (visit.tr("Balance before"), .money(read.statement.opening)), (visit.tr("Balance after"), .money(read.statement.closing)),
+                (visit.tr("Starting balance"), .money(read.statement.opening)), (visit.tr("Ending balance"), .money(read.statement.closing)),
             ] + (visit.shown(read.filter).map { [(visit.tr("Shown only"), .text($0))] } ?? []),
             table: DataTable(
                 columns: [

@@ -13,7 +13,7 @@ struct TermsForm {
             TermsForm.years(for: visit).contains(year)
         }
         let nominal = Input.sum(
-            "nominal", .tr("Nominal of the whole year"), in: Money.zero...EnterCertificate.most,
+            "nominal", .tr("Value for the whole year"), in: Money.zero...EnterCertificate.most,
             hint: .tr("Of each certificate. A lower one takes nothing from a child for whom money is reserved already.")
         ).optional
         let programmes = Input.whole(

@@ -219,7 +219,7 @@ extension RefundFormPage {
             action: visit.path, lines: lines,
             sum: lines.isEmpty
                 ? form.field(RefundInputs.amount, left, hint: visit.tr("Up to %@.", visit.money(left)))
-                : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave it empty to give back all that is ticked.")),
+                : form.field(RefundInputs.amount.optional, hint: visit.tr("Leave empty to refund everything ticked.")),
             reason: form.field(RefundInputs.reason),
             wrong: whyNot ?? wrong["id"] ?? wrong[RefundInputs.lines],
             whomToAsk: contract.map { visit.tr("Ask the organisation: %@.", $0.organisation) },
@@ -253,12 +253,12 @@ extension Visit {
     }
 
     var whenTripIsReturned: String {
-        tr("This pays for a trip. It comes back by itself if the trip is cancelled or you withdraw consent in time.")
+        tr("This pays for a trip. It is refunded if the trip is cancelled or you withdraw consent in time.")
     }
 
     /// A meal with the number of its portions; for nil, the buffet's goods.
     func name(ofLine portions: SoldPortions?) -> String {
-        guard let portions else { return tr("goods of the buffet") }
+        guard let portions else { return tr("buffet items") }
         return ChildCategory.name(ofMeal: portions.meal, self) + (portions.quantity > 1 ? " × \(portions.quantity)" : "")
     }
 
@@ -277,7 +277,7 @@ extension Visit {
     func words(_ request: RefundRequest) -> RefundFormPage.Request {
         let text =
             switch request.state {
-            case .asked: tr("%@ asked on %@, waits for a decision", sum(of: request), format.moment(request.askedAt, now: now))
+            case .asked: tr("%@ requested on %@, awaiting a decision", sum(of: request), format.moment(request.askedAt, now: now))
             case .confirmed: tr("%@ refunded, confirmed %@", sum(of: request), format.moment(request.decidedAt ?? now, now: now))
             case .refused: tr("%@ not refunded, decided %@", money(request.amount), format.moment(request.decidedAt ?? now, now: now))
             }
@@ -357,7 +357,7 @@ struct RefundForm {
         case .moreThanLines(let sum): FieldErrors(["amount": visit.tr("What is ticked comes to %@.", visit.money(sum))])
         case .partOfSeveral: FieldErrors(["amount": visit.tr("To give back a part, tick only one line.")])
         case .noReason: FieldErrors(["reason": visit.tr("Say in a sentence what went wrong.")])
-        case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge waits for a decision already.")])
+        case .waitsAlready: FieldErrors(["id": visit.tr("A request about this charge is already pending.")])
         case .repeatedWithOtherContents:
             FieldErrors(["id": visit.tr("This form was already sent with other details. No second request was made.")])
         case .idTaken:

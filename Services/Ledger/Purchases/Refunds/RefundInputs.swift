@@ -3,7 +3,7 @@ import Web
 
 /// The fields in which a family asks for a refund, and a tutor refuses it.
 enum RefundInputs {
-    static let amount = Input.sum("amount", .tr("How much to give back"), upTo: .mostWritten)
+    static let amount = Input.sum("amount", .tr("Amount to refund"), upTo: .mostWritten)
         .explained(.tr("Write a sum above zero."))
     /// The indexes of the charge's lines; with them the sum may be left out.
     static let lines = Input.whole("line", in: 0...1_000).explained(.tr("Choose one.")).many

@@ -92,7 +92,7 @@ extension PeriodsPage {
             return Routes.address("/journal/periods", query: ["school": school, "year": year, "part": part.key])
         }
         parts = Pager(
-            visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
+            visit.tr("Period"), part, before: step(at - 1), visit.tr("Previous period"), after: step(at + 1), visit.tr("Next period")
         )
         schools =
             read.schools.count < 2

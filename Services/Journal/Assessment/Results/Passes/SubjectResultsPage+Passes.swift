@@ -12,8 +12,8 @@ extension SubjectResultsPage {
         let subject: String = group.subject ?? group.title
         let part: String = StudyPeriods.title(ofYear: year, visit)
         let pager: Pager = Pager(
-            visit.tr("Period"), part, before: read.years.last { $0 < year }.map { read.address(year: $0) }, visit.tr("The period before"),
-            after: read.years.first { $0 > year }.map { read.address(year: $0) }, visit.tr("The period after"))
+            visit.tr("Period"), part, before: read.years.last { $0 < year }.map { read.address(year: $0) }, visit.tr("Previous period"),
+            after: read.years.first { $0 > year }.map { read.address(year: $0) }, visit.tr("Next period"))
         self.init(
             title: visit.tr("Results"), className: group.title == subject ? "" : group.title, subject: subject, part: part, parts: pager,
             address: TeacherAddress.results(group.id, group: group.id), year: year, partKey: ResultPart.year.key, columns: [],

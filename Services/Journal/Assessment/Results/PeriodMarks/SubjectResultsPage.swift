@@ -99,7 +99,7 @@ extension SubjectResultsPage {
                 read.record.id, group: read.group, sheet: read.sheet, read.subject, read.sequence[index].year, read.sequence[index].part)
         }
         parts = Pager(
-            visit.tr("Period"), part, before: step(at - 1), visit.tr("The period before"), after: step(at + 1), visit.tr("The period after")
+            visit.tr("Period"), part, before: step(at - 1), visit.tr("Previous period"), after: step(at + 1), visit.tr("Next period")
         )
         year = read.year
         partKey = read.part.key

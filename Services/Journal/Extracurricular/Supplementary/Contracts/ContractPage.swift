@@ -190,8 +190,8 @@ extension ContractPage {
         case nil: return nil
         case .refused:
             return Confirmation(
-                id: "refuse", button: visit.tr("Decline"), heading: visit.tr("Decline the contract?"), sentence: sentence, action: action,
-                decision: visit.tr("Decline"))
+                id: "refuse", button: visit.tr("Refuse"), heading: visit.tr("Refuse this contract?"), sentence: sentence, action: action,
+                decision: visit.tr("Refuse"))
         case .terminated:
             let endsToday = own.contract.lastDay(ifEndedOn: own.today) == nil
             return Confirmation(

@@ -49,15 +49,15 @@ struct FamilyContract: Sendable {
         if state == .waitsForParent, let until = term.consentUntil, let split {
             guard contract.funding?.guardianID != nil else {
                 return visit.tr(
-                    "The organisation has signed the child up. The parents' part is %@. The place is held for a yes until %@.",
+                    "The organisation has signed the child up. The co-payment is %@. The place is held for you until %@.",
                     visit.format.money(split.parentsPart), visit.format.date(until))
             }
             return visit.tr(
-                "The parents' part is %@, more than was agreed. The place is held for a yes until %@.",
+                "The co-payment is %@, more than agreed. The place is held, awaiting consent, until %@.",
                 visit.format.money(split.parentsPart), visit.format.date(until))
         }
         guard state == .awaiting, let until = term.objectionUntil else { return nil }
-        let silence = visit.tr("Prolonged. Unless it is refused until %@, it counts as accepted.", visit.format.date(until))
+        let silence = visit.tr("Renewed. It counts as accepted unless declined by %@.", visit.format.date(until))
         return [silence, parts(visit)].compactMap(\.self).joined(separator: " ")
     }
 
@@ -70,7 +70,7 @@ struct FamilyContract: Sendable {
         let parents = left.map(\.parents).total
         if certificate > .zero { words.append(visit.tr("%@ goes back to the certificate.", visit.format.money(certificate))) }
         if parents > .zero { words.append(visit.tr("The parents pay %@ less.", visit.format.money(parents))) }
-        if contract.isProlonged { words.append(visit.tr("Its prolongation ends with it.")) }
+        if contract.isProlonged { words.append(visit.tr("Its renewal is cancelled too.")) }
         words.append(visit.tr("The place will be free for others. To come back you apply again."))
         return words.joined(separator: " ")
     }

@@ -62,7 +62,7 @@ extension OrganisationsPage {
                 distance: one.kilometres.map { ProgrammeWords.distance($0, visit) }, address: one.organisation.page(for: chosen.id))
         }
         hasOrganisations = !organisations.isEmpty
-        nothing = .empty(visit.tr("There is no such organisation"), visit.tr("Try another word or a longer way."))
+        nothing = .empty(visit.tr("There is no such organisation"), visit.tr("Try another word or distance."))
     }
 }
 

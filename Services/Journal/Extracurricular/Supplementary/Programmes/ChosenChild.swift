@@ -60,6 +60,6 @@ struct ChosenChild: Sendable {
     /// Returns the distance as text (`1,4 км от удобного вам адреса`); nil when either place is unknown.
     func distance(to organisation: Organisation, _ visit: Visit) -> String? {
         guard let from = address?.place, let place = organisation.place else { return nil }
-        return visit.tr("%@ from your convenient address", ProgrammeWords.distance(from.kilometres(to: place), visit))
+        return visit.tr("%@ from your preferred address", ProgrammeWords.distance(from.kilometres(to: place), visit))
     }
 }

@@ -6,15 +6,15 @@ import Web
 /// The fields for the three ways to set a convenient address: typed text, a nearby organisation, or coordinates.
 struct ConvenientAddressInputs: Inputs {
     let typed = Input.line(
-        "address", .tr("Convenient address"), maximumLength: ConvenientAddress.maximumLength,
-        hint: .tr("Street and house. Yours alone, for all your children. The nearest programmes come first.")
+        "address", .tr("Preferred address"), maximumLength: ConvenientAddress.maximumLength,
+        hint: .tr("Street and house number, seen only by you. The nearest programmes come first.")
     ).or("")
     /// The organisation near the address.
     let near = Input.identifier(
         "near", .tr("It is near"), hint: .tr("We fill this in when we know an organisation in your street. Otherwise choose one.")
     ).optional
     let place = Input.coordinates(
-        .tr("or its coordinates"), hint: .tr("As a map gives them to be copied. We look up no address elsewhere."))
+        .tr("or its coordinates"), hint: .tr("Copy them from any map. We do not look addresses up."))
 
     /// The fields, filled in with a guardian's address.
     func fields(_ address: ConvenientAddress?, _ form: FormRenderer, in transaction: borrowing Transaction) throws -> [Field] {

@@ -52,7 +52,7 @@ extension ReportHead {
         func step(_ index: Int) -> String? { sequence.indices.contains(index) ? address(sequence[index].year, sequence[index].part) : nil }
         return Pager(
             visit.tr("Period"), scope.part.isForHeads ? scope.periodTitle(visit) : scope.days.title(visit), before: step(at - 1),
-            visit.tr("The period before"), after: step(at + 1), visit.tr("The period after"))
+            visit.tr("Previous period"), after: step(at + 1), visit.tr("Next period"))
     }
 
     /// Returns the rows of links that switch the level: the school and its grades, then the chosen grade's classes.
