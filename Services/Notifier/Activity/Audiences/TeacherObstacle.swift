@@ -37,7 +37,8 @@ struct TeacherObstacle: Sendable, Codable {
             from announcement told
             cross join lateral (select * from trip where announcement_id = told.id offset 0) led
             cross join lateral (select * from question where announcement_id = told.id offset 0) asked
-            where told.school_id = e.school_id and told.kind = 'trip' and told.withdrawn_at is null and not asked.is_cancelled
+            where told.school_id = e.school_id and told.last_on >= e.day and told.kind = 'trip'
+                and told.withdrawn_at is null and not asked.is_cancelled
             union all
             select taken.teacher_person_id, 'removal', taken.removed_at, e.ends_at
             from evening_offer taken where taken.evening_id = e.id and taken.removed_at is not null
