@@ -88,6 +88,8 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
         "id, paid from ledger.trip_place join notifier.trip_place using (id) where paid > 0", "paid_kopecks > 0"),
     Copy("notifier.class_day", f"class_id, day, {VERSION}", DAYS),
     Copy("notifier.lesson_record", f"lesson_id, topic, due_on, {VERSION}", "id, topic, due_on, version from journal.lesson"),
+    Copy("notifier.busy_school", f"school_id, {VERSION}", "school_id, version from journal.busy_times"),
+    Copy("journal.evening", "id, starts_at, ends_at", "id, starts_at, ends_at from notifier.evening"),
     Copy("notifier.school_hours", f"school_id, {VERSION}", "school_id, version from journal.school_hours"),
     # Version 0 is a pupil without marks, whom only catching up tells of.
     Copy(

@@ -118,6 +118,8 @@ private func day(_ text: String) -> Day { Day(text)! }
             for _ in 1...2 { try await expectEqual(mother.post("\(own)/withdrawal").location?.hasSuffix("done=withdrawn"), true) }
             let withdrawn = try await told()
             #expect(withdrawn.map(\.ended) == [false, false, true] && withdrawn.last?.state == .withdrawn)
+            let steps: [AdultChangedAbsenceNote] = try await school.outgoing(AdultChangedAbsenceNote.self)
+            #expect(steps.map(\.step) == [.sent, .corrected, .withdrawn] && steps.allSatisfy { $0.changedBy == school.mother })
             try await expectEqual(mother.post(own, ["from": "2026-11-25"]).status, .notFound)
 
             // Sent on Wednesday, its first day.

@@ -133,7 +133,7 @@ import Web
             let tables = try JSONDecoder().decode(Page.self, from: Data(seen.body.utf8)).tables
             #expect(tables.map { $0.meals.map { $0.price.prefix(2) } } == [["50", "80"], ["90"]])
             // What was ordered for him at the school that he has left does not count.
-            #expect(tables.map { $0.meals.map(\.state) } == [["Не заказано.", "Заказано вами."], ["Не заказано."]])
+            #expect(tables.map { $0.meals.map(\.state) } == [["Не заказано.", "Заказано другим взрослым из семьи."], ["Не заказано."]])
             // Each school has a day on which the other serves nothing; the arrows lead to both.
             let both = try await mother.get("/canteen/meals?day=\(tomorrow)").body
             for day in [canteen.today, tomorrow + 1] {
@@ -182,6 +182,11 @@ import Web
             for _ in 1...2 { _ = try await pupil.post(orders, form.merging(["wanted": "no"]) { $1 }) }
             _ = try await pupil.post(orders + "/undoing", form.merging(["was-from-day": "yes"]) { $1 })
             try await expectEqual(told(), ["true false", "true true"])
+            try await expect(mother.get("/canteen/meals").body.contains("Заказано ребёнком."))
+            let adults: [UUID] = try await canteen.database.rows(
+                "select (convert_from(body, 'UTF8')::jsonb #>> '{data,changedBy}')::uuid from outbox where type = \(AdultChangedMeal.name)",
+                as: UUID.self)
+            #expect(adults == [canteen.mother])
             // An undoing that takes her mother's order away is a change as well.
             _ = try await pupil.post(orders + "/undoing", form)
             try await expectEqual(told().dropFirst(2), ["true false"])

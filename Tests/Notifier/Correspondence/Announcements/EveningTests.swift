@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -97,6 +98,9 @@ import Testing
             let clash = try await father.post("\(second)/move", [wanted[2], ("time", "18:30")])
             #expect(clash.status == .unprocessableContent)
             try await father.post("\(second)/move", [wanted[2], ("time", "19:00")])
+            let changes: String = try await mother.get(FamilyChanges.address).body
+            #expect(changes.contains("перенесена с 18:40 на 19:00 (\(algebra[1].name.surname)") && !changes.contains("назначена"))
+            try await expectEqual(father.get(FamilyChanges.address).body.ranges(of: "назначена встреча").count, 1)
             try await expect(teacher.get("\(page)/list").body.contains(school.pupil(0).name.listed))
             try await expectEqual(mother.get("\(page)/list").status, .notFound)
             try await expectEqual(organiser.json("\(page)/families")["booked"] as? Int, 1)
@@ -111,6 +115,79 @@ import Testing
             try await expect(mother.get(page).body.contains("Все встречи этого вечера отменены"))
             try await expectEqual(mother.json(page)["remaining"] as? String, second)
             try await expectEqual(values("time", "booked", mother, second), ["19:00"])
+        }
+    }
+
+    @Test("PO-5: an absence, a lesson, a trip and the organiser close a teacher's slots until they are undone; a past evening stays")
+    func obstacles() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6405)
+        try await school.story { browsers in
+            let leader: TalkingSchool.Person = school.person(.classTeacher)
+            let teacher: Browser = try await browsers.of(leader)
+            let head: Browser = try await browsers.of(school.person(.director))
+            let mother: Browser = try await browsers.of(school.mother(0))
+            let page: String = try await announce(by: head, school, [("ends", "18:30")])
+            let wish: Fields = [with(leader, about: school.pupil(0).id)]
+            let day: Day = school.today + 7
+            let job: SettleEvenings = try await SettleEvenings(school.parts())
+            func hear(_ version: Int64, minutes: Range<Double>?, isAbsence: Bool = true) async throws {
+                let start: Date = SchoolZone.moscow.start(of: day)
+                let times: [BusyTime] = [minutes].compactMap(\.self).map { minutes in
+                    let ends: Date = start + minutes.upperBound * 60
+                    return BusyTime(teacherID: leader.id, startsAt: start + minutes.lowerBound * 60, endsAt: ends, isAbsence: isAbsence)
+                }
+                let heard: Received<BusyTimesChanged> = Received(.init(schoolID: school.schools[0], version: version, times: times))
+                try await school.database.transaction { try WhenTeachersAreBusy(messages: job.messages).follow(heard, at: Date(), in: $0) }
+            }
+            func state() async throws -> String {
+                let times: [String] = try await values("time", "booked", mother, page)
+                return try await "\(times.joined()), told \(subjects(school, to: school.mother(0)).count)"
+            }
+            try await hear(1, minutes: 0..<1440)
+            try await expectEqual(mother.post("\(page)/proposal", wish).status, .unprocessableContent)
+            try await hear(3, minutes: 1040..<1085, isAbsence: false)
+            try await hear(2, minutes: 0..<1440)
+            try await mother.post("\(page)/proposal", wish)
+            try await mother.post("\(page)/confirmation", shownRound(mother, page))
+            try await expectEqual(state(), "18:10, told 0")
+            try await hear(4, minutes: 1055..<1100, isAbsence: false)
+            try await expectEqual(state(), ", told 1")
+            try await expect(mother.get(page).body.contains("value=\"18:20\""))
+            try await mother.post("\(page)/move", wish + [("time", "18:20")])
+            try await expectEqual(state(), "18:20, told 1")
+
+            // Saving her room during an absence loses no booking, and she can say that she comes.
+            try await hear(5, minutes: 0..<1440)
+            try await expect(head.get("\(page)/families").body.contains("отмечено отсутствие"))
+            try await expect(!mother.get(page).body.contains("отмечено отсутствие"))
+            try await teacher.post("\(page)/offer", [("slot", "18:20"), ("room", "21")])
+            try await expectEqual(state(), ", told 2")
+            try await teacher.post("\(page)/offer", [("slot", "18:20"), ("comes", "yes")])
+            try await expectEqual(state(), "18:20, told 3")
+
+            let back: Fields = [("teacher", leader.id.text)]
+            let off: Fields = back + [("removed", "yes")]
+            for _ in 1...2 { try await head.post("\(page)/teachers", off) }
+            try await expectEqual(teacher.post("\(page)/teachers", back).status, .notFound)
+            try await expectEqual(head.post("\(page)/teachers", [("teacher", school.mother(3).id.text)]).status, .notFound)
+            try await teacher.post("\(page)/offer", [("slot", "18:20"), ("comes", "yes")])
+            try await expectEqual(state(), ", told 4")
+            try await expectEqual(subjects(school, to: leader), ["Запись родителей к вам закрыта"])
+            try await head.post("\(page)/teachers", back)
+            try await expectEqual(state(), "18:20, told 5")
+
+            let made: String = try await teacher.post("/notifier/trips", TripClass.form(["from": day.iso, "returns": "19:00"])).location
+            try await job.round(at: Date())
+            try await expectEqual(state(), ", told 6")
+            try await teacher.post("/notifier/announcements/\(made.prefix { $0 != "?" }.suffix(36))/end")
+            try await hear(6, minutes: nil)
+            try await expectEqual(state(), "18:20, told 7")
+
+            try await school.database.execute("update evening set starts_at = now() - interval '2h', ends_at = now() - interval '1h'")
+            for path in ["\(page)/teachers", "\(page)/end", "/notifier/announcements/\(page.suffix(36))/end"] {
+                try await expectEqual(head.post(path, off).status, .conflict)
+            }
+            try await expectEqual(mother.post("\(page)/release", wish).status, .unprocessableContent)
         }
     }
 

@@ -10,7 +10,7 @@ import Testing
 
 @testable import Notifier
 
-@Suite("The other parent is told of ended rights", .database(NotifierService.migrations)) struct OtherParentTests {
+@Suite("The other parent is told of changes and ended rights", .database(NotifierService.migrations)) struct OtherParentTests {
     private let school: SchoolOfTests = SchoolOfTests()
     private let father: UUID = .v7()
 
@@ -62,6 +62,63 @@ import Testing
             #expect(home.contains("вернула другому родителю") && !home.contains("к данным ребёнка закрыт"))
         }
         try await expectEqual(letters().count, 2)
+    }
+
+    private func order(_ day: Day, isWanted: Bool = false, by adult: UUID) async throws {
+        let order: AdultChangedMeal = AdultChangedMeal(
+            personID: school.masha, changedBy: adult, meal: "lunch", day: day, isStanding: false, isWanted: isWanted, at: school.at(11))
+        try await school.database.transaction { try WhenAdultChanges.tell(order, in: $0) }
+    }
+
+    @Test("A week of orders is one line and one letter with its author; an undone order and an anonymous answer send nothing")
+    func weekOfOrders() async throws {
+        try await open()
+        let name: PersonChanged = PersonChanged(
+            personID: father, version: 1, name: PersonName(surname: "Ким", given: "Олег"), gender: .male, accent: .sea, isPupil: false)
+        let vote: FamilyChange = FamilyChange(
+            about: .v7(), child: school.masha, by: father, deed: .anonymousPollAnswered(title: "Форма"), path: "/")
+        try await school.database.transaction { [school] tx in
+            try Directory.apply([Told(name)], in: tx)
+            try vote.tell(at: school.at(10), in: tx)
+        }
+        for offset in 3...8 { try await order(school.day + offset, by: father) }
+        try await order(school.day + 8, isWanted: true, by: father)
+        let job: SendFamilyChanges = try await SendFamilyChanges(school.parts)
+        for (hour, served) in [(11, 0), (12, 1), (13, 0)] { try await expectEqual(job.round(at: school.at(hour)), served) }
+        let sent: [(UUID, String, String)] = try await letters()
+        #expect(sent.map(\.0) == [school.mother])
+        #expect(sent.allSatisfy { $0.2.contains("Ким Олег: отменён обед на 23–27") && !$0.2.contains("Форма") })
+        try await school.withClient { [school, father] client in
+            for reader in [father, school.aunt, school.masha, school.mother] {
+                for path in ["/notifier/home", FamilyChanges.address] {
+                    let page: String = try await school.get(client, path, reader).1
+                    #expect(page.contains("Маша: отменён обед на 23–27") == (reader == school.mother), "\(path)")
+                }
+            }
+            try await expect(!school.get(client, "/notifier/home", school.mother).1.contains("отменён обед"))
+            try await expect(school.get(client, FamilyChanges.address, school.mother).1.contains("анонимный опрос «Форма»"))
+        }
+    }
+
+    @Test("Whoever changes a day, only the other legal guardians read it, and none after his last day", arguments: [9001, 9002])
+    func readers(seed: UInt64) async throws {
+        try await open()
+        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        let adults: [UUID] = [school.mother, father, school.aunt]
+        let orders: [(day: Day, by: UUID)] = (1...12).map { (school.day + $0, adults[dice.below(3)]) }
+        for one in orders { try await order(one.day, by: one.by) }
+        let last: Day = school.day + dice.below(12)
+        let grant: Guardianship = Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: false, until: last, isLegal: true)
+        let rights: RightsChanged = RightsChanged(personID: father, version: 3, roles: [], children: [grant])
+        try await school.database.transaction { _ = try Directory.apply([Told(rights)], in: $0) }
+        for reader in adults + [school.masha] {
+            for today in [school.day, last + 1] {
+                let read: FamilyChanges = try await school.database.read { try FamilyChanges.of(reader, on: today, where: "true", in: $0) }
+                let days: [Day] = read.entries.flatMap { entry -> [Day] in if case .meal(_, let days, _) = entry.deed { days } else { [] } }
+                let others: [Day] = orders.filter { $0.by != reader }.map(\.day)
+                #expect(days.sorted() == others.filter { reader == school.mother || reader == father && max($0, today) <= last })
+            }
+        }
     }
 
     @Test("The class teacher reads it once, and then that it is cancelled") func teacher() async throws {
