@@ -32,6 +32,10 @@ extension NotifierHearings {
                 valid_from = excluded.valid_from, valid_until = excluded.valid_until, version = excluded.version
             where excluded.version > known.version
             """)
+        if right.ended, let lastDay = right.validUntil {
+            let warning: UUID = WhenSomethingHappens.warning(ofDocument: right.entitlementID, until: lastDay)
+            try tx.execute("update notice set ended = true where id = \(warning)")
+        }
         LiveFeed.touch([right.personID])
     }
 }

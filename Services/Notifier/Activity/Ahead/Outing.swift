@@ -14,8 +14,6 @@ struct Outing: Sendable, Codable, Equatable {
     let title: String
     /// Where a trip goes.
     let destination: String?
-    /// What waits for money on the account; only for readers who see that.
-    private let unpaidKopecks: Int64?
     /// The adults whose rights to the child end before its day.
     private let closedTo: [UUID]
     /// In seconds since 1970.
@@ -25,7 +23,6 @@ struct Outing: Sendable, Codable, Equatable {
     /// How long before a trip its pupils may go out, as Journal allows.
     private static let gathering: TimeInterval = 15 * 60
 
-    var unpaid: Money { Money(kopecks: unpaidKopecks ?? 0) }
     var begins: Date { Date(timeIntervalSince1970: since) }
     var ends: Date { Date(timeIntervalSince1970: until) }
 
@@ -49,7 +46,6 @@ struct Outing: Sendable, Codable, Equatable {
         """
         select 'outing', p.child_id, t.from_on, jsonb_build_object(
             'kind', 'trip', 'id', a.id, 'title', a.title, 'destination', t.destination,
-            'unpaidKopecks', (select unpaid_kopecks from trip_payment where place_id = p.id),
             'closedTo', \(adults(of: "p.child_id", leavingBefore: "t.from_on")), 'since', extract(epoch from t.begins_at),
             'until', extract(epoch from t.begins_at + ((t.until_on + t.returns_at) - (t.from_on + t.leaves_at))))
         from trip_place p join trip t on t.announcement_id = p.trip_id join announcement a on a.id = p.trip_id

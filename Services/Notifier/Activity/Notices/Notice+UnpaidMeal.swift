@@ -9,4 +9,12 @@ extension Notice {
         guard case .refusal(_, .collective, let reason, _) = facts else { return false }
         return Self.unpaidReasons.contains(reason)
     }
+
+    /// Whether a top-up would settle it.
+    var asksForMoney: Bool {
+        switch facts {
+        case .lowBalance, .service(.refused, _), .refusal(_, .collective, .notEnoughMoney, _): true
+        default: false
+        }
+    }
 }

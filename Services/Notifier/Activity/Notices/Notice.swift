@@ -146,58 +146,15 @@ struct Notice: Sendable, Equatable {
         ).map(\.notice)
     }
 
-    // The next three write their kind out, for a plan that is kept can use a partial index only so.
-
-    /// The notices of one day; the sum below which each child's account was last said to have fallen since another; and, the oldest
-    /// first, those of contracts, ending documents and periods at risk or failed that wait for the family on that day.
-    ///
-    /// - Parameter looksBack: whether `earlier` gets the remarks of the three days before, which reach over a weekend, and the lessons
-    ///   of the six days before that were missed without a reason or a note.
-    static func of(
-        _ children: [UUID], on day: Day, lowSince since: Day, looksBack: Bool = false, in transaction: borrowing Transaction
-    ) throws -> (ofDay: [Notice], thresholds: [UUID: Money], waiting: [Notice], earlier: [Notice]) {
-        let theirs: SQL = "\(columns) where child_id = any(\(children)) and not ended"
-        let isNoted = WhenAbsenceIsTold.covers(lesson: StoredFacts.lessonNumber, on: "notice.day", about: "notice.child_id")
-        let earlier: SQL = """
-            union all
-            \(theirs) and day between \(day - 6) and \(day - 1)
-                and (kind = 'remark' and day >= \(day - 3) or \(StoredFacts.isUnexcused) and not \(isNoted))
+    /// Returns children's notices of one day with the remarks of the three days before, which reach over a weekend; newest first.
+    static func withEarlierRemarks(of children: [UUID], on day: Day, in transaction: borrowing Transaction) throws -> [Notice] {
+        try found(
             """
-        let all = try found(
-            """
-            \(theirs) and day = \(day)
-            union all
-            \(theirs) and kind = 'lowBalance' and day >= \(since) and day <> \(day)
-            union all
-            \(theirs) and kind = 'enrolment' and day <> \(day)
-                and (\(StoredFacts.isWaitingSplit) or \(StoredFacts.isProlongation) and day >= \(since))
-            union all
-            \(theirs) and day between \(since) and \(day - 1) and \(StoredFacts.isEndingDocument)
-            union all
-            \(theirs) and day between \(day - 6) and \(day - 1)
-                and (kind in ('termRisk', 'transfer') or kind = 'mark' and \(StoredFacts.lessonNumber) is null)
-            \(looksBack ? earlier : "")
+            \(columns) where child_id = any(\(children)) and day between \(day - 3) and \(day) and not ended
+                and (day = \(day) or kind = 'remark')
             order by happened_at desc, id
             """, in: transaction
         ).map(\.notice)
-        var thresholds: [UUID: Money] = [:]
-        for notice in all.filter({ $0.kind == .lowBalance && $0.day >= since }).sorted(by: { ($0.at, $0.id) < ($1.at, $1.id) }) {
-            if case .lowBalance(_, let threshold) = notice.facts { thresholds[notice.childID] = threshold }
-        }
-        let waiting = all.reversed().filter { notice in
-            switch notice.facts {
-            case .certificate(.splitWaits), .studyCertificateReady: true
-            case .seatsLost: true
-            case .enrolment(.prolonged, _, let until?): until >= day
-            case .documentEnds(_, let lastDay): lastDay >= day
-            case .termRisk(let risk): risk.lastDay >= day
-            case .parentRights: true
-            case .pickupList: notice.day >= day - 2
-            case .mark: notice.failedPeriod != nil
-            default: false
-            }
-        }
-        return (all.filter { $0.day == day }, thresholds, waiting, all.filter { $0.day < day && [.remark, .absence].contains($0.kind) })
     }
 
     /// What people were reminded of by the library and has not been taken back, the oldest first.

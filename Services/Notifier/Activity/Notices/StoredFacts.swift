@@ -330,9 +330,6 @@ extension StoredFacts {
         """
     }
 
-    /// An `absence` from one lesson for which the register has no reason.
-    static let isUnexcused: SQL = "(kind = 'absence' and facts ->> 'value' = 'absent')"
-
     /// An absence or a lateness in a class's lesson out of which the pupil's curriculum takes him, whenever that was entered (HM-8).
     /// The meetings of groups have the numbers from 15 on.
     static let isExempt: SQL = """
@@ -356,8 +353,6 @@ extension StoredFacts {
     static let isProlongation: SQL = "(kind = 'enrolment' and facts ->> 'value' = 'prolonged' and facts ->> 'previous' is null)"
 
     static let isWaitingSplit: SQL = "(kind = 'enrolment' and facts ->> 'certificate' = 'splitWaits')"
-
-    static let isEndingDocument: SQL = "(kind = 'service' and facts ->> 'category' is not null)"
 
     static let isShrinkingCertificate: SQL = "(kind = 'enrolment' and facts ->> 'below' is not null)"
 

@@ -50,15 +50,6 @@ enum WhenAbsenceIsTold {
         """
     }
 
-    /// Whether a note about a child covers a lesson of a day.
-    static func covers(lesson: SQL, on day: SQL, about child: SQL) -> SQL {
-        """
-        exists (select from absence_note note
-            where note.child_id = \(child) and not note.ended and \(day) between note.from_on and note.until_on
-                and \(lesson) between coalesce(note.first_lesson, 0) and coalesce(note.last_lesson, 999))
-        """
-    }
-
     /// How many days ahead the class's page shows absence notes.
     private static let ahead = 180
 

@@ -124,7 +124,7 @@ enum WhenSomethingHappens {
     /// One notice for each last day of a document, however often it is published.
     static func notice(of ending: MealEntitlementEnding, day: Day, version: Int64) -> Notice {
         Notice(
-            id: .derived(from: ending.entitlementID, "ends \(ending.lastDay.iso)"), childID: ending.personID, schoolID: ending.schoolID,
+            id: warning(ofDocument: ending.entitlementID, until: ending.lastDay), childID: ending.personID, schoolID: ending.schoolID,
             day: day, at: ending.at, audience: .guardians, topic: .money,
             facts: .documentEnds(category: ending.title, lastDay: ending.lastDay), version: version)
     }
@@ -135,6 +135,9 @@ enum WhenSomethingHappens {
             day: ready.day, at: ready.at, audience: .guardians, topic: .diary, facts: .studyCertificateReady,
             version: version)
     }
+
+    /// Returns the identifier of the notice that a document for free meals ends on a day.
+    static func warning(ofDocument id: UUID, until lastDay: Day) -> UUID { .derived(from: id, "ends \(lastDay.iso)") }
 
     /// The notice of a sale that was paid.
     static func purchase(of sale: UUID) -> UUID { .derived(from: sale, "notice") }

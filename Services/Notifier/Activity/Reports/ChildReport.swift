@@ -19,6 +19,8 @@ struct ChildReport: Sendable {
         var notes: [AbsenceNote]?
         var funds: Funds?
         var taught: [TaughtLesson] = []
+        /// The open matters, beside which the report asks for nothing; nil for an alert or a log, which tell only their notices.
+        var asked: [Matter]?
     }
 
     /// The money on the account now.
@@ -38,7 +40,8 @@ struct ChildReport: Sendable {
     ///   - plans: what comes, in the order of time.
     init(_ notices: [Notice], _ background: Background, plans: [Matter] = [], _ words: Words) {
         var sorter = MatterSorter(notices, background, words)
-        matters = Self.inOrderOfDays(Self.joined(sorter.takeAll(), plans, words).sorted { $0.weight < $1.weight })
+        let news: [Matter] = if let asked = background.asked { sorter.takeAll(beside: asked) } else { sorter.takeAll() }
+        matters = Self.inOrderOfDays(Self.joined(news, plans, words).sorted { $0.weight < $1.weight })
         self.words = words
     }
 
@@ -70,7 +73,7 @@ struct ChildReport: Sendable {
         return sorted
     }
 
-    func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.weight.rank == rank } }
+    func matters(of rank: Matter.Rank) -> [Matter] { matters.filter { $0.listedWeight.rank == rank } }
 
     /// What comes, in the order of days. A day begins with its hours.
     var ahead: [Matter] {

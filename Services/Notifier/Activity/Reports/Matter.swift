@@ -58,6 +58,13 @@ struct Matter: Sendable, Equatable {
     var subject: String?
     /// The planned days at home or holidays that it tells.
     var homeDays: HomeDays?
+    /// A second link, to the payment that the first one needs.
+    var topUp: Link?
+    /// Whether it asks nothing of this reader whatever its weight, because it is too old or not his to answer.
+    var isMereNews: Bool = false
+
+    /// The weight that decides in which part of a digest it is listed.
+    var listedWeight: Weight { isMereNews && weight.rank == .asked ? .mismatch : weight }
 
     /// Its notice, if it has no other.
     var only: Notice? { notices.count == 1 ? notices.first : nil }

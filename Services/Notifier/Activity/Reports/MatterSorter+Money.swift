@@ -5,61 +5,25 @@ import Web
 
 /// Money that lacks, changed meals, and programmes with their contracts and charges.
 extension MatterSorter {
-    /// One matter of a low balance and of all that it left unpaid.
+    /// One matter of a low balance and of all that it left unpaid, or else of money that will soon run out.
     mutating func takeLackOfMoney() -> [Matter] {
-        let funds: ChildReport.Funds? = background.funds
-        let today: Day = background.today
-        let known: [Notice] = untaken
-        let unpaid: [Notice] = take { notice in
-            guard case .service(.refused(let amount, _, let until), let title) = notice.facts else {
-                return notice.isUnpaidMeal
-            }
-            let isPaid: Bool = known.contains { $0.at >= notice.at && $0.facts == .service(.charged(amount: amount), title: title) }
-            return !isPaid && (until ?? notice.day) >= today && (funds?.free ?? .zero) < amount
-        }
-        let low: [Notice] = take { notice in
-            guard case .lowBalance(_, let threshold) = notice.facts else { return false }
-            return funds.map { $0.free < threshold } ?? true
-        }
-        let lines: [String] = unpaid.map(line).withoutRepeats
-        let more: String? = lines.count > 2 ? words.tr("%@ more", lines.count - 2) : nil
-        let refused: String = (lines.suffix(2) + [more].compactMap(\.self)).joined(separator: ". ")
-        func lack(_ weight: Matter.Weight, _ headline: String, line: String? = nil, note: String? = nil) -> [Matter] {
-            let notices: [Notice] = (unpaid + low).sorted { $0.at < $1.at }
-            return [
-                Matter(
-                    weight: weight, headline: headline, line: line ?? headline.asSentence,
-                    note: note?.isEmpty == false ? note : nil, link: topUp, notices: notices)
-            ]
-        }
-        // The balance may have changed since.
-        let warning: String? = low.last.map { last in
-            guard let funds, case .lowBalance(_, let threshold) = last.facts else { return line(last) }
-            var now: Notice = last
-            now.facts = .lowBalance(available: funds.free, threshold: threshold)
-            return line(now)
-        }
-        if let shortfall = funds?.forecast?.shortfall {
-            let needed: String = words.tr("%@ short", format.money(shortfall))
-            let why: String = words.tr("for the meals of the next school day")
-            return lack(
-                .lackOfMoney, words.tr("%@ short for meals", format.money(shortfall)),
-                line: "\(needed.asSentence) \(why)", note: refused)
-        }
-        if let funds, funds.free < .zero {
-            return lack(.lackOfMoney, words.tr("the account is overdrawn"), note: refused)
-        }
+        let notices: [Notice] = take { $0.asksForMoney || $0.isUnpaidMeal }
+        let unpaid: [String] = notices.filter { $0.kind != .lowBalance }.map(line).withoutRepeats
+        let low: Notice? = notices.last { $0.kind == .lowBalance }
         if !unpaid.isEmpty {
+            let more: [String] = unpaid.count > 2 ? [words.tr("%@ more", unpaid.count - 2)] : []
+            let refused: String = (unpaid.suffix(2) + more).joined(separator: ". ")
             let headline: String =
-                unpaid.contains(where: \.isUnpaidMeal)
-                ? words.tr("a meal is not paid") : words.tr("no money for a paid service")
-            return lack(.lackOfMoney, headline, line: refused, note: warning)
+                notices.contains(where: \.isUnpaidMeal) ? words.tr("a meal is not paid") : words.tr("no money for a paid service")
+            return [Matter(weight: .lackOfMoney, headline: headline, line: refused, note: low.map(line), link: topUp, notices: notices)]
         }
-        if case .lowBalance(let available, _)? = low.last?.facts {
-            return lack(.lowMoney, words.tr("%@ is left", format.money(funds?.free ?? available)), line: warning)
+        if let low, case .lowBalance(let available, _) = low.facts {
+            let headline: String = words.tr("%@ is left", format.money(available))
+            return [Matter(weight: .lowMoney, headline: headline, line: line(low), link: topUp, notices: notices)]
         }
-        guard let funds, let forecast = funds.forecast, forecast.schoolDays < funds.daysToLast else { return [] }
-        return lack(.lowMoney, words.tr("the money is %@", words.lasts(forecast)))
+        guard let funds = background.funds, let forecast = funds.forecast, forecast.schoolDays < funds.daysToLast else { return [] }
+        let headline: String = words.tr("the money is %@", words.lasts(forecast))
+        return [Matter(weight: .lowMoney, headline: headline, line: headline.asSentence)]
     }
 
     /// One matter of the meals that the pupil himself has ordered or cancelled, those for good first.

@@ -141,7 +141,7 @@ extension MatterSorter {
         if background.isRepresentative, background.notes != nil {
             let path: String = Routes.address(
                 "/journal/children/{child}/absence", background.childID, query: ["day": first])
-            matter.link = Matter.Link(title: words.tr("Write a note"), path: path)
+            matter.link = Matter.Link(title: words.tr("Explain the absence on %@", format.date(first)), path: path)
         }
         return matter
     }

@@ -11,6 +11,22 @@ extension Words {
         return parts.dropLast().joined(separator: ", ") + " " + tr("and") + " " + last
     }
 
+    /// «вчера», «в среду», «11 января».
+    func when(_ day: Day, seenFrom today: Day) -> String {
+        switch today.days(until: day) {
+        case -1: return tr("yesterday")
+        case 0: return tr("today")
+        case 1: return tr("tomorrow")
+        case -6...6:
+            let names = [
+                tr("on Monday"), tr("on Tuesday"), tr("on Wednesday"), tr("on Thursday"), tr("on Friday"), tr("on Saturday"),
+                tr("on Sunday"),
+            ]
+            return names[day.weekday - 1]
+        default: return format.date(day)
+        }
+    }
+
     /// «16–18 ноября» for days in a row, else «16 ноября и 19 ноября».
     func dates(_ days: [Day]) -> String {
         guard let first = days.first, let last = days.last, days.count > 1, first + (days.count - 1) == last else {

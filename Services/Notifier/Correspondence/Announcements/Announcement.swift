@@ -117,7 +117,7 @@ extension Announcement {
         """
         \(family.isReached(through: audiences)) and a.withdrawn_at is null and (a.written_by <> \(reader)
             and a.last_on >= \(today) and not \(isAnonymousPoll)
-            and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null end
+            and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null and not \(family.hasAnswered) end
             or cardinality(\(family.silent)) > 0)
         """
     }
@@ -150,14 +150,12 @@ extension Announcement {
     }
 
     /// Returns the current announcements that these schools published or changed within an interval, and the
-    /// questions that are still open, for digests.
-    ///
-    /// - Parameter orAsking: whether to include earlier ones that ask for a confirmation.
+    /// earlier ones that ask for an answer or a confirmation, for digests.
     static func published(
-        in schools: [UUID], after since: Date, orAsking: Bool, upTo until: Date, on today: Day, in tx: borrowing Transaction
+        in schools: [UUID], after since: Date, upTo until: Date, on today: Day, in tx: borrowing Transaction
     ) throws -> [Announcement] {
         guard !schools.isEmpty else { return [] }
-        let isWanted: SQL = orAsking ? "(a.published_at > \(since) or a.asks_confirmation)" : "a.published_at > \(since)"
+        let isWanted: SQL = "(a.published_at > \(since) or a.asks_confirmation)"
         return try found(
             """
             a.school_id = any(\(schools)) and a.published_at <= \(until) and a.last_on >= \(today)

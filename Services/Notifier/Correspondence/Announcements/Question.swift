@@ -83,8 +83,9 @@ extension Question {
     ) throws -> [UUID] {
         let new: [UUID] = try tx.rows(
             """
-            insert into question_answered (announcement_id, child_id)
-            select \(id)::uuid, child from unnest(\(children)::uuid[]) as child order by child
+            insert into question_answered (announcement_id, child_id, changes)
+            select \(id)::uuid, child, (select changes from question where announcement_id = \(id))
+            from unnest(\(children)::uuid[]) as child order by child
             on conflict do nothing returning child_id
             """, as: UUID.self)
         guard !new.isEmpty, let told = try Announcement.one(id, by: UUID(), in: tx), let question = told.question,
@@ -180,6 +181,14 @@ struct AskedFamily: Sendable {
                 select 'guardians ' || s.class_id from \(Directory.allStays) s where s.person_id = any(\(ids)) and s.is_coming))
             and (a.audiences && \(keys) or exists \(Invitation.newcomers("any(\(ids))", on: "event.day")))
             """
+    }
+
+    /// The condition that the family has answered `question q` since its last change.
+    var hasAnswered: SQL {
+        """
+        exists (select from question_answered d
+            where d.announcement_id = q.announcement_id and d.child_id = any(\(children.map(\.id))::uuid[]) and d.changes = q.changes)
+        """
     }
 
     /// The array of those children whose answer `announcement a`, joined with `question q`, still waits for.

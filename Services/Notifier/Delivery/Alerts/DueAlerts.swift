@@ -22,7 +22,7 @@ struct DueAlerts: Sendable {
     private let grants: [UUID: [UUID: Set<Topic>]]
     private let reach: AlertChannel.Reach
     private let consents: LetterConsents
-    private let balances: [UUID: Money]
+    private let standings: [UUID: ChildStanding]
     /// By notice, the school at which its child began that day, where an order has moved him to another since.
     private let formerSchools: [UUID: UUID]
 
@@ -35,9 +35,10 @@ struct DueAlerts: Sendable {
         hours = try QuietHours.of(people, in: tx)
         waiting = Dictionary(grouping: alerts, by: \.person)
             .mapValues { $0.map { (notice: $0.notice, kind: AlertKind(rawValue: $0.kind)) } }
-        notices = Dictionary(
-            try Self.withForecasts(Notice.these(alerts.map(\.notice), in: tx), in: tx).map { ($0.id, $0) },
-            uniquingKeysWith: { $1 })
+        let stored: [Notice] = try Notice.these(alerts.map(\.notice), in: tx)
+        let standings: [UUID: ChildStanding] = try Self.standings(for: stored, at: now, in: tx)
+        self.standings = standings
+        notices = Dictionary(stored.map { ($0.id, $0.updated(by: standings[$0.childID]?.account)) }, uniquingKeysWith: { $1 })
         earlierMarks = try Self.earlierMarks(of: notices.values.filter { $0.kind == .mark }.map(\.id), by: channel, in: tx)
         let ids = Array(Set(notices.values.map(\.childID)))
         children = Dictionary(try Directory.children(ids, in: tx).map { ($0.id, $0) }, uniquingKeysWith: { $1 })
@@ -46,11 +47,6 @@ struct DueAlerts: Sendable {
         grants = Dictionary(grouping: try Directory.grants(of: people, on: today, in: tx), by: \.guardianID)
             .mapValues { Dictionary($0.map { ($0.childID, $0.topics) }, uniquingKeysWith: { $1 }) }
         consents = try LetterConsents(of: people + ids, in: tx)
-        balances = Dictionary(
-            try tx.rows(
-                "select child_id, balance_kopecks - held_kopecks from child_account where child_id = any(\(ids))", as: UUID.self, Money.self
-            ),
-            uniquingKeysWith: { $1 })
         reach = try channel.reach(people, in: tx)
         languages = try Language.ofReaders(people, in: tx)
         guard channel == .email else {
@@ -82,23 +78,16 @@ struct DueAlerts: Sendable {
     /// The school whose alert a notice is.
     private func school(of notice: Notice) -> UUID? { formerSchools[notice.id] ?? children[notice.childID]?.schoolID }
 
-    /// Adds to each notice of a low balance how long that money lasts.
-    private static func withForecasts(_ notices: [Notice], in tx: borrowing Transaction) throws -> [Notice] {
-        var purchases: [UUID: [MoneyForecast.Purchase]] = [:]
-        for (day, low) in Dictionary(grouping: notices.filter { $0.kind == .lowBalance }, by: \.day) {
-            let rows: [(UUID, JSON<MealHabits>)] = try tx.rows(
-                """
-                select low.id, \(MealHabits.json(of: "low.child", upTo: day))
-                from unnest(\(low.map(\.id)), \(low.map(\.childID))) as low (id, child)
-                """, as: UUID.self, JSON<MealHabits>.self)
-            for (id, recent) in rows { purchases[id] = try recent.value.purchases(after: day, in: tx) }
-        }
-        return notices.map { notice in
-            guard case .lowBalance(let available, _) = notice.facts else { return notice }
-            var told: Notice = notice
-            told.forecast = MoneyForecast(free: available, purchases: purchases[notice.id] ?? [], today: notice.day)
-            return told
-        }
+    /// Reads the present state of the children whose notices may have been settled while their alerts waited.
+    private static func standings(for notices: [Notice], at now: Date, in tx: borrowing Transaction) throws -> [UUID: ChildStanding] {
+        let asking: [Notice] = notices.filter { ChildStanding.settledKinds.contains($0.kind) && $0.schoolID != nil }
+        guard !asking.isEmpty else { return [:] }
+        let schools: [SchoolRecord] = try Directory.schools(Array(Set(asking.compactMap(\.schoolID))), in: tx)
+        let zones: [UUID: SchoolZone] = Dictionary(schools.map { ($0.id, $0.zone) }) { $1 }
+        let byDay: [Day: [Notice]] = Dictionary(grouping: asking) { ($0.schoolID.flatMap { zones[$0] } ?? .moscow).day(of: now) }
+        var standings: [UUID: ChildStanding] = [:]
+        for (day, own) in byDay { standings.merge(try ChildStanding.all(of: Array(Set(own.map(\.childID))), on: day, in: tx)) { $1 } }
+        return standings
     }
 
     private static func earlierMarks(
@@ -126,12 +115,10 @@ struct DueAlerts: Sendable {
 
     /// The payment that these notices of one child lead to; nil unless they tell its reader that money lacks.
     func topUp(after told: [Notice], for person: UUID) -> TopUpOffer? {
-        let lacks: [Notice] = told.filter { notice in
-            if case .refusal(_, _, .notEnoughMoney, _) = notice.facts { return true }
-            return notice.kind == .lowBalance || notice.isUnpaidMeal
-        }
-        guard let child = lacks.first?.childID, grants[person]?[child]?.contains(.money) == true else { return nil }
-        return TopUpOffer(child: child, free: balances[child] ?? .zero, forecast: lacks.compactMap(\.forecast).last)
+        guard let child = told.first?.childID, grants[person]?[child]?.contains(.money) == true, let standing = standings[child],
+            told.contains(where: standing.needsMoney)
+        else { return nil }
+        return standing.account?.topUp(for: child) ?? TopUpOffer(child: child, free: .zero, forecast: nil)
     }
 
     enum Fate: Sendable, Equatable {
@@ -164,15 +151,20 @@ struct DueAlerts: Sendable {
             !consents.stop(lettersTo: person), !consents.stop(lettersAbout: notice.childID, to: person),
             let topics = grants[person]?[notice.childID], Sharing(guardianWith: topics).alerts(notice)
         else { return false }
-        // Who has paid in meanwhile needs no reminder.
-        if case .lowBalance(_, let threshold) = notice.facts, let balance = balances[notice.childID], balance >= threshold {
-            return false
-        }
-        return true
+        return standings[notice.childID]?.isSettled(notice) != true
     }
 }
 
 extension Notice {
+    /// Returns a warning of a low balance with the present balance and how long it lasts, and any other notice as it is.
+    fileprivate func updated(by account: ChildAccount?) -> Notice {
+        guard let account, case .lowBalance(_, let threshold) = facts else { return self }
+        var notice: Notice = self
+        notice.facts = .lowBalance(available: account.free, threshold: threshold)
+        notice.forecast = account.forecast
+        return notice
+    }
+
     /// Returns the notice with `earlier` as its mark's previous value; nil if the mark is back at that value.
     fileprivate func replacing(mark earlier: String?) -> Notice? {
         guard case .mark(var mark) = facts else { return self }

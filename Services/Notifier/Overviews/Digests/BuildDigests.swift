@@ -20,6 +20,7 @@ struct DueGuardian: Sendable {
     let hasRoles: Bool
     /// Of which schools the letter tells, where its address is from applications; nil for all.
     var schools: Set<UUID>?
+    var unreadMessages: Int = 0
 
     /// The days of which a weekly letter tells; nil for a daily one.
     var week: ClosedRange<Day>? { kind == .weekly ? choice.week(sentOn: day) : nil }
@@ -69,7 +70,7 @@ extension Digests {
         let addresses = try ContactAddress.emails(of: due.map(\.personID), in: tx)
         // Nearly always one day, and one week; at midnight between two zones, two.
         for guardians in Dictionary(grouping: due, by: { [$0.day, $0.week?.upperBound] }).values {
-            let material = try LetterMaterial(of: guardians, on: guardians[0].day, week: guardians[0].week, until: until, in: tx)
+            let material = try LetterMaterial(of: guardians, on: guardians[0].day, week: guardians[0].week, until: until, now: now, in: tx)
             for guardian in guardians {
                 let token = tokens[guardian.personID] ?? UUID()
                 let written = guardian.at(addresses[guardian.personID] ?? Addresses()).compactMap { write($0, token, material, styles, at: now) }
@@ -81,7 +82,7 @@ extension Digests {
                 // The cabinet has one letter of a day to read again.
                 if written.count > 1, let whole = write(guardian, token, material, styles, at: now) { first.content = whole.content }
                 if first.further.isEmpty {
-                    mails[first.letter.id] = first.guardian.mail(from: material, until: until, now: now)
+                    mails[first.letter.id] = first.guardian.mail(from: material, until: until, now: now, pages.catalogue)
                 }
                 letters.append(first)
             }

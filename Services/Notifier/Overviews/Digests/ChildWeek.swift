@@ -63,7 +63,7 @@ struct ChildWeek: Sendable {
     let homeDays: [HomeDays]
     let outings: [Outing]
     let notes: [AbsenceNote]
-    let account: ChildDay.Account?
+    let account: ChildAccount?
     /// Whether the reader may send a note of absence and write to the teachers.
     let isRepresentative: Bool
 
@@ -108,7 +108,7 @@ struct ChildWeek: Sendable {
         cancelled = sharing.diary ? material.ahead.flatMap { day in material.cancelled(of: record, on: day).map { (day, $0) } } : []
         unusual = material.unusualDays(of: record)
         homeDays = material.homeDays(of: record)
-        account = sharing.money && modules.has(.wallet) ? own.account : nil
+        account = sharing.money && modules.has(.wallet) ? own.standing.account : nil
         isRepresentative = own.representatives.contains(reader)
         outings = material.outings(of: record).told(to: sharing, reader: reader, isRepresentative: isRepresentative, at: now)
     }
@@ -205,12 +205,13 @@ struct ChildWeek: Sendable {
     /// Money for fewer school days than these will not last the next week.
     private static let daysToLast = 5
 
-    func report(sentOn day: Day, _ words: Words) -> ChildReport {
+    func report(sentOn day: Day, asked: [OpenMatter], _ words: Words) -> ChildReport {
         let background = ChildReport.Background(
             childID: child.id, isWoman: isWoman, today: day, topUp: account?.topUp(for: child.id),
             isRepresentative: isRepresentative, notes: notes,
             funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
-            taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) })
+            taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) },
+            asked: asked.map(\.matter))
         var plans: [Matter] = homeDays.map { Matter.calendar($0, leads: true, words) }
         plans += unusual.map { Matter.calendar($0, leads: true, words) }
         plans += outings.map { Matter.outing($0, leads: true, words) }

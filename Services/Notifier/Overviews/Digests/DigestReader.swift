@@ -18,6 +18,7 @@ struct DigestReader: Sendable {
     /// Whether the recipient's own consent to data processing is missing (ID-38).
     let lacksConsent: Bool
     let hasRoles: Bool
+    let unreadMessages: Int
     /// The end of the period that the last digest covered: of either kind, daily, and weekly.
     private let told: (any: Date?, daily: Date?, weekly: Date?)
     /// The digests already written from yesterday to tomorrow, each as `daily 2026-11-20`.
@@ -43,6 +44,8 @@ struct DigestReader: Sendable {
                 ) as written,
                 exists (select from consent k where k.person_id = p.person_id and k.kind = 'personalData' and not k.holds) as lacks_consent,
                 exists (select from \(Directory.rolesHeld) held where held.person_id = p.person_id) as has_roles,
+                (select count(*) from message_copy
+                    where person_id = p.person_id and read_at is null and deleted_at is null and not is_sent) as unread_messages,
                 coalesce((
                     select g.time_zone from \(Directory.childrenOfGuardians) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
@@ -65,7 +68,7 @@ struct DigestReader: Sendable {
                 personID: row["person_id"], email: row["email"],
                 language: row["language", as: String?.self].flatMap(Language.init(rawValue:)) ?? .russian, choice: LetterChoice(row: row),
                 token: row["unsubscribe_token"], zone: row["time_zone", as: String?.self].flatMap { SchoolZone($0) },
-                lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"],
+                lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"], unreadMessages: row["unread_messages"],
                 told: (row["told_until"], row["told_daily"], row["told_weekly"]),
                 written: row["written"])
         }
@@ -85,7 +88,8 @@ struct DigestReader: Sendable {
         let first = now.addingTimeInterval(kind == .weekly ? -7 * 86_400 : -86_400)
         return DueGuardian(
             personID: personID, email: email ?? "", language: language, choice: choice, kind: kind, day: day, zone: zone,
-            since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token, hasRoles: hasRoles)
+            since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token, hasRoles: hasRoles,
+            unreadMessages: unreadMessages)
     }
 
     /// Returns the moment up to which digests of a kind have reported; with both kinds chosen, each is tracked apart.

@@ -7,14 +7,16 @@ import Web
 
 extension DueGuardian {
     /// His letter, as it is compared with those of others at his address; nil if it tells of no child.
-    func mail(from material: LetterMaterial, until: Date, now: Date) -> SharedAddresses.Mail? {
+    func mail(from material: LetterMaterial, until: Date, now: Date, _ catalogue: Catalogue) -> SharedAddresses.Mail? {
         let children: [LetterMaterial.Child] = material.children(of: personID).filter { hears(of: $0.record.schoolID) }
         // What a member of the staff reads of his classes is his alone.
         guard let first = children.first, material.comings(for: personID, since: since).isEmpty else { return nil }
+        let words: Words = Words(catalogue: catalogue, language: language, zone: zone)
+        let asked: [OpenMatter] = material.openMatters(of: self, words).filter { $0.kind == .question || $0.kind == .pausedTopUp }
         let telling: [String] =
             [kind.rawValue, day.iso, language.rawValue] + children.map { "\($0.record.id.text) \($0.sharing)" }
             + material.announced(to: personID, since: since).map(\.id.text)
-            + material.unanswered(by: personID).map(\.id.text)
+            + asked.map(\.link.path)
         return SharedAddresses.Mail(
             to: personID, at: email, about: first.record.id, telling: telling.joined(separator: "\n"),
             period: (since, until), now: now)

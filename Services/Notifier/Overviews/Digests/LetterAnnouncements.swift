@@ -12,8 +12,17 @@ struct LetterAnnouncements: Sendable {
     private let families: [UUID: [ChildRecord]]
     private let read: Set<Reading>
     private let confirmed: Set<Reading>
-    /// Who has yet to answer which question, for at least one child.
-    private let silent: Set<Reading>
+    /// For each question and legal representative, the children about whom it asks him.
+    private let answers: [Reading: [Answer]]
+    private let cards: [TripCard]
+    private let now: Date
+    private let until: Date
+
+    private struct Answer {
+        let child: UUID
+        /// How many changes the question had when it was answered; nil while it is not.
+        let changes: Int?
+    }
 
     private struct Reading: Hashable {
         let announcement: UUID
@@ -22,14 +31,21 @@ struct LetterAnnouncements: Sendable {
 
     /// - Parameters:
     ///   - children: guardians with the children about whom they read messages.
-    ///   - isWeekly: a weekly letter reminds of every current announcement that waits for a confirmation, however old.
+    ///   - now: the moment for which the open matters are computed, a little after `until`.
     init(
         for children: [(guardian: UUID, child: ChildRecord)], _ staff: [UUID: [RoleHeld]], after since: Date, upTo until: Date, on day: Day,
-        isWeekly: Bool, in tx: borrowing Transaction
+        at now: Date, in tx: borrowing Transaction
     ) throws {
         let schools = Set(children.map(\.child.schoolID) + staff.values.joined().map(\.schoolID))
-        all = try Announcement.published(in: Array(schools), after: since, orAsking: isWeekly, upTo: until, on: day, in: tx).reversed()
-        silent = try Self.silent(about: all.filter { $0.question?.isOpen(at: until) == true }, children, in: tx)
+        all = try Announcement.published(in: Array(schools), after: since, upTo: now, on: day, in: tx).reversed()
+        self.now = now
+        self.until = until
+        // A stored digest must not reveal who has answered an anonymous poll.
+        answers = try Self.answers(to: all.filter { $0.question != nil && !$0.isAnonymous }, children, in: tx)
+        let trips: Set<UUID> = Set(all.filter { $0.kind == .trip }.map(\.id))
+        let asked: [Reading: [Answer]] = answers.filter { trips.contains($0.key.announcement) }
+        cards = try TripCard.all(
+            of: Array(Set(asked.keys.map(\.announcement))), for: Array(Set(asked.values.joined().map(\.child))), at: now, in: tx)
         families = Dictionary(grouping: children, by: \.guardian).mapValues { $0.map(\.child) }
         guard !all.isEmpty else {
             (audiences, read, confirmed) = ([:], [], [])
@@ -57,40 +73,55 @@ struct LetterAnnouncements: Sendable {
             seen.compactMap { id, person, isConfirmed in isConfirmed ? person.map { Reading(announcement: id, person: $0) } : nil })
     }
 
-    private static func silent(
-        about questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)],
+    private static func answers(
+        to questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)],
         in tx: borrowing Transaction
-    ) throws -> Set<Reading> {
+    ) throws -> [Reading: [Answer]] {
         let asked: [(question: UUID, guardian: UUID, child: ChildRecord, day: Day?)] = questions.flatMap { one in
             children.filter { one.asks(about: $0.child) }.map { (one.id, $0.guardian, $0.child, one.day) }
         }
-        guard !asked.isEmpty else { return [] }
-        let rows: [(UUID, UUID)] = try tx.rows(
+        guard !asked.isEmpty else { return [:] }
+        let rows: [(UUID, UUID, UUID, Int?)] = try tx.rows(
             """
             with legal as materialized (
                 select * from \(Directory.representatives) r where r.guardian_id = any(\(asked.map(\.guardian))))
-            select question_id, guardian_id
+            select question_id, guardian_id, child_id,
+                (select d.changes from question_answered d where d.announcement_id = asked.question_id and d.child_id = asked.child_id)
             from unnest(\(asked.map(\.question))::uuid[], \(asked.map(\.guardian))::uuid[],
                 \(asked.map(\.child.id))::uuid[], \(asked.map(\.day))::date[]) as asked (question_id, guardian_id, child_id, day)
             join legal using (guardian_id, child_id)
-            where not exists (
-                select from question_answered d
-                where d.announcement_id = asked.question_id and d.child_id = asked.child_id)
-                and \(Directory.giverHasRights("asked.guardian_id", about: "asked.child_id", on: "asked.day"))
-            """, as: UUID.self, UUID.self)
-        return Set(rows.map { question, guardian in Reading(announcement: question, person: guardian) })
+            where \(Directory.giverHasRights("asked.guardian_id", about: "asked.child_id", on: "asked.day"))
+            """, as: UUID.self, UUID.self, UUID.self, Int?.self)
+        var answers: [Reading: [Answer]] = [:]
+        for (question, guardian, child, changes) in rows {
+            answers[Reading(announcement: question, person: guardian), default: []].append(Answer(child: child, changes: changes))
+        }
+        return answers
     }
 
-    /// Returns the questions that wait for the person's answer, even if read or e-mailed, the nearest deadline first.
-    func unanswered(by person: UUID) -> [Announcement] {
-        all.waitingFirst.filter { silent.contains(Reading(announcement: $0.id, person: person)) }
+    private func answers(to question: UUID, by person: UUID) -> [Answer] { answers[Reading(announcement: question, person: person)] ?? [] }
+
+    /// Returns what waits for the person's answer or confirmation, even if it was read or e-mailed.
+    func asking(_ person: UUID) -> [Announcement] {
+        let questions: [Announcement] = all.filter { $0.question?.isOpen(at: now) == true }.compactMap { question in
+            var own: Announcement = question
+            own.silent = answers(to: question.id, by: person).filter { $0.changes == nil }.map(\.child)
+            return own.silent.isEmpty ? nil : own
+        }
+        return questions + all(for: person, but: confirmed).filter(\.asksConfirmation)
     }
 
-    /// Returns the announcements that the person has neither read nor got by e-mail, oldest first.
-    func told(_ person: UUID) -> [Announcement] { all(for: person, but: read) }
+    /// Returns the cards of the trips about which the person is asked.
+    func cards(for person: UUID) -> [TripCard] {
+        cards.filter { card in answers(to: card.tripID, by: person).contains { $0.child == card.childID } }
+    }
 
-    /// Returns the announcements that await the person's confirmation, even if read or e-mailed, oldest first.
-    func asking(_ person: UUID) -> [Announcement] { all(for: person, but: confirmed).filter(\.asksConfirmation) }
+    /// Returns the announcements that the person has neither read nor got by e-mail, and the family has not answered; oldest first.
+    func told(_ person: UUID) -> [Announcement] {
+        all(for: person, but: read).filter { one in
+            one.publishedAt <= until && !answers(to: one.id, by: person).contains { $0.changes == one.question?.changes }
+        }
+    }
 
     private func all(for person: UUID, but done: Set<Reading>) -> [Announcement] {
         guard let own = audiences[person] else { return [] }

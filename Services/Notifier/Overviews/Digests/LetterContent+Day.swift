@@ -9,18 +9,21 @@ extension LetterContent.Draft {
     /// Money for fewer school days than these is told as running out.
     private static let daysToLast = 3
 
-    /// Nil when the child has neither news nor lessons that no letter has told of.
+    /// Nil when the child has no open matter, no news and no lessons that no letter has told of.
     ///
     /// - Parameters:
     ///   - changed: what changed since the last letter.
     ///   - since: up to when that letter told.
     init?(
-        _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, card: ReportCard?, _ words: Words
+        _ story: ChildDay, _ changed: [Notice], since: Date, reader: UUID, isRepresentative: Bool, card: ReportCard?,
+        asked: [OpenMatter], _ words: Words
     ) {
         let today: Day = story.day
         let topics: [LetterWeek.Item] = Self.topics(of: story, beside: changed, since: since, words)
-        guard !changed.isEmpty || !topics.isEmpty else { return nil }
+        guard !changed.isEmpty || !topics.isEmpty || !asked.isEmpty else { return nil }
         var background: ChildReport.Background = story.background
+        background.asked = asked.map(\.matter)
+        background.topUp = story.account?.topUp(for: story.child.id)
         background.showsAmounts = true
         background.isRepresentative = isRepresentative
         background.funds = story.account.map {

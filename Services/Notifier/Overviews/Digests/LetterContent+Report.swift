@@ -118,15 +118,14 @@ extension ChildReport {
     /// What the reader must answer or do, each to follow the child's name and a colon.
     func actions(_ words: Words) -> [LetterWeek.Action] {
         matters(of: .asked).map { matter in
-            // A risk's line has a colon of its own.
-            let text: String = matter.weight == .failingTerm ? matter.headline ?? matter.text : matter.text
-            return LetterWeek.Action(
-                text: words.subjectInSentence(text), note: matter.note, link: matter.link.map(LetterWeek.Link.init))
+            LetterWeek.Action(
+                text: words.subjectInSentence(matter.text), note: matter.note, link: matter.link.map(LetterWeek.Link.init),
+                topUpPath: matter.topUp?.path)
         }
     }
 
     func lines(today: Day, _ words: Words, where isMeant: (Matter.Weight) -> Bool) -> [LetterContent.Line] {
-        matters.filter { isMeant($0.weight) }.map { LetterContent.Line($0, today: today, words) }
+        matters.filter { isMeant($0.listedWeight) }.map { LetterContent.Line($0, today: today, words) }
     }
 
     /// The whole report rank by rank, for programs.

@@ -120,7 +120,10 @@ struct LetterContent: Sendable, Codable {
         var drafts: [Draft] = []
         var count = 0
         var schoolDays: Set<Day> = []
+        let open: [OpenMatter] = material.openMatters(of: guardian, words)
+        var hasNews: Bool = false
         for child in children {
+            let asked: [OpenMatter] = open.filter { $0.childID == child.record.id }
             let changed = material.changed(of: child, since: guardian.since, week: guardian.week)
             // Each child's day is told by the clock of its own school.
             let own = Words(catalogue: words.catalogue, language: words.language, zone: material.zone(of: child))
@@ -131,13 +134,15 @@ struct LetterContent: Sendable, Codable {
                 let isLegal = days.representatives(of: child.record.id).contains(guardian.personID)
                 let draft: Draft? = Draft(
                     story, changed, since: guardian.since, reader: guardian.personID, isRepresentative: isLegal,
-                    card: material.cards[child.record.id], own)
+                    card: material.cards[child.record.id], asked: asked, own)
                 guard let draft else { continue }
                 drafts.append(draft)
+                hasNews = hasNews || !changed.isEmpty || draft.kid.told?.topics.isEmpty == false
             case .week(let days):
                 let week = ChildWeek(child, changed, for: guardian.personID, material.modules(of: child), at: now, in: own.zone, from: days)
-                guard !week.isEmpty else { continue }
-                drafts.append(Draft(week, sentOn: day, card: material.cards[child.record.id], own))
+                guard !week.isEmpty || !asked.isEmpty else { continue }
+                hasNews = hasNews || !week.isEmpty
+                drafts.append(Draft(week, sentOn: day, card: material.cards[child.record.id], asked: asked, own))
                 schoolDays.formUnion(week.schoolDays)
             }
             count += changed.count
@@ -146,7 +151,7 @@ struct LetterContent: Sendable, Codable {
         let news = guardian.tellsSchoolNews ? guardian.since : .distantFuture
         let comings = material.comings(for: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
         let announced = material.announced(to: guardian.personID, since: news).filter { guardian.hears(of: $0.schoolID) }
-        guard !kids.isEmpty || !comings.isEmpty || !announced.isEmpty else { return nil }
+        guard hasNews || !comings.isEmpty || !announced.isEmpty else { return nil }
         self.count = count + comings.count + announced.count
         self.announced = announced.map {
             Announced(
@@ -154,13 +159,8 @@ struct LetterContent: Sendable, Codable {
                 path: $0.address,
                 asksConfirmation: $0.asksConfirmation)
         }
-        let questions: [LetterWeek.Action] = material.questions(for: guardian, words)
-        let asking: [Announcement] = material.unconfirmed(by: guardian.personID)
-            .filter { guardian.kind == .weekly && guardian.hears(of: $0.schoolID) }
-        actions = questions + asking.map {
-            LetterWeek.Action(
-                text: $0.title, note: words.tr("the school asks you to confirm that you have read it"),
-                link: LetterWeek.Link(title: words.tr("Read it"), path: $0.address))
+        actions = open.filter { $0.childID == nil }.map {
+            LetterWeek.Action(text: $0.headline, note: $0.detail, link: LetterWeek.Link($0.link))
         }
         self.kids = kids
         staff = comings.map {
@@ -175,8 +175,8 @@ struct LetterContent: Sendable, Codable {
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
-        let unconfirmed = asking.map(\.title) + announced.filter(\.asksConfirmation).map(\.title)
-        if let title = questions.first?.text {
+        let unconfirmed = open.filter { $0.kind == .confirmation }.map(\.headline)
+        if let title = open.first(where: { $0.kind == .question })?.headline {
             lead = Lead(words.tr("Your answer is awaited: %@", title), weight: .confirmation)
         } else if let title = unconfirmed.first {
             lead = Lead(words.tr("Confirm that you have read «%@»", title), weight: .confirmation)
@@ -192,19 +192,6 @@ struct LetterContent: Sendable, Codable {
     }
 }
 
-extension LetterMaterial {
-    /// The lines of the questions that wait for a reader's answer. They name no child, whom an erasure would miss.
-    fileprivate func questions(for guardian: DueGuardian, _ words: Words) -> [LetterWeek.Action] {
-        unanswered(by: guardian.personID).compactMap { one in
-            guard let question = one.question, guardian.hears(of: one.schoolID) else { return nil }
-            let own: Words = Words(catalogue: words.catalogue, language: words.language, zone: zone(of: one))
-            return LetterWeek.Action(
-                text: one.title, note: own.plea(of: question, for: []),
-                link: LetterWeek.Link(title: words.tr("Answer"), path: one.address))
-        }
-    }
-}
-
 extension LetterContent.File {
     init(_ file: HomeworkFile, of task: UUID, for child: UUID) {
         self.init(name: file.name, path: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child, task, file.id))
@@ -212,8 +199,8 @@ extension LetterContent.File {
 }
 
 extension LetterContent.Draft {
-    fileprivate init(_ story: ChildWeek, sentOn day: Day, card: ReportCard?, _ words: Words) {
-        let report = story.report(sentOn: day, words)
+    fileprivate init(_ story: ChildWeek, sentOn day: Day, card: ReportCard?, asked: [OpenMatter], _ words: Words) {
+        let report = story.report(sentOn: day, asked: asked, words)
         var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: day, week: story.week, words)
         opening.asides = opening.asides(of: story)
         self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)

@@ -3,12 +3,14 @@ import Events
 import Foundation
 import Kernel
 import Postgres
+import Web
 
 /// What a set of guardians' letters is told from.
 struct LetterMaterial: Sendable {
     struct Child: Sendable {
         let record: ChildRecord
         let sharing: Sharing
+        var hasMessages: Bool = false
     }
 
     /// What a letter shows beside the notices.
@@ -30,7 +32,7 @@ struct LetterMaterial: Sendable {
     private let announcements: LetterAnnouncements
 
     /// - Parameter week: the days of which weekly letters tell; nil for daily ones.
-    init(of guardians: [DueGuardian], on day: Day, week: ClosedRange<Day>?, until: Date, in tx: borrowing Transaction) throws {
+    init(of guardians: [DueGuardian], on day: Day, week: ClosedRange<Day>?, until: Date, now: Date, in tx: borrowing Transaction) throws {
         let all = try Directory.grants(of: guardians.map(\.personID), on: day, in: tx)
         // ID-38: no letter tells of a child without the consent that it stands on.
         let consents = try LetterConsents(of: Array(Set(all.flatMap { [$0.guardianID, $0.childID] })), in: tx)
@@ -41,7 +43,7 @@ struct LetterMaterial: Sendable {
         for (guardian, child, topics) in grants {
             guard let record = known[child] else { continue }
             families[guardian, default: []].append(
-                Child(record: record, sharing: Sharing(guardianWith: topics)))
+                Child(record: record, sharing: Sharing(guardianWith: topics), hasMessages: topics.contains(.messages)))
         }
         self.families = families.mapValues { family in family.sorted { $0.record.precedes(sibling: $1.record) } }
         let since = guardians.map(\.since).min() ?? until
@@ -65,7 +67,7 @@ struct LetterMaterial: Sendable {
         staffNames = try StaffNames(for: staffChanges.map(\.notice), in: tx)
         announcements = try LetterAnnouncements(
             for: grants.filter { $0.topics.contains(.messages) }.compactMap { grant in known[grant.childID].map { (grant.guardianID, $0) } },
-            staffRoles, after: since, upTo: until, on: day, isWeekly: week != nil, in: tx)
+            staffRoles, after: since, upTo: until, on: day, at: max(now, until), in: tx)
         schools = Dictionary(
             try Directory.schools(Array(Set(children.map(\.schoolID) + staffSchools)), in: tx).map { ($0.id, $0) },
             uniquingKeysWith: { first, _ in first })
@@ -101,11 +103,37 @@ struct LetterMaterial: Sendable {
     /// What was announced to somebody since a letter and he has not read, oldest first.
     func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.toldAt > since } }
 
-    func unconfirmed(by person: UUID) -> [Announcement] { announcements.asking(person) }
+    /// Returns what is open for a reader, the most urgent first. An announcement that is only to be read is told once, by `announced`.
+    func openMatters(of guardian: DueGuardian, _ words: Words) -> [OpenMatter] {
+        let reader: UUID = guardian.personID
+        let children: [Child] = children(of: reader).filter { guardian.hears(of: $0.record.schoolID) }
+        let asking: [Announcement] = announcements.asking(reader)
+        let unread: [Announcement] = announced(to: reader, since: guardian.since).filter { one in !asking.contains { $0.id == one.id } }
+        let ofFamily: [OpenMatter] = FamilyMatters(
+            announcements: (asking + unread).filter { guardian.hears(of: $0.schoolID) }, namedChildren: [],
+            cards: announcements.cards(for: reader), accounts: Set(children.filter(\.sharing.money).map(\.record.id)),
+            zones: schools.mapValues(\.zone), words: words
+        ).all.filter { $0.isAsked || $0.childID != nil }
+        let ofChildren: [OpenMatter] = children.flatMap { openMatters(about: $0, for: reader, words) }.sorted { $0.kind < $1.kind }
+        return ofChildren + ofFamily + OpenMatter.messages(count: guardian.unreadMessages, words)
+    }
 
-    func unanswered(by person: UUID) -> [Announcement] { announcements.unanswered(by: person) }
-
-    func zone(of announcement: Announcement) -> SchoolZone { schools[announcement.schoolID]?.zone ?? .moscow }
+    private func openMatters(about child: Child, for reader: UUID, _ words: Words) -> [OpenMatter] {
+        let record: ChildRecord = child.record
+        let known: (standing: ChildStanding, representatives: [UUID], itinerary: Itinerary)
+        switch days {
+        case nil: return []
+        case .day(let day): known = (day.standing(of: record.id), day.representatives(of: record.id), day.lessons.itinerary(of: record))
+        case .week(let week): known = (week.own(of: record).standing, week.own(of: record).representatives, week.itinerary(of: record))
+        }
+        let rights: ChildMatters.Reader = ChildMatters.Reader(
+            id: reader, sharing: child.sharing, isRepresentative: known.representatives.contains(reader),
+            mayWriteMessages: child.hasMessages)
+        return ChildMatters(
+            child: record, reader: rights, standing: known.standing, modules: modules(of: child), itinerary: known.itinerary,
+            words: Words(catalogue: words.catalogue, language: words.language, zone: zone(of: child))
+        ).all
+    }
 
     func schools(of children: [Child], and notices: [StaffNotice]) -> String {
         Set(children.map(\.record.schoolID) + notices.map(\.schoolID)).compactMap { schools[$0]?.name }.sorted().joined(separator: ", ")

@@ -88,7 +88,7 @@ extension LetterPage {
             let zone = reader.zone ?? visit.zone
             let kind = asked ?? (reader.choice.rhythm == .weekly ? .weekly : .daily)
             let guardian = reader.letter(kind, on: zone.day(of: visit.now), in: zone, at: now)
-            let material = try LetterMaterial(of: [guardian], on: guardian.day, week: guardian.week, until: now, in: tx)
+            let material = try LetterMaterial(of: [guardian], on: guardian.day, week: guardian.week, until: now, now: now, in: tx)
             return LetterContent(for: guardian, from: material, now: visit.now, visit.words(catalogue, zone: zone))
         }
         self.init(

@@ -72,6 +72,7 @@ struct LetterSheet: Encodable, Sendable {
         var link: LetterWeek.Link?
         /// Whether this line has the digest's first link, which is drawn as a button.
         var isFirst = false
+        var topUpPath: String?
         /// A summary as it is shown.
         var sentence: Sentence?
     }
@@ -138,7 +139,9 @@ struct LetterSheet: Encodable, Sendable {
         summaries = leads.isEmpty ? stored : leads
         var actions = content.kids.sorted { $0.lead?.weight ?? 0 < $1.lead?.weight ?? 0 }.flatMap { kid in
             (kid.told?.actions ?? kid.week?.actions ?? []).map {
-                Lead(childName: kid.childName, accent: kid.accent.rawValue, text: $0.text, note: $0.note, link: $0.link)
+                Lead(
+                    childName: kid.childName, accent: kid.accent.rawValue, text: $0.text, note: $0.note, link: $0.link,
+                    topUpPath: $0.topUpPath)
             }
         }
         actions += (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }

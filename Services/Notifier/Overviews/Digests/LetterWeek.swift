@@ -5,6 +5,8 @@ struct LetterWeek: Sendable, Codable, Equatable {
         let text: String
         var note: String?
         var link: Link?
+        /// The page of payment, where a trip costs more than the account holds.
+        var topUpPath: String?
     }
 
     struct Link: Sendable, Codable, Equatable {

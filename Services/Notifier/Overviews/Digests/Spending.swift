@@ -1,4 +1,5 @@
 import Events
+import Foundation
 import Kernel
 import Web
 
@@ -15,34 +16,34 @@ struct Spending {
     init(_ notices: [Notice], beside report: ChildReport, namesGoods: Bool, _ words: Words) {
         let told: [Notice] = report.matters.filter { !$0.weight.isRoutine }.flatMap(\.notices)
         let format: Format = words.format
+        let entries: [Entry] = Self.net(notices)
         var meals: [String: Int] = [:]
         var ofClass: [Money] = []
-        var buffet: [Notice.Bill] = []
+        var buffet: [(items: [SoldItem], amount: Money)] = []
         var services: [(title: String?, amount: Money)] = []
         var topUps: [Money] = []
-        for notice in notices where !notice.isEnded {
+        for (notice, amount) in entries {
             switch notice.facts {
-            case .purchase(let bill, .collective, let meal):
+            case .purchase(_, .collective, let meal):
                 meals[meal.flatMap { Self.meals.contains($0) ? $0 : nil } ?? "", default: 0] += 1
-                ofClass.append(bill.amount)
-            case .purchase(let bill, _, _): buffet.append(bill)
-            case .service(.charged(let amount), let title):
-                services.append((told.contains(notice) ? nil : title, amount))
-            case .topUp(let amount, _): topUps.append(amount)
-            default: break
+                ofClass.append(amount)
+            case .purchase(let bill, _, _): buffet.append((bill.items, amount))
+            case .service(_, let title): services.append((told.contains(notice) ? nil : title, amount))
+            default: topUps.append(amount)
             }
         }
         let eaten: String = words.list(
             (Self.meals + [""]).compactMap { name in meals[name].map { Self.count($0, of: name, words) } })
-        let goods: [String] =
-            namesGoods ? buffet.flatMap(\.items).map { words.subjectInSentence($0.name) }.withoutRepeats : []
-        let named: String = goods.isEmpty ? "" : " (\(goods.joined(separator: ", ")))"
+        let items: [SoldItem] = namesGoods && buffet.allSatisfy { !$0.items.isEmpty } ? buffet.flatMap(\.items) : []
+        let goods: [String] = items.sorted { $0.price > $1.price }.map { words.subjectInSentence($0.name) }.withoutRepeats
         var parts: [String] = []
         if !ofClass.isEmpty {
-            parts.append(ofClass.total == .zero ? eaten : words.tr("%@ for %@", eaten, format.money(ofClass.total)))
+            let sum: String = format.money(ofClass.total)
+            parts.append(ofClass.total == .zero ? eaten : goods.isEmpty ? words.tr("%@ for %@", eaten, sum) : "\(eaten) — \(sum)")
         }
         if !buffet.isEmpty {
-            parts.append(words.tr("the buffet for %@", format.money(buffet.map(\.amount).total)) + named)
+            let sum: String = format.money(buffet.map(\.amount).total)
+            parts.append(goods.isEmpty ? words.tr("the buffet for %@", sum) : "\(words.list(goods)) — \(sum)")
         }
         if !services.isEmpty {
             let titles: String = services.compactMap(\.title).withoutRepeats.joined(separator: "; ")
@@ -51,6 +52,44 @@ struct Spending {
         }
         if !topUps.isEmpty { parts.append(words.tr("topped up by %@", format.money(topUps.total))) }
         text = parts.isEmpty ? nil : parts.joined(separator: ", ")
+    }
+
+    /// A purchase, a charge or a top-up, with the part of it that has not gone back.
+    private typealias Entry = (notice: Notice, amount: Money)
+
+    /// Subtracts each refund from what it returns, the latest first. The refund of an earlier period's payment changes no sum.
+    private static func net(_ notices: [Notice]) -> [Entry] {
+        let standing: [Notice] = notices.filter { !$0.isEnded }
+        var entries: [Entry] = standing.compactMap { notice in
+            switch notice.facts {
+            case .purchase(let bill, _, _): (notice, bill.amount)
+            case .service(.charged(let amount), _), .topUp(let amount, _): (notice, amount)
+            default: nil
+            }
+        }
+        for refund in standing {
+            var applied: Money = .zero
+            for place in entries.indices.reversed() where entries[place].notice.at <= refund.at {
+                guard let whole = sum(of: refund, returning: entries[place].notice) else { continue }
+                let part: Money = min(whole - applied, entries[place].amount)
+                guard part > .zero else { continue }
+                applied += part
+                entries[place].amount -= part
+                if entries[place].amount == .zero { entries.remove(at: place) }
+            }
+        }
+        return entries
+    }
+
+    /// Returns the sum of a notice if it is a refund of that payment.
+    private static func sum(of refund: Notice, returning payment: Notice) -> Money? {
+        switch (refund.facts, payment.facts) {
+        case (.service(.refunded(let amount), let returned), .service(_, let title)) where returned == title: amount
+        case (.refund(let amount, let goods), .purchase(let bill, _, _)) where bill.items.contains { goods.contains($0.name) }: amount
+        case (.movement(.cancelledTopUp, let amount, _, _), .topUp(let paid, _)) where paid == -amount: paid
+        case (.movement(.cardReturn, let amount, _, _), .topUp(let paid, .bankCard)) where paid >= -amount: -amount
+        default: nil
+        }
     }
 
     private static func count(_ count: Int, of meal: String, _ words: Words) -> String {

@@ -36,7 +36,7 @@ struct WeekMaterial: Sendable {
 
     /// The stored data of one child.
     struct Own: Sendable {
-        var account: ChildDay.Account?
+        var standing: ChildStanding
         var averages: [SubjectAverage] = []
         var tasks: [Task] = []
         /// Those of the readers who may send a note of absence.
@@ -128,7 +128,7 @@ struct WeekMaterial: Sendable {
         let rows = try tx.records(
             """
             with legal as materialized (select * from \(Directory.representatives) r where r.guardian_id = any(\(readers)))
-            select c.id, a.balance_kopecks, a.held_kopecks, (select averages from child_average where child_id = c.id) as averages,
+            select c.id, (select averages from child_average where child_id = c.id) as averages,
                 (select jsonb_agg(
                     jsonb_build_object('id', t.id, 'subject', t.subject, 'text', t.body, 'due', t.due_on, 'files', t.files,
                         'place', coalesce(t.group_id, t.class_id), 'isForAll', t.is_for_all)
@@ -141,35 +141,27 @@ struct WeekMaterial: Sendable {
                     select h.* from homework_task h
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
-                \(MealHabits.json(of: "c.id", upTo: day)) as habits,
-                (select dues from child_dues where child_id = c.id) as dues,
+                \(ChildStanding.json(of: "c.id", on: day)) as standing,
                 array(select guardian_id from legal where child_id = c.id) as representatives
             from unnest(\(children.map(\.id))) as c (id)
-            left join lateral (select * from child_account where child_id = c.id offset 0) a on true
             """
-        ) { row -> (UUID, Own, MealHabits) in
-            let held = try row["held_kopecks", as: Money?.self] ?? .zero
-            let dues: [UnpaidDue] = try row["dues", as: JSON<[UnpaidDue]>?.self]?.value.filter { $0.isOwed(on: day) } ?? []
+        ) { row -> (UUID, Own, ChildStanding.Stored) in
             let own = try Own(
-                account: row["balance_kopecks", as: Money?.self].map {
-                    ChildDay.Account(balance: $0, held: held, limit: nil, spent: .zero, forecast: nil, dues: dues)
-                },
+                standing: ChildStanding(day: day),
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
                 representatives: row["representatives"])
-            return try (row["id"], own, row["habits", as: JSON<MealHabits>.self].value)
+            return try (row["id"], own, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var found: [UUID: Own] = [:]
-        for (child, var own, habits) in rows {
-            if let free = own.account?.free {
-                own.account?.forecast = MoneyForecast(free: free, purchases: try habits.purchases(after: day, in: tx), today: day)
-            }
+        for (child, var own, stored) in rows {
+            own.standing = try ChildStanding(stored, on: day, in: tx)
             found[child] = own
         }
         return found
     }
 
-    func own(of child: ChildRecord) -> Own { own[child.id] ?? Own() }
+    func own(of child: ChildRecord) -> Own { own[child.id] ?? Own(standing: ChildStanding(day: day)) }
 
     /// Returns the days whose homework is listed: `ahead`, and on to the first day back if holidays fill the next week.
     func homeworkDays(of child: ChildRecord) -> ClosedRange<Day> {

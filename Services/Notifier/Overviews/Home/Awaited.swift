@@ -10,6 +10,7 @@ struct Awaited: Encodable, Sendable {
         let address: String
         /// Whether this line's action is the page's one primary button.
         var isMain = false
+        var topUpPath: String?
     }
 
     let heading: String
@@ -25,8 +26,8 @@ struct Awaited: Encodable, Sendable {
         func line(_ news: HomeNews) -> Line {
             let detail = news.isWaiting && !news.isQuestion ? visit.tr("confirm that you have read it") : news.note
             return Line(
-                child: nil, text: news.title, detail: detail.isEmpty ? nil : detail,
-                action: news.isQuestion ? visit.tr("Answer") : visit.tr("Read it"), address: news.address)
+                child: news.child, text: news.title, detail: detail.isEmpty ? nil : detail,
+                action: news.isQuestion ? visit.tr("Answer") : visit.tr("Read it"), address: news.address, topUpPath: news.topUpPath)
         }
         // One row for all of them, as they are given on one page.
         let own = missing.filter(\.mayDecide)

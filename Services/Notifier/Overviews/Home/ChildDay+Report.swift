@@ -8,7 +8,7 @@ extension ChildDay {
     var background: ChildReport.Background {
         ChildReport.Background(
             childID: child.id, isWoman: isWoman, today: day, showsAmounts: showsAmounts,
-            topUp: account?.topUp(for: child.id),
+            topUp: notices.contains(where: standing.needsMoney) ? account?.topUp(for: child.id) : nil,
             isRepresentative: sharing.tellsAbsence == true, notes: notes, taught: taught)
     }
 

@@ -7,22 +7,6 @@ import Web
 
 /// Everything that is known of a child's day and may be shown to one reader.
 struct ChildDay: Sendable {
-    struct Account: Sendable {
-        let balance: Money
-        /// On its way out of the account: the child cannot spend it.
-        let held: Money
-        let limit: Money?
-        let spent: Money
-        /// How long it lasts; nil where the family has lately paid nothing.
-        var forecast: MoneyForecast?
-        /// What waits for money.
-        var dues: [UnpaidDue] = []
-
-        var free: Money { balance - held }
-        var owed: Money { dues.map(\.amount).total }
-
-        func topUp(for child: UUID) -> TopUpOffer { TopUpOffer(child: child, free: free - owed, forecast: forecast) }
-    }
     struct Coming: Sendable { let day: Day; let lesson: LessonSlot; let homework: String? }
 
     let child: ChildRecord
@@ -39,7 +23,7 @@ struct ChildDay: Sendable {
     /// Whether the reader may be told that no entry was seen. A building other than the main one may have no gate.
     let awaitsEntry: Bool
     let notices: [Notice]
-    /// Remarks of the days before, and lessons missed then without a reason or a note; newest first.
+    /// Remarks of the days before, newest first.
     let earlier: [Notice]
     /// What the parents' notes cover of the day; empty for the pupil, and without the topic of attendance.
     let absences: [WhenAbsenceIsTold.Lessons]
@@ -62,7 +46,9 @@ struct ChildDay: Sendable {
     let comes: WhatComes
     /// `comes.unusual` with the day's own changed bells, while its lessons last.
     let unusualDays: [UnusualDay]
-    let account: Account?
+    let account: ChildAccount?
+    /// It is not filtered for the reader.
+    let standing: ChildStanding
     /// Control works of the next seven days.
     let works: [(day: Day, lesson: LessonSlot)]
     private let allOutings: [Outing]
@@ -97,7 +83,7 @@ struct ChildDay: Sendable {
         self.modules = modules
         itinerary = material.lessons.itinerary(of: child)
         homeKind = material.lessons.learningDay(day, of: child)?.homeKind
-        awaitsEntry = sharing.attendance && child.classID.map { material.classesApart.contains($0) } != true
+        awaitsEntry = sharing.attendance && modules.has(.entrance) && child.classID.map { material.classesApart.contains($0) } != true
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)
@@ -134,13 +120,8 @@ struct ChildDay: Sendable {
         } else {
             next = nil
         }
-        account = sharing.money && !sharing.isPupil && modules.has(.wallet)
-            ? material.account(of: child.id).map {
-                Account(
-                    balance: $0.balance, held: $0.held, limit: $0.limit, spent: $0.day == day ? $0.spent : .zero,
-                    forecast: material.forecast(of: child.id), dues: material.dues(of: child.id))
-            }
-            : nil
+        standing = material.standing(of: child.id)
+        account = sharing.money && !sharing.isPupil && modules.has(.wallet) ? standing.account : nil
     }
 
     /// Returns the kind of the period at home in which a coming lesson lies.
@@ -189,6 +170,21 @@ struct ChildDay: Sendable {
 
     func isMarkedAbsent(from lesson: LessonSlot) -> Bool {
         notices.contains { $0.kind == .absence && $0.isAbout(lesson) }
+    }
+
+    /// Whether the day's last lesson has ended; false on a day without lessons.
+    var areLessonsOver: Bool {
+        (lessons.last { !$0.isClub } ?? lessons.last).map { zone.date(day, $0.endsAt) <= now } ?? false
+    }
+
+    /// Whether the reader is told of something on this day that a parent would ask the child about.
+    var wasUnusual: Bool {
+        notices.contains { notice in
+            if let mark = notice.mark { return mark.lessonNumber == nil || MarkValue.hasFailing(mark.value) }
+            if case .discrepancy = notice.facts { return true }
+            return notice.kind == .remark || notice.kind == .late || notice.pickup?.reason != nil
+                || notice.isUnexplainedAbsence(despite: standing.notes)
+        }
     }
 
     /// The lesson that runs now.

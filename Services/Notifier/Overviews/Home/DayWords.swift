@@ -24,6 +24,8 @@ extension Words {
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
         case .unknown where day.isExcused: tr("absent with a note")
         case .unknown where day.lessons.isEmpty: tr("no lessons today")
+        case .unknown where day.areLessonsOver: day.awaitsEntry ? tr("no entry was recorded") : tr("lessons are over")
+        case .unknown where day.awaitsEntry && day.wasSeenAtSchool: tr("no entry was recorded")
         case .unknown: day.awaitsEntry ? tr("has not arrived yet") : tr("lessons from %@", day.lessons[0].startsAt.text)
         }
     }
@@ -53,6 +55,7 @@ extension Words {
         case .unknown:
             guard let first = day.lessons.first else { return tr("%@ has no lessons today.", name) }
             if day.isExcused { return tr("%@ is absent with a note.", name) }
+            if day.areLessonsOver || day.wasSeenAtSchool { return "\(name): \(status(of: day))." }
             let isAwaited = day.awaitsEntry && hasBegun(first, day)
             return isAwaited ? tr("%@ has not arrived today.", name) : tr("%@: lessons from %@.", name, first.startsAt.text)
         }
@@ -69,6 +72,7 @@ extension Words {
                 : tr("You are %@, %@.", inLesson(lesson.number), subjectInSentence(lesson.subject))
         case .unknown:
             guard let first = day.lessons.first else { return tr("You have no lessons today.") }
+            if day.areLessonsOver || day.wasSeenAtSchool { return "\(status(of: day).asSentence)." }
             let isAwaited: Bool = day.awaitsEntry && hasBegun(first, day)
             return isAwaited ? tr("You have not arrived today.") : tr("Your lessons begin at %@.", first.startsAt.text)
         }
@@ -79,7 +83,7 @@ extension Words {
     }
 
     /// Returns notes on how many school days an account covers, and whether it is too low.
-    func outlook(of account: ChildDay.Account) -> (notes: [String], isAlarm: Bool) {
+    func outlook(of account: ChildAccount) -> (notes: [String], isAlarm: Bool) {
         var notes: [String] = []
         if account.held > .zero {
             notes.append(tr("%@ can be spent, %@ is held", format.money(account.free), format.money(account.held)))

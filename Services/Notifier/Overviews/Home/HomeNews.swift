@@ -1,10 +1,11 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
 import Web
 
-/// An unanswered question, an unread announcement, answer or count of messages, atop the home page (MS-10).
+/// An unanswered question, an unread announcement, answer or message, atop the home page (MS-10).
 struct HomeNews: Encodable, Sendable, Equatable {
     let title: String
     let note: String
@@ -13,10 +14,14 @@ struct HomeNews: Encodable, Sendable, Equatable {
     let isWaiting: Bool
     /// Whether it waits for an answer; `note` then says for whom and until when.
     var isQuestion = false
+    /// The child whose trip it is.
+    var child: WaitsForReader.Child?
+    /// The page of payment, where a trip costs more than the account holds.
+    var topUpPath: String?
 }
 
 extension HomeNews {
-    /// How many announcements, and how many answers, the home page shows.
+    /// How many unread announcements, answers and threads the home page shows.
     private static let maximumShown = 3
 
     /// Returns the user's questions by deadline, announcements to confirm, other announcements, answers, then messages.
@@ -25,31 +30,25 @@ extension HomeNews {
         let audiences = try Audience.all(with: visit.viewer, at: visit.now, in: tx)
         let family = try AskedFamily(of: visit.viewer, at: visit.now, in: tx)
         let all = try Announcement.open(for: audiences, by: reader, of: family, on: visit.today, in: tx)
-        let open: [Announcement] = all.filter(\.silent.isEmpty)
-        let asked: [HomeNews] = try all.waitingFirst.compactMap { one in
-            guard let question = one.question, !one.silent.isEmpty else { return nil }
-            let words: Words = try visit.words(catalogue, zone: Directory.zone(of: one.schoolID, in: tx))
-            let named: [ChildRecord] =
-                family.children.count > 1 ? family.children.filter { one.silent.contains($0.id) } : []
+        var zones: [UUID: SchoolZone] = [:]
+        for school in Set(all.filter { $0.question != nil }.map(\.schoolID)) { zones[school] = try Directory.zone(of: school, in: tx) }
+        let cards: [TripCard] = try TripCard.all(
+            of: all.filter { $0.kind == .trip }.map(\.id), for: family.children.map(\.id), at: visit.now, in: tx)
+        let paying: [ChildRecord] = try cards.isEmpty ? [] : Directory.children(of: visit.viewer, .seeMoney, at: visit.now, in: tx)
+        let words: Words = visit.words(catalogue)
+        let announced: [OpenMatter] = FamilyMatters(
+            announcements: all, namedChildren: family.children.count > 1 ? family.children : [], cards: cards,
+            accounts: Set(paying.map(\.id)), zones: zones, words: words
+        ).all
+        let room: Int = max(announced.count(where: \.isAsked), announced.count { $0.kind == .question } + maximumShown)
+        let post: [OpenMatter] = try OpenMatter.all(of: UnreadPost(of: reader, in: tx), limit: maximumShown, words)
+        return (announced.prefix(room) + post).map { matter in
+            let child: ChildRecord? = family.children.first { $0.id == matter.childID }
             return HomeNews(
-                title: one.title, note: words.plea(of: question, for: named), address: one.address, isWaiting: true,
-                isQuestion: true)
+                title: matter.headline, note: (matter.kind == .confirmation ? nil : matter.detail) ?? matter.since.map(visit.posted) ?? "",
+                address: matter.link.path, isWaiting: matter.isAsked, isQuestion: matter.kind == .question,
+                child: child.map { WaitsForReader.Child(name: $0.name?.given ?? $0.accountNumber, accent: $0.accent.rawValue) },
+                topUpPath: matter.topUp?.path)
         }
-        let announced = (open.filter(\.asksConfirmation) + open.filter { !$0.asksConfirmation }).prefix(maximumShown).map {
-            HomeNews(
-                title: visit.words(catalogue).title(of: $0), note: visit.posted($0.publishedAt),
-                address: $0.address,
-                isWaiting: $0.asksConfirmation)
-        }
-        let unread = try UnreadPost(of: reader, in: tx)
-        let answered = unread.answers.prefix(maximumShown).map {
-            HomeNews(
-                title: $0.subject, note: visit.tr("answered"), address: Routes.address("/notifier/appeals/{appeal}", $0.id),
-                isWaiting: false)
-        }
-        let messages = HomeNews(
-            title: visit.trn(unread.messages, "%d new message", "%d new messages"), note: "", address: "/notifier/messages",
-            isWaiting: false)
-        return asked + announced + answered + (unread.messages == 0 ? [] : [messages])
     }
 }

@@ -120,7 +120,7 @@ extension KidBrief {
         statisticsPage = day.hasStatistics ? Routes.address("/journal/children/{child}/statistics", id) : nil
     }
 
-    private static func outlook(_ account: ChildDay.Account, _ words: Words) -> String? {
+    private static func outlook(_ account: ChildAccount, _ words: Words) -> String? {
         if account.owed > .zero { return words.tr("%@ waits to be paid", words.format.money(account.owed)) }
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }

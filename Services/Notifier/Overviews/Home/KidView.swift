@@ -120,11 +120,12 @@ struct KidView: Encodable, Sendable {
         mealsPath = day.isToday && day.sharing.meals && !isAway && day.modules.has(.canteen) ? Routes.address("/canteen/children/{child}/today", day.child.id) : nil
         // Of equal weight, the newest stands first.
         func moment(_ matter: Matter) -> Date { day.lessonTime(of: matter) ?? matter.notices.last?.at ?? day.now }
-        log = ChildReport(day.notices, day.background, words).matters.reversed()
-            .sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
+        log = ChildReport(day.notices.filter { !$0.isMereRequest || !day.standing.isSettled($0) }, day.background, words)
+            .matters.reversed().sorted { ($0.weight, moment($1)) < ($1.weight, moment($0)) }
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
+            : day.areLessonsOver ? words.tr("Nothing was recorded on this day.")
             : day.awaitsEntry && !isAway && !day.lessons.isEmpty
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")
             : words.tr("Nothing has happened yet.")
@@ -201,6 +202,8 @@ struct HomePage: Page {
     let ahead: AheadView?
     /// The heading of the next school day, when the page leads with it.
     let nextDayTitle: String?
+    /// Whether something unusual happened today, so that the children stand above the coming days.
+    let leadsWithToday: Bool
     /// In seconds since 1970; the children's streams need not draw again what is this new.
     let drawnAt: Int
 }
@@ -222,9 +225,7 @@ extension HomePage {
         let news: [HomeNews]
         var missing: [MissingConsent] = []
         var unreached = Unreached()
-        /// What the guardians wanted to be told of, where the account has fallen below it.
-        var low: [UUID: Money] = [:]
-        var waiting: [Notice] = []
+        var writable: Set<UUID> = []
         var work: [WaitsForReader] = []
         var leavers: [LeaverView] = []
         var places: [ComingPlace] = []
@@ -250,14 +251,16 @@ extension HomePage {
             let children =
                 try visit.viewer.isPupil ? Directory.children([visit.viewer.personID], in: tx) : HomePage.attending(of: family, visit, in: tx)
             var materials: [Day: DayMaterial] = [:]
+            var writable: Set<UUID> = []
             let days = try children.map { child in
                 let today = try Directory.zone(of: child.schoolID, in: tx).day(of: visit.now)
                 let day = visit.query(HomePage.askedDay) ?? today
                 let powers = try Directory.powers(of: visit.viewer, about: Set(children.map(\.id)), at: visit.now, on: today, in: tx)
                 let sharing = Sharing(of: visit.viewer, for: child.id, by: powers)
+                if powers.may(.readMessages, child.id) { writable.insert(child.id) }
                 // Children of one family mostly live in one zone: one reading for all of them.
                 let material =
-                    try materials[day] ?? DayMaterial(of: children, on: day, lowSince: visit.today - 14, looksBack: true, isPast: day < today, in: tx)
+                    try materials[day] ?? DayMaterial(of: children, on: day, looksBack: true, isPast: day < today, in: tx)
                 materials[day] = material
                 return ChildDay(child, for: sharing, at: visit.now, from: material)
             }
@@ -272,8 +275,8 @@ extension HomePage {
             let changes: [HomeNews] = unreached.changes.news(of: children, visit.words(catalogue))
             return Read(
                 days: shown, news: changes + news, missing: try MissingConsent.all(for: visit, in: tx),
-                unreached: unreached, low: materials.values.first?.thresholds ?? [:],
-                waiting: materials.min { $0.key < $1.key }?.value.waitingNotices ?? [], work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
+                unreached: unreached, writable: writable,
+                work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
                 leavers: try LeaverView.all(of: family, for: visit, in: tx), places: places)
         }
         let days = read.days
@@ -281,19 +284,11 @@ extension HomePage {
         let words = visit.words(catalogue, zone: days.first?.zone)
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
-        let papers: [WaitsForReader] =
-            WaitsForReader.termRisks(read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
-            + WaitsForReader.contracts(read.waiting, of: zip(days, kids), words)
-            + WaitsForReader.parentRights(read.waiting, of: zip(days, kids), words)
-            + WaitsForReader.pickupLists(read.waiting, of: zip(days, kids), words)
-            + WaitsForReader.lostSeats(read.waiting, of: zip(days, kids), words)
-            + WaitsForReader.documents(read.waiting, of: zip(days, kids), words)
-            + WaitsForReader.studyCertificates(read.waiting, of: zip(days, kids), words)
-        let failed: [WaitsForReader] = WaitsForReader.failedPeriods(
-            read.waiting, of: zip(days, kids), mayWrite: menu.contains("messages"), words)
-        let waits =
-            WaitsForReader.all(of: zip(days, kids), failed: failed, low: read.low, read.unreached.address, words, visit)
-            + papers + read.unreached.linesOfDevices(visit) + read.work
+        let stopped: WaitsForReader? = read.unreached.address.map {
+            WaitsForReader(text: $0.words(visit), action: words.tr("Look what to do"), address: "/notifier/letters")
+        }
+        let ofChildren: [WaitsForReader] = WaitsForReader.all(of: days, writable: read.writable, visit, catalogue)
+        let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + read.unreached.linesOfDevices(visit) + read.work
         self.init(
             title: words.tr("Home"), eyebrow: days.first.map { words.week($0) } ?? "", heading: words.format.longDate(day),
             lede: kids.map(\.sentence).joined(separator: " "), kids: kids, hasNoKids: kids.isEmpty, leavers: read.leavers,
@@ -305,7 +300,7 @@ extension HomePage {
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),
-            nextDayTitle: NextDayView.heading(of: zip(days, kids), words),
+            nextDayTitle: NextDayView.heading(of: zip(days, kids), words), leadsWithToday: days.contains(where: \.wasUnusual),
             drawnAt: Int(visit.now.timeIntervalSince1970))
         if menu.contains("my-children") { section = "my-children" }
     }

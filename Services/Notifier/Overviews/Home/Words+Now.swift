@@ -5,22 +5,6 @@ import Web
 
 /// Days and lessons as they stand inside a sentence.
 extension Words {
-    /// «вчера», «в среду», «11 января».
-    func when(_ day: Day, seenFrom today: Day) -> String {
-        switch today.days(until: day) {
-        case -1: return tr("yesterday")
-        case 0: return tr("today")
-        case 1: return tr("tomorrow")
-        case -6...6:
-            let names = [
-                tr("on Monday"), tr("on Tuesday"), tr("on Wednesday"), tr("on Thursday"), tr("on Friday"), tr("on Saturday"),
-                tr("on Sunday"),
-            ]
-            return names[day.weekday - 1]
-        default: return format.date(day)
-        }
-    }
-
     /// «на завтра», «на среду», «на 11 января».
     func due(_ day: Day, seenFrom today: Day) -> String {
         switch today.days(until: day) {

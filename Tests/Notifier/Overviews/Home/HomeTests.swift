@@ -256,11 +256,9 @@ import Web
                 facts: .lowBalance(available: Money(roubles: 20), threshold: Money(roubles: below)), version: 1)
         }
         try await school.database.transaction { try Notice.tell(told, in: $0) }
-        for (daysAgo, expected) in [(14, Money(roubles: 300)), (2, nil)] as [(Int, Money?)] {
-            let found = try await school.database.read {
-                try Notice.of([school.masha], on: school.day, lowSince: school.day - daysAgo, in: $0)
-            }
-            #expect(found.ofDay.isEmpty && found.thresholds[school.masha] == expected)
+        for (later, expected) in [(0, told.suffix(2)), (12, [])] {
+            let found = try await school.database.read { try ChildStanding.all(of: [school.masha], on: school.day + later, in: $0) }
+            #expect(found[school.masha]?.notices == Array(expected))
         }
     }
 

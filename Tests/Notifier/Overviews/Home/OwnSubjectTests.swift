@@ -148,7 +148,7 @@ import Testing
             let readings: [[Notice]] = try await school.database.transaction { [school, now] tx in
                 try Directory.apply([Told(calendar)], in: tx)
                 let pupils: [UUID] = [school.masha, school.egor]
-                let earlier: [Notice] = try Notice.of(pupils, on: school.day + 1, lowSince: school.day, looksBack: true, in: tx).earlier
+                let earlier: [Notice] = try ChildStanding.all(of: pupils, on: school.day + 1, in: tx).values.flatMap(\.notices)
                 let ofWeek: [Notice] = try Notice.of(pupils, within: school.day...school.day, orChangedAfter: now, in: tx).map(\.notice)
                 return [try Notice.of(pupils, on: school.day, in: tx), earlier, ofWeek]
             }

@@ -1,0 +1,51 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Web
+
+extension WaitsForReader {
+    /// Returns the rows of all children's open matters, the most urgent first.
+    ///
+    /// - Parameter writable: the children about whom the reader may write messages.
+    static func all(of days: [ChildDay], writable: Set<UUID>, _ visit: Visit, _ catalogue: Catalogue) -> [WaitsForReader] {
+        let open: [(day: ChildDay, matter: OpenMatter)] = days.filter(\.isToday).flatMap { day in
+            let reader: ChildMatters.Reader = ChildMatters.Reader(
+                id: visit.viewer.personID, sharing: day.sharing, isRepresentative: day.sharing.parentID != nil,
+                mayWriteMessages: writable.contains(day.child.id))
+            return day.openMatters(for: reader, visit.words(catalogue, zone: day.zone)).map { (day, $0) }
+        }
+        return open.sorted { $0.matter.kind < $1.matter.kind }.map { day, matter in
+            WaitsForReader(
+                text: "\(day.name): \(matter.headline)" + (matter.detail.map { " — \($0)" } ?? ""), action: matter.link.title,
+                address: matter.link.path, child: Child(name: day.name, accent: day.child.accent.rawValue), headline: matter.headline,
+                detail: matter.detail)
+        }
+    }
+}
+
+extension ChildDay {
+    fileprivate func openMatters(for reader: ChildMatters.Reader, _ words: Words) -> [OpenMatter] {
+        ChildMatters(
+            child: child, reader: reader, standing: standing, modules: modules, itinerary: itinerary, words: words, isMissing: isMissed,
+            nextDayOfMeals: nextDayOfMeals
+        ).all
+    }
+
+    /// The next day with class meals: this day while it has lessons ahead and no paid meal, else the next school day.
+    private var nextDayOfMeals: Day? {
+        let hasEaten = notices.contains { if case .purchase(_, .collective, _) = $0.facts { true } else { false } }
+        if next?.day == day, !hasEaten, !isExcused, homeKind == nil { return day }
+        return comes.nextDay?.homeKind == nil ? nextSchoolDay : nil
+    }
+
+    /// Whether the latest lesson with an entry in the register was missed without a reason or note, and the child is not in the building.
+    private var isMissed: Bool {
+        guard let last = notices.compactMap(\.attendance).max(by: { $0.lessonNumber < $1.lessonNumber }) else { return false }
+        if areLessonsOver { return false }
+        if case .inside = presence { return false }
+        if let homeKind, homeKind != .remote { return false }
+        if let trip, now < trip.ends { return false }
+        return last.state == .absent && !absences.contains { $0.contains(last.lessonNumber) }
+    }
+}
