@@ -175,12 +175,8 @@ struct LetterContent: Sendable, Codable {
         let days = week.first.flatMap { first in week.last.map { words.format.days(first, $0) } }
         heading = days.map { words.tr("The week of %@", $0) } ?? words.format.longDate(day)
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
-        let unconfirmed = open.filter { $0.kind == .confirmation }.map(\.headline)
-        if let title = open.first(where: { $0.kind == .question })?.headline {
-            lead = Lead(words.tr("Your answer is awaited: %@", title), weight: .confirmation)
-        } else if let title = unconfirmed.first {
-            lead = Lead(words.tr("Confirm that you have read «%@»", title), weight: .confirmation)
-        } else if let title = self.announced?.last?.title, kids.isEmpty, comings.isEmpty {
+        lead = Lead(asking: open, since: news, now: now, dueWithin: guardian.kind == .weekly ? 7 : 2, words)
+        if lead == nil, let title = self.announced?.last?.title, !hasNews, comings.isEmpty {
             lead = Lead(words.tr("The school announces: %@", title), weight: .other)
         }
         preview = ""
@@ -188,7 +184,8 @@ struct LetterContent: Sendable, Codable {
         let hour = choice.sendAt.text
         let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("the letter of the day, %@", hour) : words.tr("the evening letter, %@", hour)
         occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : daily
-        preview = (firstLines + announced.map(\.title) + staff.suffix(2).map(\.line)).joined(separator: ". ")
+        let titles: [String] = announced.map(\.title).filter { [lead] in lead?.sentence.contains($0) != true }
+        preview = (firstLines + titles + staff.suffix(2).map(\.line)).joined(separator: ". ")
     }
 }
 

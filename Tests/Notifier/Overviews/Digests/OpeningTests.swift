@@ -174,6 +174,26 @@ import Web
         }
     }
 
+    @Test("a question leads when it is new or nearly due, and what lies ahead is in the order of days") func timing() async throws {
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let question: OpenMatter = OpenMatter(
+            kind: .question, headline: "Музей", link: Matter.Link(title: "", path: "/"), since: week.at(0, 12), due: week.at(5, 0))
+        let leads: [String?] = (0...2).map { day in
+            LetterContent.Lead(asking: [question], since: week.at(day - 1, 19), now: week.at(day, 19), dueWithin: 2, words)?
+                .sentence.unbound
+        }
+        let asked: String = "Школа ждёт вашего ответа не позднее 20 ноября: «Музей»"
+        #expect(leads == [asked, nil, asked])
+        let plans: [Matter] = [
+            Matter(weight: .nextDay, headline: nil, line: "", day: school.day + 1),
+            .work("", in: "Физика", on: school.day + 1, leads: true, words),
+            .calendar(HomeDays(kind: .remote, first: school.day + 3, last: school.day + 4), leads: true, words),
+            .work("", in: "Химия", on: school.day + 5, leads: true, words),
+        ]
+        let background: ChildReport.Background = ChildReport.Background(childID: school.masha, isWoman: true, today: school.day)
+        #expect(ChildReport([], background, plans: plans.reversed(), words).ahead == plans)
+    }
+
     @Test("a quarter is summed up only when all its marks are known, those of earlier letters included") func quarters() async throws {
         let all: [Notice.Facts] =
             quarter(["3", "4", "4", "4", "4"]) + [.mark(.init(subject: "Поведение", value: "зач", work: "2 четверть"))]

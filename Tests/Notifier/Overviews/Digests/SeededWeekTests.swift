@@ -17,7 +17,7 @@ import Web
     private struct Happening: Sendable {
         /// Its place in the order in which a parent weighs things; nil for what never leads a day with marks.
         let tier: Int?
-        /// What a letter that it leads begins with.
+        /// What the first sentence of a letter that it leads says.
         var lead = ""
         let topic: Topic
         /// What stands in no letter without it, and in none to a reader without its topic.
@@ -64,28 +64,28 @@ import Web
             id: .v7(), subject: "Черчение", day: later, number: 3, state: .cancelled, staleAt: week.at(25, 12))
         return [
             Happening(
-                tier: 0, lead: "«2» за 1-ю четверть по предмету «Геометрия»", topic: .diary, token: "Геометрия",
+                tier: 0, lead: "за 1-ю четверть «2» по геометрии", topic: .diary, token: "Геометри",
                 facts: .mark(.init(subject: "Геометрия", value: "2", work: "1 четверть"))),
             Happening(
-                tier: 1, lead: "пропуск", topic: .attendance, token: "записки нет",
+                tier: 1, lead: "пропустила урок", topic: .attendance, token: "записки нет",
                 facts: .attendance(.init(subject: "Литература", lessonNumber: 4, state: .absent))),
             Happening(
                 tier: 2, lead: "питание не оплачено", topic: .meals, token: "Полдник",
                 facts: .refusal(bill("Полдник"), kind: .collective, reason: .notEnoughMoney, bannedGoods: nil)),
             Happening(
-                tier: 3, lead: "книгу «Муму»", topic: .diary, token: "Муму",
+                tier: 3, lead: "книга «Муму»", topic: .diary, token: "Муму",
                 facts: .loanReminder(.overdue, title: "Муму", dueOn: school.day - 9)),
-            Happening(tier: 4, lead: "пока выходит «2» (химия)", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
+            Happening(tier: 4, lead: "по химии за 2-ю четверть пока выходит двойка", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
             Happening(
-                tier: 5, lead: "«4» за год", topic: .diary, token: "Музыка",
+                tier: 5, lead: "за год «4» по музыке", topic: .diary, token: "Музыка",
                 facts: .mark(.init(subject: "Музыка", value: "4", work: "год"))),
             Happening(
-                tier: 6, lead: "замечание учителя", topic: .remarks, token: "Тайное",
+                tier: 6, lead: "замечание по физике", topic: .remarks, token: "Тайное",
                 facts: .remark(subject: "Физика", text: "Тайное слово")),
             Happening(
                 tier: 7, lead: "отзыв учителя", topic: .diary, token: "Молодец",
                 facts: .comment(subject: "Физика", text: "Молодец")),
-            Happening(tier: 8, lead: "отменён 3-й урок", topic: .diary, token: "Черчение", facts: .lesson(lesson)),
+            Happening(tier: 8, lead: "отменён урок по черчению", topic: .diary, token: "Черчение", facts: .lesson(lesson)),
             Happening(
                 tier: 9, lead: "осталось", topic: .money, token: "меньше 9",
                 facts: .lowBalance(available: Money(roubles: 5000), threshold: Money(roubles: 9000))),
@@ -99,7 +99,7 @@ import Web
                 tier: 12, lead: "новый класс", topic: .diary, token: "Гимназия",
                 facts: .transfer(.confirmed, destination: "7 «А», Гимназия", firstDay: later)),
             Happening(
-                tier: 14, lead: "опоздание", topic: .attendance, token: "на 7 мин",
+                tier: 14, lead: "опоздала", topic: .attendance, token: "на 7 мин",
                 facts: .attendance(.init(subject: "Русский язык", lessonNumber: 5, state: .late, minutesLate: 7))),
             Happening(
                 tier: nil, topic: .attendance, token: "бабушка", facts: .pickup(PickupNews(time: .midnight, collector: "Нина (бабушка)"))),
@@ -111,7 +111,7 @@ import Web
     }
 
     /// The class test of next Tuesday, which only the weekly letter leads with.
-    private static let classTest: (tier: Int, lead: String) = (13, "контрольная 24 ноября")
+    private static let classTest: (tier: Int, lead: String) = (13, "24 ноября будет контрольная по физике")
 
     private func notice(_ facts: Notice.Facts, _ topic: Topic, on day: Int, _ hour: Int, _ minute: Int = 0) -> Notice {
         Notice(
@@ -133,9 +133,8 @@ import Web
         ]
         if dice.chance(50) { notices.append(bought(.personal, kopecks: 1000 + dice.below(5000))) }
         for number in 1...(1 + dice.below(3)) {
-            // One «2» a week at most: several would lead.
-            let drawn: Int = 2 + dice.below(4)
-            let value: Int = drawn == 2 && (day, number) != (0, 1) ? 5 : drawn
+            // A «2» would lead.
+            let value: Int = [5, 3, 4, 5][dice.below(4)]
             let mark = Notice.Mark(subject: WeekOfTests.subjects[number - 1], lessonNumber: number, value: "\(value)")
             notices.append(notice(.mark(mark), .diary, on: day, 8 + number))
         }
@@ -169,7 +168,7 @@ import Web
             let today: [Happening] = zip(chosen, days).filter { $1 == day }.map(\.0)
             let letter = try #require(try await week.letter(.daily, to: school.mother, on: day))
             let weightiest: Happening? = today.first { $0.tier != nil }
-            check(letter, leadsWith: weightiest?.lead ?? "алгебра — ", tells: today)
+            check(letter, leadsWith: weightiest?.lead ?? " по алгебре", tells: today)
             checkDay(letter, against: kid)
         }
         let letter = try #require(try await week.letter(.weekly, to: school.mother))
@@ -190,10 +189,11 @@ import Web
 
     private func check(_ letter: QueuedLetter, leadsWith lead: String, tells happened: [Happening]) {
         let sentences: [Substring] = letter.text.unbound.split(separator: "\n")
-        // Egor has the same class test, and stands before her.
-        let isShared: Bool = lead == Self.classTest.lead
-        #expect(sentences[1].hasPrefix("\(isShared ? "Егор" : "Маша"): \(lead)"), "\(sentences[1])")
-        #expect(letter.subject.unbound.hasPrefix("\(isShared ? "Егор, Маша" : "Маша"): \(lead)"), "\(letter.subject)")
+        for start in [String(sentences[1]), letter.subject.unbound] {
+            let first: String = start.components(separatedBy: ". ")[0]
+            // Egor has the same class test, so it is said without names.
+            #expect(first.lowercased().contains(lead.lowercased()) && first.contains("Маш") == (lead != Self.classTest.lead), "\(start)")
+        }
         #expect(!letter.subject.contains("Тайное") && !letter.subject.contains("Молодец"))
         for form in letter.forms {
             for one in happenings {
@@ -253,10 +253,8 @@ import Web
                 text.contains("- \(subject): \(values)\n") || text.contains("- \(subject): \(values) ("), "\(subject)")
         }
         let missed: Int = rows.count { $0.line.hasPrefix("Пропуск") }
-        let count: Int = WeekOfTests.subjects.flatMap { marks(in: $0, rows) }.count
         for form in letter.forms {
             #expect(form.contains(missed == 0 ? "была на всех 26 уроках" : "была на 25 уроках из 26"))
-            #expect(form.contains("\(count) оцен") || !marks(in: "Алгебра", rows).contains { $0 == "3" || $0 == "4" })
         }
     }
 

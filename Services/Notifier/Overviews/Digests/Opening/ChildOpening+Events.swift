@@ -5,7 +5,7 @@ import Web
 
 /// Attendance, plans and all other news.
 extension ChildOpening {
-    /// Words a matter; nil for those that are told together with others of their kind, and for what only asks something.
+    /// Words a matter; nil for those that are told together with others of their kind.
     ///
     /// - Parameter today: the day that needs no date.
     func clause(of matter: Matter, today: Day?) -> Clause? {
@@ -14,11 +14,13 @@ extension ChildOpening {
         case .failingResult, .result, .mark, .failingTerm, .remark, .praise, .lateness: return nil
         case .unexplainedAbsence, .excusedAbsence: return absence(matter, today: today)
         case .calendar, .changedLesson, .plannedChange, .work: return plan(matter, headline)
+        case .lowMoney where !matter.notices.isEmpty: return maker.circumstance(.lowMoney, words.tr("%@ in the account", headline))
         case .lackOfMoney, .lowMoney: return maker.circumstance(matter.weight, headline)
         default:
             let main: Notice? = matter.notices.first { if case .enrolment = $0.facts { true } else { false } } ?? matter.notices.first
             let text: String = words.language == .english ? headline.prefix(1).lowercased() + headline.dropFirst() : headline
-            guard let main, !main.isEnded else { return maker.event(matter.weight, text) }
+            guard let main else { return maker.circumstance(matter.weight, text) }
+            guard !main.isEnded else { return maker.event(matter.weight, text) }
             return atDoors(main, matter.weight) ?? news(main, matter.weight, headline: text)
         }
     }
@@ -123,7 +125,7 @@ extension ChildOpening {
             return maker.deed(weight, he: text, she: text, noun: headline)
         case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
         case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service, .mealsCancelled,
-            .lesson, .refund, .recount:
+            .pickupList, .lesson, .refund, .recount:
             return maker.circumstance(weight, headline)
         default: return maker.event(weight, headline)
         }

@@ -34,9 +34,6 @@ struct ChildOpening: Sendable {
         clauses = Array(all.joined()).withoutRepeats.sorted { $0.weight < $1.weight }
     }
 
-    /// Adds a fact at the place that its weight gives it.
-    mutating func add(_ clause: Clause) { clauses.insert(clause, at: clauses.count { $0.weight <= clause.weight }) }
-
     /// Returns the child's one or two sentences, without what is said of the whole family.
     func lead(without common: [LetterContent.Lead]) -> LetterContent.Lead {
         let own: [Clause] = clauses.filter { clause in !common.contains { $0 == clause.common } }
