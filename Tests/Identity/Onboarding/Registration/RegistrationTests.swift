@@ -40,6 +40,10 @@ import Testing
         try await expectEqual(school.said(ContactChanged.name), 1)
         let profile = try #require(try await school.database.read { try OwnProfile.read(olga, now: Date(), in: $0) })
         #expect(profile.phone == "+79160000009")
+        // Letters know no birthdays, so the order of children does not depend on them.
+        try await school.database.execute("update person set birth_on = '2000-01-01' where id = \(person.children[1].id)")
+        let redated: SignedInPerson? = try await school.database.read { try SignedInPerson.read(olga, in: $0) }
+        #expect(redated?.children.map(\.name) == ["Анна", "Пётр"])
         try await school.database.execute("update person set ended = true where id = \(person.children[0].id)")
         let later = try #require(try await school.database.read { try SignedInPerson.read(olga, in: $0) })
         #expect(later.children.map(\.name) == ["Пётр"] && later.leavers.map(\.name) == ["Анна"])
