@@ -78,7 +78,7 @@ PAGES = {
     "nurse": ["/"],
     "operator": ["/", "/access/devices", "/canteen/tills", "/identity/terminals", "/notifier/news/new"],
     "director": ["/", "/identity/staff", "/identity/transfers", "/journal/periods", "/journal/schools/{school}/subjects", "/notifier/announcements/new", "/notifier/messages/new", "/notifier/news/new", "/notifier/events/new",
-                 "/notifier/messages/log", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
+                 "/notifier/messages/log", "/notifier/messages/hours", "/notifier/schools/{school}/page", "/access/early-leave", "/access/fire"],
     "deputyHead": [
         "/journal/school", "/journal/schools/{school}/absent", "/journal/schools/{school}/teachers", "/journal/schools/{school}/search?q=7",
         "/canteen/schools/{school}/today", "/ledger/schools/{school}/today", "/notifier/decisions", "/canteen/categories",

@@ -4,7 +4,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PHONE, fits, reloaded, submit, unfold
+from conftest import DESK, PASSWORD, PHONE, body, fits, letters_to, link_to, reloaded, sign_in, submit, unfold
 from playwright.sync_api import expect
 
 SIZES = pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
@@ -34,15 +34,15 @@ def test_a_mother_asks_the_teacher_and_finds_his_file_by_a_word(visitor, demo, s
     expect(asked.get_by_role("link", name=re.compile(mark))).to_be_visible()
     fits(asked)
     asked.get_by_role("link", name=re.compile(mark)).click()
-    asked.get_by_role("link", name="Ответить").click()
+    asked.get_by_text("Приложить файл или ссылку").click()
     tasks = tmp_path / f"Ёлочные задачи {mark}.txt"
     tasks.write_text("Задача 1", encoding="utf-8")
-    asked.get_by_label("Сообщение", exact=True).fill("В пятницу. Темы приложил.")
+    asked.get_by_label("Сообщение", exact=True).fill(f"В пятницу. Темы приложил: {mark}.")
     asked.get_by_label("Файлы").set_input_files(tasks)
     submit(asked, "Отправить")
 
     page = mother.go("/notifier/messages")
-    page.get_by_text("Поиск и порядок").click()
+    page.get_by_text("Поиск по переписке").click()
     page.get_by_label("Найти по слову или имени").fill(f"елочная {mark}")
     submit(page, "Найти")
     page.get_by_role("link", name=re.compile(mark)).click()
@@ -51,6 +51,48 @@ def test_a_mother_asks_the_teacher_and_finds_his_file_by_a_word(visitor, demo, s
         page.get_by_role("link", name=tasks.name).click()
     assert saved.value.suggested_filename == tasks.name
     assert saved.value.path().read_text(encoding="utf-8") == "Задача 1"
+
+
+def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teacher_of, demo):
+    """MS-14, MS-15: the link, the field and «Отправить»; her reply arrives while the teacher types, and disturbs nothing."""
+    mother = guardian(1, where="exists (select from notifier.contact c where c.person_id = p.id and c.email_from_school and c.email <> '')")
+    address = demo.ask(f"select email from notifier.contact where person_id = '{mother.id}'")[0][0]
+    school_class = mother.children[0].school_class
+    page = visitor(size=PHONE).page
+    sign_in(page, mother.login, PASSWORD)
+    desk = teacher_of(school_class).go(f"/notifier/messages/new?to=guardians+{school_class}+{mother.id}")
+    draft = desk.get_by_label("Сообщение", exact=True)
+    draft.fill("Сможете зайти в четверг?")
+    submit(desk, "Отправить")
+    draft.fill("И ещё вопрос")
+    draft.press("Home")
+    place = draft.bounding_box()
+
+    # The e-mail would wait for a minute, or through the night.
+    demo.ask(f"update notifier.letter set try_after = queued_at where person_id = '{mother.id}' and kind = 'message'")
+    link = link_to(demo, address, "/notifier/messages/")
+    letter = next(one for one in letters_to(demo, address) if link in body(one, "plain") and "Новое сообщение" in one["Subject"])
+    assert "четверг" not in letter["Subject"] + body(letter, "plain") + body(letter, "html")
+    page.goto("about:blank")
+    page.set_content(body(letter, "html"))
+    page.get_by_role("link", name="Ответить").click()
+    field, send = page.get_by_label("Сообщение", exact=True), page.get_by_role("button", name="Отправить")
+    for needed in (page.locator(".bubble", has_text="в четверг"), field, send):
+        expect(needed).to_be_in_viewport(ratio=0.99)
+    fits(page)
+    field.click()
+    page.keyboard.type("Да, приду")
+    send.click()
+
+    expect(desk.locator(".bubble", has_text="Да, приду")).to_be_in_viewport()
+    assert draft.bounding_box() == place
+    desk.keyboard.type("Спасибо! ")
+    expect(draft).to_have_value("Спасибо! И ещё вопрос")
+    expect(page.locator(".bubble", has_text="Да, приду")).to_contain_text("прочитано")
+    page.get_by_role("link", name="Все сообщения").click()
+    expect(page.get_by_role("link", name="Вы: Да, приду")).to_be_visible()
+    submit(desk, "Отправить")
+    expect(page.get_by_role("link", name="И ещё вопрос")).to_contain_text("Непрочитанных: 1")
 
 
 @SIZES

@@ -98,7 +98,7 @@ def invite(demo: Demo, director: Any) -> None:
 
 
 def converse(demo: Demo, browsers: dict[str, Any]) -> int:
-    """A mother asks the class teacher, who answers with a file and writes to all parents."""
+    """A mother asks the class teacher, who answers with a file, writes to all parents and sets her hours."""
     number = next(person["number"] for person in demo.facts["signIns"] if person["who"] == "class-teacher")
     teacher = demo.ask(f"select id from notifier.directory_person where roster_number = '{number}'")[0][0]
     klass = demo.ask(f"select class_id from notifier.directory_pupil where roster_number = '{demo.facts['family'][0]}'")[0][0]
@@ -111,6 +111,8 @@ def converse(demo: Demo, browsers: dict[str, Any]) -> int:
         "Список для чтения.txt", HOMEWORK.encode())
     demo.send(browsers["class-teacher"], "/notifier/messages", {
         "to": f"guardians {klass}", "subject": "Сменная обувь", "text": "Проверьте, пожалуйста, что сменная обувь подписана."})
+    demo.send(browsers["class-teacher"], "/notifier/messages/hours", [
+        *(("weekday", str(day)) for day in range(1, 6)), ("begins", "8:00"), ("ends", "19:00")])
     return 3
 
 

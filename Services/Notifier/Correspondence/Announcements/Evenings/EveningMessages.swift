@@ -109,7 +109,7 @@ struct EveningMessages: Sendable {
             let to = AddressBook.Addressees(
                 people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
             try SendMessage.write(id, said.title, said.text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
-            // Messages are not mailed by default, so this goes the way that the invitation went.
+            // A message's text is not mailed by default, so this goes the way that the invitation went.
             try copies.send(
                 SendCopies.Said(
                     id: id, kind: .announcement, title: said.title, text: said.text, from: name, school: evening.schoolID,
