@@ -25,5 +25,7 @@ extension NotifierHearings {
             on conflict (id) do update set child_id = excluded.child_id, payer_id = excluded.payer_id, version = excluded.version
             where excluded.version > known.version
             """)
+        guard heard.event.ended, !heard.isRepublished else { return }
+        try TellPayer.withdrawRequests(about: heard.event.personID, from: heard.event.payerID, in: tx)
     }
 }

@@ -89,7 +89,7 @@ extension Question {
             on conflict do nothing returning child_id
             """, as: UUID.self)
         guard !new.isEmpty, let told = try Announcement.one(id, by: UUID(), in: tx), let question = told.question,
-            question.reminders > 0, !told.isAnonymous
+            !told.isAnonymous
         else { return new }
         let parents: [UUID] = try answerers(for: new, on: today, in: tx)
         let family: [ChildRecord] = try Directory.children(
@@ -97,8 +97,8 @@ extension Question {
         let answered: Set<UUID> = try answered(id, in: tx)
         let silent: [UUID] = family.filter { told.asks(about: $0) && !answered.contains($0.id) }.map(\.id)
         let done: Set<UUID> = try Set(parents).subtracting(answerers(for: silent, on: today, in: tx))
-        let reminders: [UUID] = (1...question.reminders).map(question.news(ofReminder:))
-        try SendCopies.withdraw(reminders, from: done.sorted(), in: tx)
+        let reminders: [UUID] = (0..<question.reminders).map { question.news(ofReminder: $0 + 1) }
+        try SendCopies.withdraw([id] + reminders, from: done.sorted(), in: tx)
         return new
     }
 

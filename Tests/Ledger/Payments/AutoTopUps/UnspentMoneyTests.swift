@@ -62,6 +62,15 @@ import Testing
         try await sayYes(school.mother)
         try await family.live(day: 2)
         await expectEqual(family.debits, way == .chargeback ? 1 : 2)
+        try await expectEqual(published("ended", of: AutoTopUpPauseChanged.name), way == .chargeback ? [] : ["false", "true"])
+        try await expectEqual(published("isChargeback", of: MoneyMoved.name), way == .chargeback ? ["true"] : [])
+    }
+
+    private func published(_ field: String, of event: String) async throws -> [String] {
+        let values: [String?] = try await school.database.rows(
+            "select convert_from(body, 'utf8')::jsonb -> 'data' ->> \(field)::text from outbox where type = \(event) order by seq",
+            as: String?.self)
+        return values.compactMap { $0 }
     }
 
     @Test("An upgrade pauses or ends a stored consent whose money has left, and drops its announced debit", arguments: ways)

@@ -96,7 +96,7 @@ import Testing
         let school = school
         try await school.withClient { client in
             let (_, page) = try await school.get(client, "/notifier/home", school.mother)
-            #expect(page.contains("Покупка не прошла: Обед № 2, 128\u{a0}₽; не хватает денег"))
+            #expect(page.contains("Покупка не прошла: Обед № 2, 128\u{a0}₽; не хватило денег"))
             #expect(page.contains("<a href=\"/ledger/children/\(school.masha.text)/top-up?amount=500\">Пополнить</a>"))
         }
     }

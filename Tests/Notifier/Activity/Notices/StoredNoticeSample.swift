@@ -106,6 +106,9 @@ struct StoredNoticeSample: Sendable {
         Self(
             "movement", #"{"amount": -3200, "movement": "cancelledTopUp", "isMisdirected": true}"#,
             .movement(.cancelledTopUp, amount: -sum, isMisdirected: true)),
+        Self(
+            "movement", #"{"amount": -3200, "movement": "cardReturn", "isChargeback": true}"#,
+            .movement(.cardReturn, amount: -sum, isChargeback: true)),
         Self("lowBalance", #"{"below": 50000, "amount": 3200}"#, .lowBalance(available: sum, threshold: Money(roubles: 500))),
         Self(
             "service", #"{"meal": "lunch", "until": "2026-12-26", "isStanding": true, "isWanted": false}"#,

@@ -51,6 +51,10 @@ import Testing
                 amount: Money(roubles: 500), below: Money(roubles: 300), intervention: .cashOut, at: school.at(12)))
         let (_, _, text) = try #require(try await letters().first)
         #expect(text.contains("заявление на выплату") && !text.contains("восстановл"))
+        let resumed: AutoTopUpPauseChanged = AutoTopUpPauseChanged(
+            autoTopUpID: .v7(), version: 2, personID: school.masha, payerID: school.mother, ended: true)
+        try await school.database.transaction { try NotifierHearings.remember(pause: Received(resumed), in: $0) }
+        try await expectEqual(school.database.rows("select state from letter", as: String.self), ["withdrawn"])
     }
 
     @Test("the payer is warned once, though he has turned alerts about money off") func warning() async throws {

@@ -109,9 +109,9 @@ import Web
                 "/notifier/messages",
                 [("to", Recipient(Audience(.administration, school.schools[0]), school.person(.director).id).key), ("text", "Спасибо")])
             #expect(written.status == .seeOther)
-            try await expect(director.get(Self.address).body.contains("1 новое сообщение"))
+            try await expect(director.get(Self.address).body.contains("пишет "))
             _ = try await director.get(String(written.location.prefix { $0 != "?" }))
-            try await expect(!director.get(Self.address).body.contains("новое сообщение"))
+            try await expect(!director.get(Self.address).body.contains("пишет "))
 
             let announced = try await browsers.of(school.person(.secretary)).post(
                 "/notifier/announcements",

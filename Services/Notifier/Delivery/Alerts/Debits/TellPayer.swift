@@ -39,6 +39,21 @@ struct TellPayer: Sendable {
         let path: String?
         let notBefore: Date
         let expiresAt: Date
+
+        /// The key by which a request to confirm is withdrawn; nil for any other step.
+        var pause: UUID? { news.step == .paused && news.cause == nil ? TellPayer.pause(of: news.personID) : nil }
+    }
+
+    private static func pause(of child: UUID) -> UUID { .derived(from: child, "paused top-up") }
+
+    /// Withdraws a payer's unsent requests to confirm a child's automatic top-up.
+    static func withdrawRequests(about child: UUID, from payer: UUID, in tx: borrowing Transaction) throws {
+        let key: UUID = pause(of: child)
+        let letters: [UUID] = try tx.rows(
+            "select id from letter where person_id = \(payer) and state = 'waiting' and split_part(name, '.', 3) = \(key.text)",
+            as: UUID.self)
+        try LetterQueue.withdraw(letters, in: tx)
+        try PingQueue.withdraw([key], from: [payer], in: tx)
     }
 
     var hearing: Hearing {
@@ -91,7 +106,8 @@ struct TellPayer: Sendable {
                 subject: letter.subject,
                 text: pages.render(letter, template: "access/text", language: words.language) ?? "",
                 html: pages.render(letter, template: "access/html", language: words.language) ?? "",
-                name: "debit.\(news.stepID.text)", expiresAt: message.expiresAt, notBefore: message.notBefore)
+                name: ["debit", news.stepID.text, message.pause?.text].compactMap(\.self).joined(separator: "."),
+                expiresAt: message.expiresAt, notBefore: message.notBefore)
         ]
     }
 
@@ -110,11 +126,13 @@ struct TellPayer: Sendable {
             from: message.childName ?? message.words.tr("Zvonok"),
             text: ([said.headline] + said.paragraphs.prefix(1)).joined(separator: ". "))
         return devices.map { device in
-            Ping(
+            var ping: Ping = Ping(
                 id: .derived(from: news.stepID, "ping \(device?.text ?? "gateway")"), personID: news.payerID,
                 channel: device == nil ? .gateway : .push, deviceID: device, kind: .money, title: text.title,
                 text: text.text, path: message.path ?? "/", expiresAt: message.expiresAt, notBefore: message.notBefore,
                 schoolID: news.schoolID)
+            ping.about = message.pause
+            return ping
         }
     }
 }
