@@ -59,7 +59,7 @@ extension ChildStanding {
             union all
             \(own) and kind = 'enrolment' and (\(StoredFacts.isWaitingSplit) or \(StoredFacts.isProlongation))
             union all
-            \(own) and kind = 'loan'
+            \(own) and kind = 'loan' and day <= \(day)
             """
     }
 

@@ -23,6 +23,9 @@ import Web
         /// What stands in no letter without it, and in none to a reader without its topic.
         let token: String
         let facts: Notice.Facts
+
+        /// Whether it is an open matter, which the later letters of the week repeat.
+        var staysOpen: Bool { [0, 1, 3, 4, 9].contains(tier) }
     }
 
     /// The part of the home page's JSON with its figures.
@@ -70,7 +73,7 @@ import Web
                 tier: 1, lead: "пропустила урок", topic: .attendance, token: "записки нет",
                 facts: .attendance(.init(subject: "Литература", lessonNumber: 4, state: .absent))),
             Happening(
-                tier: 2, lead: "питание не оплачено", topic: .meals, token: "Полдник",
+                tier: nil, topic: .meals, token: "Полдник",
                 facts: .refusal(bill("Полдник"), kind: .collective, reason: .notEnoughMoney, bannedGoods: nil)),
             Happening(
                 tier: 3, lead: "книга «Муму»", topic: .diary, token: "Муму",
@@ -106,7 +109,7 @@ import Web
             Happening(
                 tier: nil, topic: .money, token: "пополнения на 70", facts: .topUp(amount: sum, method: .bankCard)),
             Happening(tier: nil, topic: .money, token: "Фехтование", facts: .service(.subscribed, title: "Фехтование")),
-            Happening(tier: nil, topic: .money, token: "платежа онлайн", facts: .movement(.cardReturn, amount: -sum)),
+            Happening(tier: nil, topic: .money, token: "платежа онлайн", facts: .movement(.cardReturn, amount: -sum * 2)),
         ]
     }
 
@@ -167,8 +170,9 @@ import Web
             cabinet.append(kid)
             let today: [Happening] = zip(chosen, days).filter { $1 == day }.map(\.0)
             let letter = try #require(try await week.letter(.daily, to: school.mother, on: day))
+            let open: [Happening] = zip(chosen, days).filter { $0.staysOpen && $1 < day }.map(\.0)
             let weightiest: Happening? = today.first { $0.tier != nil }
-            check(letter, leadsWith: weightiest?.lead ?? " по алгебре", tells: today)
+            check(letter, leadsWith: weightiest?.lead ?? " по алгебре", tells: today + open)
             checkDay(letter, against: kid)
         }
         let letter = try #require(try await week.letter(.weekly, to: school.mother))

@@ -72,7 +72,8 @@ import Web
         try await school.open()
         let school = school
         for child in [school.masha, school.egor] {
-            for daysAgo in [0, 1] { try await miss(1, daysAgo: daysAgo, of: child) }
+            try await miss(1, daysAgo: 1, of: child)
+            try await tell(.studyCertificateReady, daysAgo: 0, of: child, topic: .diary, to: .guardians)
         }
         try await expect(!page(school.mother).contains("<summary>Ещё"))
         let account = AccountState(
