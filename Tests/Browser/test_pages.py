@@ -235,12 +235,12 @@ def faults(page, is_audited=False, with_contrast=False):
         wrong.append(f"{height} px, more than {SCREENS} screens")
     if sticks_out > 0:
         wrong.append(f"scrolls sideways by {sticks_out}")
+    if is_audited and page.viewport_size == PHONE:
+        wrong += axe_violations(page, with_contrast) + large_text_faults(page)
     # The first Tab goes to what skips the navigation, or to a field that asks for it; where it is can be seen.
     page.keyboard.press("Tab")
     focus = page.evaluate("""() => { const e = document.activeElement, s = getComputedStyle(e), b = e.getBoundingClientRect();
         return [e.tagName, s.outlineStyle !== 'none' || s.boxShadow !== 'none', b.width > 0 && b.bottom > 0]; }""")
     if focus[0] == "BODY" or not focus[1] or not focus[2]:
         wrong.append(f"Tab leads to {focus}")
-    if is_audited and page.viewport_size == PHONE:
-        wrong += axe_violations(page, with_contrast) + large_text_faults(page)
     return wrong

@@ -51,7 +51,7 @@ if (!renewalAddress && !isAway && remembered("till")) {
 for (const sheet of document.querySelectorAll("[data-large-text]")) {
   const root = document.documentElement, usual = sheet.media;
   new ResizeObserver(() => {
-    const media = root.clientWidth < 18.7 * parseFloat(getComputedStyle(root).fontSize) ? "screen" : usual;
+    const media = !matchMedia(usual).matches && root.clientWidth < 18.7 * parseFloat(getComputedStyle(root).fontSize) ? "screen" : usual;
     if (sheet.media !== media) setTimeout(() => { sheet.media = media; });
   }).observe(root);
 }
