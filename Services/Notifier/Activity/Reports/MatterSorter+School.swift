@@ -27,7 +27,7 @@ extension MatterSorter {
 
     /// «„2“ за 2-ю четверть по 12 предметам».
     private func headline(ofResults marks: [Notice.Mark]) -> String {
-        let values: String = words.list(marks.map { "«\($0.value)»" }.withoutRepeats)
+        let values: String = words.list(marks.map { "«\($0.value)»" }.withoutRepeats.sorted())
         let names: [String] = marks.map(\.subject).withoutRepeats.sorted()
         let subjects: String =
             (2...3).contains(names.count)

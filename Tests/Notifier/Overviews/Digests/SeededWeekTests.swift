@@ -78,7 +78,8 @@ import Web
             Happening(
                 tier: 3, lead: "книга «Муму»", topic: .diary, token: "Муму",
                 facts: .loanReminder(.overdue, title: "Муму", dueOn: school.day - 9)),
-            Happening(tier: 4, lead: "по химии за 2-ю четверть пока выходит двойка", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
+            Happening(
+                tier: 4, lead: "по химии за 2-ю четверть пока выходит двойка", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
             Happening(
                 tier: 5, lead: "за год «4» по музыке", topic: .diary, token: "Музыка",
                 facts: .mark(.init(subject: "Музыка", value: "4", work: "год"))),
