@@ -52,6 +52,24 @@ import Testing
         return String(sent.location.prefix { $0 != "?" })
     }
 
+    private func announceTrip(to parents: Audience, in school: TalkingSchool) async throws {
+        let day: Day = school.today + 5
+        let begins: Date = SchoolZone.moscow.start(of: day)
+        let trip: Announcement = Announcement(
+            id: .v7(), schoolID: school.schools[0], writtenBy: .v7(), title: "Музей", text: "", audiences: [parents],
+            asksConfirmation: false, publishedAt: Date(), lastDay: day, isWithdrawn: false, readAt: nil, confirmedAt: nil, kind: .trip)
+        try await school.database.transaction { tx in
+            try trip.publish(in: tx)
+            try tx.execute("insert into question (announcement_id, closes_at) values (\(trip.id), \(begins))")
+            try tx.execute(
+                """
+                insert into trip (announcement_id, destination, from_on, until_on, leaves_at, returns_at, begins_at, price_kopecks,
+                    cancels_meals, asks_contact, notes, consent, terms)
+                values (\(trip.id), 'Музей', \(day), \(day), '8:00', '14:00', \(begins), 45000, false, false, '', '', 1)
+                """)
+        }
+    }
+
     private func id(of address: String) throws -> UUID {
         try #require(address.split(separator: "/").last.flatMap { UUID(uuidString: String($0)) })
     }
@@ -70,6 +88,7 @@ import Testing
             let message = try await write([("to", parents.key), ("to", pupils.key)], by: teacher)
             let ofChild = try await write([("to", Recipient(Audience(.guardians, child.id), person.id).key)], by: pupil)
             let answer = try await write([("answers", try id(of: message).text)], by: mother)
+            try await announceTrip(to: parents, in: school)
             let common = [
                 "/notifier/home", "/notifier/unread", "/notifier/children/\(child.id.text)/day", "/notifier/messages",
                 "/notifier/messages?box=sent", "/notifier/messages?words=Ветров", "/notifier/messages/new", message, ofChild,

@@ -83,7 +83,7 @@ import Web
         let rights = RightsChanged(personID: school.aunt, version: 2, roles: [], children: [guest])
         try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
         let aunts = try await text(to: school.aunt)
-        #expect(aunts.contains("была на 24 уроках из 26") && aunts.contains("- Биология: урок 2") && aunts.contains("пропуск 18 ноября"))
+        #expect(aunts.contains("была на 24 уроках из 26") && aunts.contains("- Биология: урок 2") && aunts.contains("Пропуск 18 ноября"))
         for words in ["Егор", "стебля", "§", "оцен", "средний", "₽", "амечани", "кружок", "онтрольная", "дневник", "/absence"] {
             #expect(!aunts.contains(words), "\(words)")
         }
@@ -214,7 +214,7 @@ import Web
         #expect(!weekly.contains("чт, 19: 5 уроков, кружок") && !weekly.contains("В зале"))
         let daily = try #require(try await week.letter(.daily, to: school.mother))
         #expect(
-            [daily.text, daily.html].allSatisfy { $0.unbound.contains("Отменён 3-й урок: Физика") && !$0.contains("Собрание") })
+            [daily.text, daily.html].allSatisfy { $0.unbound.contains("Отменён 3-й урок: Физика") && $0.contains("Собрание") })
 
         try await school.database.transaction { [school, week] in
             try Announcement.note(meeting, readBy: school.mother, isConfirmed: true, at: week.at(4, 12), in: $0)

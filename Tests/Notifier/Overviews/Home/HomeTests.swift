@@ -49,7 +49,7 @@ import Web
         let school = school
         let id = UUID.v7()
         let asked = "Егор</b>: нет на уроках <small>в школе не знают причину"
-        try await school.withClient { client in
+        try await school.withClient(at: school.at(10)) { client in
             func note(_ version: Int64, ended: Bool) async throws {
                 let note = AbsenceNoteChanged(
                     noteID: id, version: version, personID: school.egor, schoolID: school.school, classID: school.schoolClass,
@@ -102,7 +102,7 @@ import Web
                 until: school.day, firstLesson: 5, reason: .doctor, state: .sent, at: school.at(8))
             try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
             try await miss(of: .v7())
-            try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Егор</b>: нет на уроках"))
+            try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Объяснить пропуск 20 ноября"))
         }
     }
 
