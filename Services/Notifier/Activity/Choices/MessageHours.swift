@@ -32,19 +32,28 @@ struct MessageHours: Sendable, Equatable {
     /// Returns the hours of those people who have set them and still work at a school.
     static func of(_ people: [UUID], in tx: borrowing Transaction) throws -> [UUID: MessageHours] {
         guard !people.isEmpty else { return [:] }
-        let rows: [(UUID, MessageHours)] = try tx.records(
-            """
-            select h.person_id, h.weekdays, h.begins::text as begins, h.ends::text as ends, r.time_zone
-            from message_hours h join \(Directory.rolesHeld) r on r.person_id = h.person_id
-            where h.person_id = any(\(people)) order by r.school_id
-            """
-        ) { try ($0["person_id"], MessageHours(row: $0)) }
-        return Dictionary(rows) { first, _ in first }
+        let rows: [(UUID, MessageHours?)] = try tx.records("select hours_of, \(fields) from \(table(of: people)) hours") {
+            try ($0["hours_of"], MessageHours(joined: $0))
+        }
+        return Dictionary(rows) { first, _ in first }.compactMapValues(\.self)
+    }
+
+    static let fields: SQL = "weekdays, begins, ends, time_zone"
+
+    /// Returns the subquery of `hours_of` and ``fields``, which a page joins to a statement that it runs anyway.
+    static func table(of people: [UUID]) -> SQL {
+        """
+        (select distinct on (h.person_id) h.person_id as hours_of, h.weekdays, h.begins::text as begins, h.ends::text as ends, r.time_zone
+        from message_hours h join \(Directory.rolesHeld) r on r.person_id = h.person_id
+        where h.person_id = any(\(people)) order by h.person_id, r.school_id)
+        """
     }
 }
 
-extension MessageHours: Record {
-    init(row: DatabaseRow) throws {
+extension MessageHours {
+    /// Reads ``fields``; nil where a left join found no hours.
+    init?(joined row: DatabaseRow) throws {
+        guard try row["begins", as: String?.self] != nil else { return nil }
         try self.init(
             weekdays: Set(row["weekdays", as: [Int].self]), begins: TimeOfDay(row["begins", as: String.self]) ?? .midnight,
             ends: TimeOfDay(row["ends", as: String.self]) ?? .midnight, zone: SchoolZone(row["time_zone", as: String.self]) ?? .moscow)

@@ -112,7 +112,7 @@ extension MessagePage {
             live: name != nil && thread.newer == nil ? live : nil,
             // A reply that was refused keeps its field, so that the text is not lost.
             reply: to == nil && form.typed == nil
-                ? nil : try ReplyForm(answering: answered, of: thread, isCopied: (to?.people.count ?? 0) > 1, form, in: tx),
+                ? nil : ReplyForm(answering: answered, of: thread, isCopied: (to?.people.count ?? 0) > 1, form),
             closed: closed, back: place.address, place: place.fields)
     }
 

@@ -12,6 +12,7 @@ struct MessageThread: Sendable {
         let isShared: Bool
         /// How many messages of the thread are newer.
         var place: Int = 0
+        fileprivate var hours: MessageHours?
     }
 
     /// Which stretch is read, given one of its messages.
@@ -34,6 +35,8 @@ struct MessageThread: Sendable {
     let newer: UUID?
 
     var unread: [UUID] { entries.map(\.message).filter { !$0.isOwn && $0.readAt == nil }.map(\.id) }
+    /// The other person's hours for messages.
+    var hours: MessageHours? { entries.first?.hours }
     /// The message that the reply field answers.
     var answered: Message? { entries.last { $0.message.partner != nil }?.message }
 
@@ -59,13 +62,18 @@ struct MessageThread: Sendable {
                     row_number() over (order by c.sent_at desc, c.message_id desc) - 1 as place
                 from message_copy c join message_copy other on other.message_id = c.message_id and other.is_sent <> c.is_sent
                 where c.person_id = \(owner) and c.deleted_at is null and other.person_id = \(partner))
-            select \(Mailbox.fields), t.is_read, t.place, \(Mailbox.soleRecipient) is null as is_shared
+            select \(Mailbox.fields), t.is_read, t.place, \(Mailbox.soleRecipient) is null as is_shared, \(MessageHours.fields)
             from (select coalesce(max(place), \(size - 1)) as place from thread where message_id = \(first ?? message.id)) a
             join thread t on \(isWanted) join message m on m.id = t.message_id
             join message_copy c on c.message_id = m.id and c.person_id = \(owner)
+            left join \(MessageHours.table(of: [partner])) hours on true
             order by t.place desc
             """
-        ) { try Entry(message: Message(row: $0), isReadByPartner: $0["is_read"], isShared: $0["is_shared"], place: $0["place"]) }
+        ) {
+            try Entry(
+                message: Message(row: $0), isReadByPartner: $0["is_read"], isShared: $0["is_shared"], place: $0["place"],
+                hours: MessageHours(joined: $0))
+        }
         let page: Int = (found.first { $0.message.id == message.id }?.place ?? 0) / size
         entries = stretch == .page ? found.filter { $0.place / size == page } : found
         older = stretch == .page ? found.first { $0.place / size > page }?.message.id : nil

@@ -1,8 +1,5 @@
-import Directory
-import Events
 import Foundation
 import Kernel
-import Postgres
 import Web
 
 /// The reply field under a thread.
@@ -25,7 +22,7 @@ struct ReplyForm: Encodable, Sendable {
     let hours: String?
 
     /// - Parameter isCopied: whether the parents of the child who is answered get the reply too.
-    init(answering message: Message, of thread: MessageThread, isCopied: Bool, _ form: FormRenderer, in tx: borrowing Transaction) throws {
+    init(answering message: Message, of thread: MessageThread, isCopied: Bool, _ form: FormRenderer) {
         let visit: Visit = form.visit
         let inputs: Fields = Fields()
         action = Routes.address("/notifier/messages/{message}/replies", message.id) + MailboxPlace(visit.queryReader).queryString
@@ -39,8 +36,7 @@ struct ReplyForm: Encodable, Sendable {
             let followsMany: Bool = thread.entries.last.map { $0.isShared && !$0.message.isOwn } ?? false
             readers = followsMany ? visit.tr("Only the sender will see your reply.") : nil
         }
-        let roles: [UUID: [RoleHeld]] = try Directory.roles(of: Set([message.partner].compactMap(\.self)), in: tx)
-        hours = try MessageHours.of(roles.filter { !$0.value.isEmpty }.map(\.key), in: tx).values.first.map { hours in
+        hours = thread.hours.map { hours in
             let due: Date = hours.next(after: visit.now)
             let usual: String = visit.tr("Hours for messages: %@.", hours.text(visit.format))
             guard due > visit.now else { return usual }

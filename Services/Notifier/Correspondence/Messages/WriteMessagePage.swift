@@ -112,7 +112,6 @@ extension WriteMessagePage {
         init(for visit: Visit, answering: UUID?, ticked: Set<String>, maximumExpanded: Int, in tx: borrowing Transaction) throws {
             let reader = visit.viewer
             let today = visit.today
-            signature = try tx.first("select signature from contact where person_id = \(reader.personID)", as: String?.self) ?? nil
             if let answering {
                 guard let message = try Mailbox(owner: reader.personID).message(answering, in: tx), !message.isOwn,
                     let to = try AddressBook.addressees(answering: message, as: reader, at: visit.now, on: today, in: tx)
@@ -120,6 +119,7 @@ extension WriteMessagePage {
                 isCopied = to.people.count > 1
                 receiver = try Correspondents(of: [message.writtenBy], for: visit, in: tx).line(message.writtenBy, visit)
                 subject = message.subject
+                signature = try Self.settings(of: reader.personID, and: [], in: tx).signature
                 return
             }
             let book = try AddressBook(of: reader, beginningWith: visit.chosenChild, at: visit.now, in: tx)
@@ -136,7 +136,7 @@ extension WriteMessagePage {
             // Their zones come along, which the members of each organisation's groups are asked by.
             let schools = try schoolIDs.count > 1 ? Directory.schools(schoolIDs.sorted(), in: tx) : []
             let names = try AudienceNames(at: places, in: tx)
-            let boxes = try Self.boxes(of: Set(shown.map(\.audience)), at: places, ticked, visit, in: tx)
+            let boxes = try readBoxes(of: Set(shown.map(\.audience)), at: places, ticked, visit, in: tx)
             for (index, entry) in book.entries.enumerated() {
                 let audience = entry.audience
                 let key = entry.audience.key
@@ -165,18 +165,35 @@ extension WriteMessagePage {
             }
         }
 
-        /// The people of each audience, but the reader.
-        private static func boxes(
+        /// Reads the writer's signature and the recipients' hours in one statement.
+        private static func settings(
+            of writer: UUID, and recipients: [UUID], in tx: borrowing Transaction
+        ) throws -> (signature: String?, hours: [UUID: MessageHours]) {
+            let rows: [(signature: String?, person: UUID?, hours: MessageHours?)] = try tx.records(
+                """
+                select signature, hours_of, \(MessageHours.fields)
+                from (select max(signature) as signature from contact where person_id = \(writer)) own
+                left join \(MessageHours.table(of: recipients)) hours on true
+                """
+            ) { try (signature: $0["signature"], person: $0["hours_of"], hours: MessageHours(joined: $0)) }
+            var hours: [UUID: MessageHours] = [:]
+            for case (_, let person?, let own) in rows { hours[person] = own }
+            return (rows.first?.signature, hours)
+        }
+
+        /// The people of each audience, but the reader, whose signature is read along.
+        private mutating func readBoxes(
             of audiences: Set<Audience>, at places: AudiencePlaces, _ ticked: Set<String>, _ visit: Visit, in tx: borrowing Transaction
         ) throws -> [Audience: [Box]] {
             let all = try AudienceMembers(of: audiences, at: places, on: visit.today, in: tx)
             let members = audiences.map { (audience: $0, listed: all.of($0).filter { $0.personID != visit.viewer.personID }) }
             let people = try Directory.people(members.flatMap(\.listed).flatMap { [$0.personID, $0.childID].compactMap(\.self) }, in: tx)
             let pupils = Dictionary(try Directory.children(people.values.filter(\.isPupil).map(\.id), in: tx).map { ($0.id, $0) }) { $1 }
-            let hours: [UUID: MessageHours] = try MessageHours.of(people.values.filter { !$0.isPupil }.map(\.id), in: tx)
+            let settings = try Self.settings(of: visit.viewer.personID, and: people.values.filter { !$0.isPupil }.map(\.id), in: tx)
+            signature = settings.signature
             return members.reduce(into: [:]) { byAudience, one in
                 let known = Correspondents(of: one.audience, all, people: people, pupils: pupils)
-                byAudience[one.audience] = boxes(of: one.listed, in: one.audience, known, hours, ticked, visit)
+                byAudience[one.audience] = Self.boxes(of: one.listed, in: one.audience, known, settings.hours, ticked, visit)
             }
         }
 

@@ -151,8 +151,8 @@ struct SendCopies: Sendable {
 
     /// Withdraws unsent copies of these messages or announcements, once they are read in the portal or removed.
     static func withdraw(_ said: [UUID], from people: [UUID], in tx: borrowing Transaction) throws {
-        try LetterQueue.withdraw(said.flatMap { one in people.map { letter(of: one, to: $0) } }, in: tx)
-        try PingQueue.withdraw(said, from: people, in: tx)
+        let letters: [UUID] = said.flatMap { one in people.map { letter(of: one, to: $0) } }
+        try tx.execute("with letters as (\(LetterQueue.withdrawal(of: letters))) \(PingQueue.withdrawal(of: said, from: people))")
     }
 }
 

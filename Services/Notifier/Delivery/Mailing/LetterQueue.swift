@@ -158,11 +158,15 @@ enum LetterQueue {
     /// Withdraws those of these letters that still wait, unless an earlier attempt may have delivered them.
     static func withdraw(_ letters: [UUID], in tx: borrowing Transaction) throws {
         guard !letters.isEmpty else { return }
-        try tx.execute(
-            """
-            update letter set state = 'withdrawn', subject = '', body_text = '', body_html = '', ended_at = clock_timestamp()
-            where id = any(\(letters)) and state = 'waiting' and not may_have_arrived
-            """)
+        try tx.execute(withdrawal(of: letters))
+    }
+
+    /// Returns the statement that withdraws these e-mails.
+    static func withdrawal(of letters: [UUID]) -> SQL {
+        """
+        update letter set state = 'withdrawn', subject = '', body_text = '', body_html = '', ended_at = clock_timestamp()
+        where id = any(\(letters)) and state = 'waiting' and not may_have_arrived
+        """
     }
 
     /// Deletes the records of e-mails that ended more than 35 days ago.

@@ -138,7 +138,12 @@ enum PingQueue {
 
     /// Deletes the unsent pings to these people about these messages and announcements.
     static func withdraw(_ said: [UUID], from people: [UUID], in tx: borrowing Transaction) throws {
-        try tx.execute("delete from ping where about = any(\(said)) and person_id = any(\(people)) and state = 'waiting'")
+        try tx.execute(withdrawal(of: said, from: people))
+    }
+
+    /// Returns the statement that withdraws these people's waiting pings.
+    static func withdrawal(of said: [UUID], from people: [UUID]) -> SQL {
+        "delete from ping where about = any(\(said)) and person_id = any(\(people)) and state = 'waiting'"
     }
 
     /// Marks expired pings as late, and deletes those that ended over a week ago.
