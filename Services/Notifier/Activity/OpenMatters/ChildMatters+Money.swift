@@ -17,7 +17,7 @@ extension ChildMatters {
         if let first = lacks.first {
             let detail: String = lacks.map(\.detail).joined(separator: ". ")
             var open: OpenMatter = matter(.lackOfMoney, first.headline, detail, link: link, from: notices)
-            open.summary = account.forecast?.shortfall.map { words.tr("%@ short for meals", words.format.money($0)) }
+            open.summary = account.forecast?.shortfall.map { words.tr("the account is %@ short for meals", words.format.money($0)) }
             return open
         }
         // Only the newest warning has the family's present threshold.

@@ -9,6 +9,9 @@ extension Matter {
     static func calendar(_ unusual: UnusualDay, leads: Bool, _ words: Words) -> Matter {
         var matter: Matter = Matter(
             weight: .calendar, headline: leads ? words.headline(unusual) : nil, line: words.line(unusual), begins: unusual.day)
+        if leads, case .firstDayBack(let day, _) = unusual {
+            matter.headline = words.tr("the first day back at school on %@", words.format.date(day))
+        }
         if case .holidays(let first, let last, _, _, _) = unusual { matter.homeDays = HomeDays(kind: .holidays, first: first, last: last) }
         return matter
     }

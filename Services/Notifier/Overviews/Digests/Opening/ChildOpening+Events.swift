@@ -72,12 +72,29 @@ extension ChildOpening {
                 matter.weight == .work
                 ? words.tr("on %@ there is a class test %@", date, place) : words.tr("on %@ a lesson %@ is cancelled", date, place)
         }
-        var clause: Clause = maker.circumstance(matter.weight, text)
+        let isPlanned: Bool = matter.weight == .calendar && matter.notices.isEmpty
+        var clause: Clause = isPlanned ? maker.possession(.calendar, text) : maker.circumstance(matter.weight, text)
+        if let home = matter.homeDays ?? matter.only?.homeDaysNews?.days, home.kind != .holidays, text == words.headline(home) {
+            clause = atHome(home, .calendar)
+        } else if matter.homeDays.map({ $0.kind != .holidays }) == true {
+            clause = maker.circumstance(.calendar, text)
+        }
         let isOfCalendar: Bool = matter.begins != nil || matter.only?.kind == .unusualDay
         clause.common = LetterContent.Lead(
             weight: matter.weight.rawValue, headline: text.asSentence, sentence: isOfCalendar ? matter.line : text.asSentence)
         clause.isOfCalendar = isOfCalendar
         return clause
+    }
+
+    func atHome(_ home: HomeDays, _ weight: Matter.Weight) -> Clause {
+        let text: String = words.headline(home)
+        let days: String = home.first == home.last ? words.format.date(home.first) : words.format.days(home.first, home.last)
+        return switch home.kind {
+        case .holidays, .remote: maker.possession(weight, text)
+        case .suspended: maker.circumstance(weight, text)
+        case .mayStayHome: maker.possession(weight, words.tr("permission to stay at home on %@", days))
+        case .taughtAtHome: maker.possession(weight, words.tr("lessons at home on %@", days))
+        }
     }
 
     private func atDoors(_ notice: Notice, _ weight: Matter.Weight) -> Clause? {
