@@ -118,7 +118,7 @@ import Web
     @Test("A task for the next lesson follows it, and the first day after long holidays is published") func nextLesson() async throws {
         try await school.story { [self] client in
             let deputy: Browser = try await school.reader(school.director, client)
-            let tasks: String = "/journal/classes/\(school.schoolClass.text)/lessons/2026-11-20/2/homework"
+            let tasks: String = school.lesson + "/homework"
             try await expectEqual(deputy.post(tasks, ["text": "Корни измерить"]).status, .seeOther)
             let lesson: UUID = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-25")), number: 2).lessonID
             for action in ["cancellation", "return"] {

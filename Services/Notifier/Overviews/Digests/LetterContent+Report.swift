@@ -27,14 +27,17 @@ extension LetterContent {
     var leads: [(kid: Kid?, lead: Lead)] {
         let ofKids: [(kid: Kid?, lead: Lead)] = kids.compactMap { kid in kid.lead.map { (kid, $0) } }
         let ofFamily: [Lead] = kids.flatMap { $0.commonLeads ?? [] }.withoutRepeats + [lead].compactMap(\.self)
-        return (ofKids + ofFamily.map { (kid: nil, lead: $0) }).sorted { $0.lead.weight < $1.lead.weight }
+        let all: [(kid: Kid?, lead: Lead)] = (ofKids + ofFamily.map { (kid: nil, lead: $0) }).sorted { $0.lead.weight < $1.lead.weight }
+        // Between two children, a sentence about the family would seem to be about the first.
+        let rest: [(kid: Kid?, lead: Lead)] = Array(all.drop { $0.kid == nil })
+        return Array(all.dropLast(rest.count)) + rest.filter { $0.kid != nil } + rest.filter { $0.kid == nil }
     }
 
     /// The mail's subject: the weightiest thing of each child and of the family (BY-11).
     var mailSubject: String {
         let leads: [(kid: Kid?, lead: Lead)] = leads
-        let ofFamily: Lead? = leads.first { $0.kid == nil }?.lead
-        let parts: [String] = leads.filter { $0.kid != nil || $0.lead == ofFamily || $0.lead.weight == Matter.Weight.calendar.rawValue }
+        let first: Lead? = leads.first?.lead
+        let parts: [String] = leads.filter { $0.kid != nil || $0.lead == first || $0.lead.weight <= Matter.Weight.calendar.rawValue }
             .map { kid, lead in lead.prefix(for: kid) + lead.headline }
         guard !parts.isEmpty else { return subject }
         let isWeekly: Bool = kids.contains { $0.week != nil }

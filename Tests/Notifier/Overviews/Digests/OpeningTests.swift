@@ -96,7 +96,7 @@ import Web
                 truth: "canteen replied to a complaint", token: "ответила на вашу жалобу", topic: .meals,
                 facts: [.complaintAnswer(saleID: .v7(), items: [], text: "Тайна")]),
             Story(
-                truth: "purchase refused by the daily limit", token: "не прошла покупка", topic: .meals,
+                truth: "purchase refused by the daily limit", token: "дневной лимит", topic: .meals,
                 facts: [.refusal(bill, kind: .personal, reason: .dailyLimit, bannedGoods: nil)]),
             Story(
                 truth: "admitted to the programme Керамика", token: "«Керамика»", topic: .certificate,
@@ -199,7 +199,7 @@ import Web
             quarter(["3", "4", "4", "4", "4"]) + [.mark(.init(subject: "Поведение", value: "зач", work: "2 четверть"))]
         try await week.tell(only: notices(Array(all.dropFirst()), of: school.masha), balance: Money(roubles: 5000))
         let early: QueuedLetter = try #require(try await week.letter(.daily, to: school.mother))
-        #expect(try opening(of: early).hasPrefix("Маша получила за 2-ю четверть четыре четвёрки."))
+        try expect(opening(of: early).hasPrefix("Маша получила за 2-ю четверть четыре четвёрки."))
         #expect(early.text.unbound.contains("Четвёрки: биология, литература, русский язык, физика. Поведение — зачёт"))
         try await school.database.transaction { try Notice.tell(notices([all[0]], of: school.masha, on: 0), in: $0) }
         try await week.play()

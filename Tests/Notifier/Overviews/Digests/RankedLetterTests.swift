@@ -146,7 +146,8 @@ import Web
         }
         let both = try await letters(named: "eve")
         for letter in [both.daily, both.weekly] {
-            #expect(letter.subject.unbound.hasPrefix("Каникулы с 21 ноября. Егор получил"))
+            #expect(letter.subject.unbound.hasPrefix(letter.id == both.daily.id ? "Каникулы с 21 ноября. Егор" : "Маша получила 2"))
+            #expect(letter.subject.unbound.ranges(of: "аникулы с 21 ноября").count == 1)
             #expect(letter.forms.allSatisfy { $0.ranges(of: "аникулы").count == 1 && $0.contains("Алгебра: № 240, 242") })
         }
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 1))
@@ -174,7 +175,10 @@ import Web
         let corrected = notice(.mark(.init(subject: "Алгебра", lessonNumber: 1, value: "5", previousValue: "4")), on: 2)
         try await add([corrected, notice(.mark(.init(subject: "Алгебра", lessonNumber: 1, value: "3")))])
         try await school.database.execute("update notice set changed_at = \(week.at(4, 15))")
-        let text: String = try await letters().daily.text.unbound
+        let both: (daily: QueuedLetter, weekly: QueuedLetter) = try await letters()
+        let text: String = both.daily.text.unbound
+        #expect(text.contains("Маша получила 3 по алгебре. Оценка по алгебре исправлена с 4 на 5."))
+        #expect(both.weekly.text.contains("Маша получила 5 и 3 по алгебре. Средний балл вырос по алгебре."))
         let lines =
             "- Алгебра: 5 (Текстовые задачи; исправлено с 4 на 5; за урок 18 ноября)\n- Алгебра: 3 (Линейные"
         #expect(text.contains(lines))

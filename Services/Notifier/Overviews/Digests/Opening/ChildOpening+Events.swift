@@ -80,8 +80,9 @@ extension ChildOpening {
             clause = maker.circumstance(.calendar, text)
         }
         let isOfCalendar: Bool = matter.begins != nil || matter.only?.kind == .unusualDay
+        let ofAll: String = (isPlanned ? words.tr("your children have %@", text) : words.tr("for your children, %@", text)).asSentence
         clause.common = LetterContent.Lead(
-            weight: matter.weight.rawValue, headline: text.asSentence, sentence: isOfCalendar ? matter.line : text.asSentence)
+            weight: matter.weight.rawValue, headline: isOfCalendar ? text.asSentence : ofAll, sentence: isOfCalendar ? matter.line : ofAll)
         clause.isOfCalendar = isOfCalendar
         return clause
     }
@@ -123,7 +124,7 @@ extension ChildOpening {
         case .complaintAnswer:
             return maker.event(weight, headline) { words.tr("the canteen has answered your complaint about %@'s purchase", $0) }
         case .refusal(_, _, let reason, let banned):
-            return maker.circumstance(weight, words.tr("a purchase was declined: %@", words.reason(reason, bannedGoods: banned)))
+            return maker.circumstance(weight, words.tr("a purchase was declined (%@)", words.reason(reason, bannedGoods: banned)))
         case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
             let date: String = words.format.date(day)
             let what: String = words.meal(meal) + " " + (isStanding ? words.tr("every day from %@ on", date) : words.tr("on %@ only", date))

@@ -17,7 +17,7 @@ extension ChildOpening {
                 got(.remark) { isObject in
                     let subjects: String = failing.count > 3 ? " " + words.inSubjects(failing.map(\.subject)) : ""
                     let text: String = named(failing, isObject: isObject) + subjects
-                    return besideResults ? words.tr("%@ in class", text) : text
+                    return !besideResults ? text : failing.count == 1 ? words.tr("%@ in a lesson", text) : words.tr("%@ in class", text)
                 })
         }
         if !others.isEmpty { clauses.append(got(.mark) { named(others, isObject: $0) }) }
@@ -27,7 +27,7 @@ extension ChildOpening {
     }
 
     /// Says a period's failing marks, or its others.
-    func result(_ matter: Matter, _ card: ReportCard?) -> Clause {
+    func result(_ matter: Matter, _ card: ReportCard?, followsFailing: Bool) -> Clause {
         let marks: [Notice.Mark] = matter.notices.compactMap(\.mark)
         let title: String? = marks.first?.work
         if matter.weight == .result {
@@ -36,6 +36,9 @@ extension ChildOpening {
         }
         let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
         let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
+        if matter.weight == .result, followsFailing, !isListed, !graded.isEmpty {
+            return maker.event(.failingResult, words.tr("other subjects ended with %@", words.counted(marks: graded, isObject: false)))
+        }
         return got(matter.weight) { isObject in
             let period: String = words.forPeriod(title)
             let what: String = isListed || graded.isEmpty ? listed(marks) : words.counted(marks: graded, isObject: isObject)
@@ -78,8 +81,8 @@ extension ChildOpening {
         return maker.circumstance(.failingTerm, text)
     }
 
-    /// Says that teachers left remarks, or comments. The subject of the one failing mark among `marks` is not named again.
-    func writings(_ notices: [Notice], beside marks: [Notice]) -> Clause? {
+    /// Says that teachers left remarks, or comments. The subject of the one failing mark among `earlier` is not named again.
+    func writings(_ notices: [Notice], beside earlier: [Notice]) -> Clause? {
         guard let first = notices.first else { return nil }
         let subjects: [String] = notices.compactMap { notice in
             switch notice.facts {
@@ -95,8 +98,8 @@ extension ChildOpening {
         var clause: Clause = got(isRemark ? .remark : .praise) { _ in
             (isRemark || count > 1 ? what : words.tr("a teacher's comment")) + place
         }
-        let failed: [String] = marks.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
-        guard count == 1 else { return clause }
+        let failed: [String] = earlier.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
+        guard count == 1, isRemark || earlier.isEmpty else { return clause }
         clause.again = words.tr("the teacher left %@", what + (failed == subjects ? "" : place))
         clause.form = .event
         return clause

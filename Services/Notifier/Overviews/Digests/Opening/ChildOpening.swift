@@ -24,11 +24,14 @@ struct ChildOpening: Sendable {
         self.words = words
         let told: [Matter] = report.matters.filter { $0.headline != nil && !$0.weight.isRoutine }
         func notices(_ weights: Matter.Weight...) -> [Notice] { told.filter { weights.contains($0.weight) }.flatMap(\.notices) }
-        let results: [Clause] = told.filter { [.failingResult, .result].contains($0.weight) }.map { result($0, card) }
+        let results: [Clause] = told.filter { [.failingResult, .result].contains($0.weight) }.map { matter in
+            let failed: Notice.Mark? = notices(.failingResult).last?.mark
+            return result(matter, card, followsFailing: failed.map { $0.work == matter.notices.first?.mark?.work } == true)
+        }
         let all: [[Clause]] = [
             results, marks(notices(.mark), week: week, besideResults: !results.isEmpty),
             [risk(notices(.failingTerm), isLow: true), risk(notices(.failingTerm), isLow: false)].compactMap(\.self),
-            [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: [])].compactMap(\.self),
+            [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: notices(.remark))].compactMap(\.self),
             [lateness(notices(.lateness))].compactMap(\.self), told.compactMap { clause(of: $0, today: week == nil ? today : nil) },
         ]
         clauses = Array(all.joined()).withoutRepeats.sorted { $0.weight < $1.weight }
@@ -43,13 +46,16 @@ struct ChildOpening: Sendable {
         let rest: [Clause] = [Matter.Weight.work, .other].compactMap { weight in own.first { $0.weight == weight } }
         chosen += (rest + asides).prefix(max(0, 3 - chosen.count))
         let nothing: Clause = maker.event(.payment, words.tr("no special news")) { words.tr("there is no special news about %@", $0) }
-        let first: Clause = chosen.first ?? routine ?? nothing
+        var first: Clause = chosen.first ?? routine ?? nothing
+        // A remark that opens the sentence is something that the child "got".
+        if first.named == "\(maker.name) \(first.bare)" { first.form = .deed }
         let others: [Clause] = Array(chosen.dropFirst())
-        let isPair: Bool = others.count > 2 || others.first.map { $0.weight == .remark || canJoin(first, $0) } == true
+        let isPair: Bool =
+            others.count > 2 || others.first.map { [.remark, .failingResult].contains($0.weight) || canJoin(first, $0) } == true
         var sentences: [String] = [sentence(first.named, of: first, with: isPair ? others.first : nil)]
         let later: ArraySlice<Clause> = others.dropFirst(isPair ? 1 : 0)
         if let next = later.first {
-            let start: String = next.form == .deed ? words.tr("in addition, %@", next.again) : next.again
+            let start: String = canJoin(first, next) ? words.tr("in addition, %@", next.again) : next.again
             sentences.append(sentence(start, of: next, with: later.dropFirst().first))
         }
         let name: String? = maker.genitive.flatMap { first.named.hasPrefix(maker.name) ? nil : $0 }
@@ -58,16 +64,14 @@ struct ChildOpening: Sendable {
             name: name ?? maker.name)
     }
 
-    private func canJoin(_ one: Clause, _ other: Clause) -> Bool {
-        one.form == other.form && one.form != .event
-    }
+    private func canJoin(_ one: Clause, _ other: Clause) -> Bool { one.form == .deed && other.form == .deed }
 
     private func sentence(_ start: String, of clause: Clause, with next: Clause?) -> String {
         guard let next else { return start.asSentence }
         guard canJoin(clause, next) else { return "\(start); \(next.again)".asSentence }
         // «получила 2 по физике, а также 5 по алгебре» names its verb once.
         let verb: String = clause.bare.prefix { $0 != " " } + " "
-        let second: String = clause.form == .deed ? String(next.bare.trimmingPrefix(verb)) : next.bare
+        let second: String = next.bare.hasPrefix("was ") ? next.bare : String(next.bare.trimmingPrefix(verb))
         let hasList: Bool = (clause.bare + second).contains(" \(words.tr("and")) ")
         return (hasList ? words.tr("%@, and also %@", start, second) : words.list([start, second])).asSentence
     }

@@ -3,8 +3,8 @@ import Web
 
 /// One fact of a letter's opening, worded for each place that it may take in a sentence.
 struct Clause: Sendable, Equatable {
-    /// What two clauses must share for the second to drop the child's name.
-    enum Form: Sendable { case deed, possession, event }
+    /// Two deeds can be joined by «и», because the child is the subject of both.
+    enum Form: Sendable { case deed, event }
 
     let weight: Matter.Weight
     var form: Form
@@ -56,7 +56,7 @@ struct ClauseMaker: Sendable {
             ? words.tr("there is also %@", noun) : gender == .female ? words.tr("she has %@", noun) : words.tr("he has %@", noun)
         let repeatsName: Bool = gender == nil && words.language == .english
         return Clause(
-            weight: weight, form: .possession, named: named ?? "\(name): \(noun)", again: repeatsName ? named ?? again : again, bare: noun)
+            weight: weight, form: .event, named: named ?? "\(name): \(noun)", again: repeatsName ? named ?? again : again, bare: noun)
     }
 
     /// Says something that has a subject of its own.
