@@ -95,6 +95,8 @@ import Testing
         }
         let school = school
         try await school.withClient { client in
+            try await expect(!school.get(client, "/notifier/home", school.mother).1.contains("top-up?amount"))
+            try await school.database.execute("update child_account set balance_kopecks = 1000")
             let (_, page) = try await school.get(client, "/notifier/home", school.mother)
             #expect(page.contains("Покупка не прошла: Обед № 2, 128\u{a0}₽; не хватило денег"))
             #expect(page.contains("<a href=\"/ledger/children/\(school.masha.text)/top-up?amount=500\">Пополнить</a>"))

@@ -102,7 +102,7 @@ import Web
                 until: school.day, firstLesson: 5, reason: .doctor, state: .sent, at: school.at(8))
             try await school.database.transaction { try WhenAbsenceIsTold.remember([Received(later)], in: $0) }
             try await miss(of: .v7())
-            try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Объяснить пропуск 20 ноября"))
+            try await expect(school.get(client, "/notifier/home", school.mother).1.contains("Объяснить пропуск 20\u{a0}ноября"))
         }
     }
 

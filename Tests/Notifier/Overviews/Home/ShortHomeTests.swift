@@ -54,11 +54,11 @@ import Web
         try await miss(1, daysAgo: 1, of: school.masha, .excused)
         try await miss(1, daysAgo: 7, of: school.egor)
         let home = try await page(school.mother)
-        #expect(home.contains("Маша</b>: пропуск 18 ноября") && home.contains("Объяснить пропуск 18 ноября"))
+        #expect(home.contains("Маша</b>: пропуск 18\u{a0}ноября") && home.contains("Объяснить пропуск 18\u{a0}ноября"))
         #expect(!home.contains("Егор</b>: пропуск"))
         #expect(home.contains("class=\"btn btn--main\" href=\"/journal/children/\(school.masha.text)/absence?day=2026-11-18\""))
         try await expect(!page(school.masha).contains("записки нет"))
-        for (first, rest) in [(2, "пропуск 18 ноября"), (nil, nil)] as [(Int?, String?)] {
+        for (first, rest) in [(2, "пропуск 18\u{a0}ноября"), (nil, nil)] as [(Int?, String?)] {
             let note = AbsenceNoteChanged(
                 noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, classID: school.schoolClass,
                 from: school.day - 2, until: school.day - 2, firstLesson: first, reason: .illness, state: .sent, at: school.at(8))
