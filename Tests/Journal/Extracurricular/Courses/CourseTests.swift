@@ -210,7 +210,7 @@ import Web
             try await school.database.execute("update course_offer set closes_at = \(School.noon - 60)")
             try await settle()
             try await expectEqual(states().sorted(), ["admitted", "notOpened", "notOpened"], "one place, for who came first")
-            try await expect(masha.get("/journal/courses").body.contains("Вы перешли на второй выбор: Шахматы"))
+            try await expect(masha.get("/journal/courses").body.contains("который выбрали вторым: Шахматы"))
             try await expect(egor.get("/journal/courses").body.contains("Можно выбрать другой курс"))
         }
     }

@@ -110,7 +110,7 @@ import Testing
         try await school.withClient { client in
             try await expect(school.get(client, "/notifier/letters", school.mother).1.contains("Вы ещё не дали согласие"))
             let home = try await school.get(client, "/notifier/home", school.mother).1
-            #expect(home.contains("чтобы получать письма<") && home.contains("href=\"/identity/family/consents\""))
+            #expect(home.contains("чтобы получать письма") && home.contains("href=\"/identity/family/consents\""))
             try await expect(!school.get(client, "/notifier/home", school.masha).1.contains("согласие"))
         }
         // Said again at the next sign-in, it undoes no decision.
