@@ -29,8 +29,8 @@ def test_both_children_are_on_a_phones_first_screen(visitor, family):
     assert 1 <= page.locator(".awaited li:visible, .awaited summary").count() <= 4
     expect(page.locator("main .btn--main:visible")).to_have_count(1)
     expect(page.locator("main [aria-busy]")).to_have_count(0)
-    # Before an unusual day, and in the evening, what comes stands there instead.
-    leading = page.locator(".home-unusual, .home-next .home-hours")
+    # Before an unusual day, and in the evening, what comes stands there instead, unless today was unusual itself.
+    leading = page.locator(".home-unusual, .home-next .home-hours, main:has(.home-next, .home-unusual) article header")
     shown = (leading.first if leading.count() else page.locator("main article header").nth(1)).bounding_box()
     assert shown["y"] + shown["height"] < page.locator(".tabs-foot").bounding_box()["y"]
 
