@@ -60,10 +60,10 @@ def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teac
     school_class = mother.children[0].school_class
     page = visitor(size=PHONE).page
     sign_in(page, mother.login, PASSWORD)
-    desk = teacher_of(school_class).go(f"/notifier/messages/new?to=guardians+{school_class}+{mother.id}")
-    draft = desk.get_by_label("Сообщение", exact=True)
+    teacher = teacher_of(school_class, PHONE).go(f"/notifier/messages/new?to=guardians+{school_class}+{mother.id}")
+    draft = teacher.get_by_label("Сообщение", exact=True)
     draft.fill("Сможете зайти в четверг?")
-    submit(desk, "Отправить")
+    submit(teacher, "Отправить")
     draft.fill("И ещё вопрос")
     draft.press("Home")
     place = draft.bounding_box()
@@ -84,14 +84,14 @@ def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teac
     page.keyboard.type("Да, приду")
     send.click()
 
-    expect(desk.locator(".bubble", has_text="Да, приду")).to_be_in_viewport()
+    expect(teacher.locator(".bubble", has_text="Да, приду")).to_be_in_viewport()
     assert draft.bounding_box() == place
-    desk.keyboard.type("Спасибо! ")
+    teacher.keyboard.type("Спасибо! ")
     expect(draft).to_have_value("Спасибо! И ещё вопрос")
     expect(page.locator(".bubble", has_text="Да, приду")).to_contain_text("прочитано")
     page.get_by_role("link", name="Все сообщения").click()
     expect(page.get_by_role("link", name="Вы: Да, приду")).to_be_visible()
-    submit(desk, "Отправить")
+    submit(teacher, "Отправить")
     expect(page.get_by_role("link", name="И ещё вопрос")).to_contain_text("Непрочитанных: 1")
 
 

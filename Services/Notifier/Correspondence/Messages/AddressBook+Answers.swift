@@ -21,7 +21,11 @@ extension AddressBook {
         let own = try Directory.belonging(of: [writer.personID], on: today, in: tx)[writer.personID] ?? []
         if pupil == nil, writer.isPupil {
             let isStaff = try Directory.roles(of: [author], in: tx)[author]?.contains { own.contains($0.schoolID) } == true
-            return try isStaff || AddressBook(of: writer, at: now, in: tx).reaches(author, on: today, in: tx) ? plain : nil
+            // His own parents are found without the statements of a whole address book.
+            if try isStaff || Directory.guardians(of: writer.personID, topic: .messages, on: today, in: tx).contains(author) {
+                return plain
+            }
+            return try AddressBook(of: writer, at: now, in: tx).reaches(author, on: today, in: tx) ? plain : nil
         }
         return between.isEmpty || !between.isDisjoint(with: own) ? plain : nil
     }
