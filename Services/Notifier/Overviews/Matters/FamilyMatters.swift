@@ -49,7 +49,7 @@ struct FamilyMatters: Sendable {
         let text: TripCard.Text = card.text(words, seesMoney: accounts.contains(card.childID), mayAnswer: question != nil)
         var matter: OpenMatter = common
         matter.childID = card.childID
-        matter.detail = [question.map { words.plea(of: $0, for: []) }, text.detail].compactMap(\.self).joined(separator: " · ")
+        matter.detail = text.detail(plea: question.map { words.tr("answer by %@", words.deadline(of: $0)) })
         matter.topUp = text.topUp.map { Matter.Link(title: words.tr("Top up"), path: $0) }
         return matter
     }

@@ -16,9 +16,11 @@ struct TripCard: Sendable {
         /// The address of the page of payment, where the money is short.
         let topUp: String?
 
-        var detail: String {
+        /// Returns the whole card as one paragraph, with a request for an answer after the day and the price.
+        func detail(plea: String?) -> String {
+            let lead: String = [facts, plea].compactMap(\.self).joined(separator: " · ")
             let sentences: [String] = changes + [money].compactMap(\.self)
-            return sentences.isEmpty ? facts : "\(facts). \(sentences.joined(separator: " "))"
+            return sentences.isEmpty ? lead : "\(lead). \(sentences.joined(separator: " "))"
         }
     }
 
