@@ -4,7 +4,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, body, fits, letters_to, link_to, reloaded, sign_in, submit, unfold
+from conftest import DESK, PASSWORD, PHONE, body, fits, letters_to, link_to, reloaded, sign_in, submit, unfold, wait_for
 from playwright.sync_api import expect
 
 SIZES = pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
@@ -55,11 +55,15 @@ def test_a_mother_asks_the_teacher_and_finds_his_file_by_a_word(visitor, demo, s
 
 def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teacher_of, demo):
     """MS-14, MS-15: the link, the field and «Отправить»; her reply arrives while the teacher types, and disturbs nothing."""
-    mother = guardian(1, where="exists (select from notifier.contact c where c.person_id = p.id and c.email_from_school and c.email <> '')")
+    mother = guardian(1, where="""exists (select from notifier.contact c where c.person_id = p.id and c.email_from_school and c.email <> '')
+        and not exists (select from notifier.message_copy c where c.person_id = p.id)""")
     address = demo.ask(f"select email from notifier.contact where person_id = '{mother.id}'")[0][0]
     school_class = mother.children[0].school_class
     page = visitor(size=PHONE).page
     sign_in(page, mother.login, PASSWORD)
+    page.goto("/identity/profile/consents")
+    submit(page, "Дать согласие", within="main li:has-text('Обработка персональных данных')")
+    wait_for(lambda: demo.ask(f"select 1 from notifier.consent where person_id = '{mother.id}' and holds"), "her consent to letters")
     teacher = teacher_of(school_class, PHONE).go(f"/notifier/messages/new?to=guardians+{school_class}+{mother.id}")
     draft = teacher.get_by_label("Сообщение", exact=True)
     draft.fill("Сможете зайти в четверг?")

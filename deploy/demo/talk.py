@@ -105,6 +105,7 @@ def converse(demo: Demo, browsers: dict[str, Any]) -> int:
     question = demo.send(browsers["guardian"], "/notifier/messages", {
         "to": f"teachers {klass} {teacher}", "subject": "Что почитать?",
         "text": "Добрый день! Посоветуйте, пожалуйста, что почитать дома."})
+    demo.send(browsers["class-teacher"], f"/notifier/messages/{question['id']}")
     upload(demo, browsers["class-teacher"], "/notifier/messages", {
         "answers": question["id"], "subject": "Что почитать?", "link": "https://example.org/knigi",
         "text": "Здравствуйте! Список в файле, начните с любого пункта. О самих книгах рассказывает библиотека."},
