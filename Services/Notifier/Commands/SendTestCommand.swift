@@ -27,10 +27,10 @@ struct SendTestCommand: AsyncParsableCommand {
         }
         let id = UUID.v7()
         let words = Words(catalogue: parts.pages.catalogue, language: .russian, zone: parts.zone)
-        let text = words.tr("This letter checks that the school's mail arrives. There is no need to answer it.")
+        let text = words.tr("This e-mail checks that the school's mail arrives. There is no need to answer it.")
         let letter = delivery.letter(
             QueuedLetter(
-                id: id, personID: id, kind: .access, email: address.text, subject: words.tr("A test letter"), text: text,
+                id: id, personID: id, kind: .access, email: address.text, subject: words.tr("A test e-mail"), text: text,
                 html: "<p>\(text)</p>", name: "test.\(id.text)"), at: Date())
         let signature = settings.fault ?? (settings.key == nil ? "none: mail.dkimKey is not given" : "DKIM for \(letter.from.domain)")
         let lines = [

@@ -52,7 +52,7 @@ struct Correspondents: Sendable {
     }
 
     /// Returns a person's full name, or a placeholder if the person was erased.
-    func name(_ id: UUID, _ visit: Visit) -> String { people[id]?.name.full ?? visit.tr("somebody who is no more here") }
+    func name(_ id: UUID, _ visit: Visit) -> String { people[id]?.name.full ?? visit.tr("a former member") }
 
     /// Returns a person's roles, class or children: «завуч», «7 «Б»», «Ким Маша, 7 «Б»»; nil if none is known.
     func what(_ id: UUID, _ visit: Visit) -> String? {

@@ -27,15 +27,15 @@ extension MissingConsent {
         if let own = consents.state(of: reader), own != .given {
             let text =
                 own == .open
-                ? "You have not agreed yet that your personal data are processed: no letter comes."
-                : "You have taken back your consent to the processing of personal data: no letter comes."
+                ? "You have not consented to data processing yet, so we cannot e-mail you."
+                : "You have withdrawn your consent to data processing, so we cannot e-mail you."
             all.append(MissingConsent(text: visit.tr(text), href: page, person: visit.tr("you")))
         }
         let stopped = children.filter { consents.stop(lettersAbout: $0.id, to: reader) }
         guard !stopped.isEmpty else { return all }
         let own = try tx.rows("select child_id from \(Directory.representatives) r where guardian_id = \(reader)", as: UUID.self)
         for child in stopped {
-            let text = visit.tr("%@: there is no consent to the processing of personal data, and letters tell nothing.", child.name)
+            let text = visit.tr("%@ is left out of e-mails until there is consent to data processing.", child.name)
             let mayDecide = own.contains(child.id)
             let href = mayDecide ? page : "/notifier/letters"
             let advice = mayDecide ? "" : " " + visit.tr("A parent must give it.")

@@ -62,18 +62,18 @@ extension Words {
         let unordered: [String] = news.noLongerFree.filter { !news.orderedAsPaid.contains($0) }
         let all: [String?] = [
             news.className.map { tr("Class in the new school year: %@", $0) },
-            list(news.teachers.values.sorted()).map { tr("Its class teacher is %@", $0) },
+            list(news.teachers.values.sorted()).map { tr("The class teacher is %@", $0) },
             news.firstDay.map { tr("The first day of lessons is %@", format.date($0)) },
             list(news.debts.map(subjectInSentence)).map { tr("Academic debt: %@", $0) },
             meals(unordered).map {
-                tr("No longer free: %@. Orders made while it was free end; you can order it anew under «Meals»", $0)
+                tr("No longer free: %@. Orders made while it was free end; you can order it again under «Meals»", $0)
             },
             meals(news.orderedAsPaid).map {
                 tr("No longer free: %@. The class has ordered it at your expense; you can cancel it under «Meals»", $0)
             },
             meals(news.newlyFree).map { tr("Paid by the budget in the new year: %@", $0) },
             titles(news.endingServices).map { tr("Subscriptions that end with the old class: %@", $0) },
-            titles(news.continuingServices).map { tr("Monthly services that go on: %@", $0) },
+            titles(news.continuingServices).map { tr("Monthly services that continue: %@", $0) },
         ]
         return all.compactMap(\.self)
     }

@@ -48,8 +48,8 @@ extension Words {
     func line(_ news: PickupListNews) -> String {
         if let collector = news.collector {
             return news.isWithdrawn
-                ? tr("The other parent has taken off the list of who may collect the child: %@", collector)
-                : tr("The other parent has added to the list of who may collect the child: %@", collector)
+                ? tr("The other parent removed from the pickup list: %@", collector)
+                : tr("The other parent added to the pickup list: %@", collector)
         }
         guard let from = news.aloneFrom, !news.isWithdrawn else {
             return tr("The other parent no longer lets the child leave the extended-day group alone")

@@ -31,7 +31,7 @@ extension Words {
         switch unusual {
         case .bells(let day, let name, let begins, let ends):
             let hours: String = tr("lessons from %@ to %@", begins.text, ends.text)
-            return "\(format.longDate(day)): \(hours) (\(name.map(subjectInSentence) ?? tr("as usual again")))"
+            return "\(format.longDate(day)): \(hours) (\(name.map(subjectInSentence) ?? tr("back to normal")))"
         case .holidays(let first, let last, let name, _, let back):
             let days: String = first == last ? format.date(first) : format.days(first, last)
             guard let name else {

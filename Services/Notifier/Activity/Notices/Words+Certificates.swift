@@ -17,7 +17,7 @@ extension Words {
                 "The programme «%@» takes %@ of the certificate, and you pay %@", programme, format.money(certificate),
                 format.money(parents))
         case .splitWaits(let programme, let parents, _):
-            tr("The contract for «%@» waits for your yes: you would pay %@", programme, format.money(parents))
+            tr("The contract for «%@» needs your approval: you would pay %@", programme, format.money(parents))
         case .reserveRefused(let programme, let refusal): tr("The certificate cannot pay for «%@»: %@", programme, reason(of: refusal))
         }
     }
@@ -25,9 +25,9 @@ extension Words {
     private func reason(of refusal: FundingRefusal) -> String {
         switch refusal {
         case .notActive: tr("it is not activated, or has ended")
-        case .noNominal: tr("it has no nominal for that year")
-        case .cap: tr("the municipality has given out the money of the year")
-        case .noDays: tr("the contract has no day of study")
+        case .noNominal: tr("its value for that year is not set")
+        case .cap: tr("the municipality has allocated this year's funds")
+        case .noDays: tr("the contract covers no lessons")
         }
     }
 }

@@ -41,7 +41,7 @@ struct Words: Sendable {
         case .attendance(let attendance) where attendance.state == .late:
             return "\(attendance.subject): " + (attendance.minutesLate.map { tr("late by %@ min", $0) } ?? tr("late"))
         case .attendance(let attendance):
-            let why = attendance.state == .excused ? tr("was absent with a reason") : tr("was absent")
+            let why = attendance.state == .excused ? tr("excused absence") : tr("was absent")
             return joined("\(attendance.subject): \(why)", attendance.lessonTopic.map { tr("topic «%@»", $0) })
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
@@ -51,14 +51,14 @@ struct Words: Sendable {
         case .unusualDay(let unusual): return line(unusual)
         case .homeDays(let news): return line(news)
         case .purchase(let bill, let kind, _):
-            let what = kind == .collective ? joined(goods(bill), tr("by the class's request")) : joined(tr("Buffet"), goods(bill))
+            let what = kind == .collective ? joined(goods(bill), tr("ordered with the class")) : joined(tr("Buffet"), goods(bill))
             guard let paid = bill.fromBudget, showsMoney else { return what }
             return joined(what, tr("the budget paid %@", format.money(paid)))
         case .refusal(let bill, let kind, let why, let bannedGoods):
             let what = joined(goods(bill), showsMoney ? format.money(bill.amount) : nil)
-            let refused = kind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Not sold: %@", what)
+            let refused = kind == .collective ? tr("Meal with the class not paid: %@", what) : tr("Purchase declined: %@", what)
             return refused + "; " + reason(why, bannedGoods: bannedGoods)
-        case .complaintAnswer(_, let items, let text): return tr("The canteen answers about «%@»: %@", names(items), text)
+        case .complaintAnswer(_, let items, let text): return tr("The canteen replied about «%@»: %@", names(items), text)
         case .mealsCancelled(let inTime, let tooLate): return cancelled(saved: inTime, late: tooLate)
         case .mealChangedByPupil(let name, let day, let isStanding, let isWanted):
             let days: String = tr(isStanding ? "every day from %@ on" : "on %@ only", format.date(day))
@@ -67,7 +67,7 @@ struct Words: Sendable {
                 : tr(isWoman ? "She cancelled %@: %@" : "He cancelled %@: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
         case .refund(_, let goods): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
-        case .movement(_, let amount, _, true): return tr("A payment was disputed at the bank: %@ is taken off", format.money(-amount))
+        case .movement(_, let amount, _, true): return tr("A payment was disputed at the bank: %@ was deducted", format.money(-amount))
         case .movement(let kind, let amount, let isMisdirected, _): return movement(kind, amount, isMisdirected: isMisdirected)
         case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
         case .lowBalance(let available, let threshold):
@@ -90,7 +90,7 @@ struct Words: Sendable {
         case .course(let state, let title, let answerBy): return course(state, title, answerBy: answerBy)
         case .enrolment(let state, let programme, let objectionUntil): return enrolment(state, programme, objectionUntil: objectionUntil)
         case .prolongationReminder(let programme, let objectionUntil):
-            return tr("The contract for «%@» goes on by itself unless you refuse it until %@", programme, format.date(objectionUntil))
+            return tr("The contract for «%@» renews automatically unless you decline by %@", programme, format.date(objectionUntil))
         case .shrinkingCertificate(let thisMonth, let nextMonth, let lastDay):
             return nominal(thisMonth, until: format.date(lastDay), nextMonth)
         case .certificate(let news): return certificate(news)
@@ -109,11 +109,11 @@ struct Words: Sendable {
         switch lesson.state {
         case .cancelled: return cancelled(number, lesson.subject, on: lesson.day)
         case .restored where LessonNumber.isOfMeeting(number):
-            return tr("The lesson on %@ is as in the timetable again: %@", day, lesson.subject)
+            return tr("The lesson on %@ is back on schedule: %@", day, lesson.subject)
         case .moved(lesson.day, let new): return tr("Lesson %@ on %@ is moved to lesson %@: %@", number, day, new, lesson.subject)
         case .moved(let other, let new):
             return tr("Lesson %@ on %@ is moved to %@, lesson %@: %@", number, day, format.date(other), new, lesson.subject)
-        case .restored: return tr("Lesson %@ on %@ is as in the timetable again: %@", number, day, lesson.subject)
+        case .restored: return tr("Lesson %@ on %@ is back on schedule: %@", number, day, lesson.subject)
         }
     }
 
@@ -137,7 +137,7 @@ struct Words: Sendable {
         switch state {
         case .enrolled: return tr("Enrolled in the programme «%@»", programme)
         case .prolonged:
-            return tr("The contract for «%@» is prolonged: you can refuse it until %@", programme, last)
+            return tr("The contract for «%@» is being renewed: you can decline by %@", programme, last)
         case .rejected: return tr("The application for the programme «%@» was rejected", programme)
         case .terminated: return tr("The organisation has ended the contract for «%@»", programme)
         case .left: return programme
@@ -156,8 +156,8 @@ struct Words: Sendable {
     private func course(_ state: CourseState, _ title: String, answerBy: Date?) -> String {
         switch state {
         case .offered: return tr("The course «%@» has a place for you: answer by %@", title, answerBy.map(moment) ?? "")
-        case .admitted: return tr("You are in the group of the course «%@»", title)
-        case .notOpened: return tr("The course «%@» does not open", title)
+        case .admitted: return tr("You are enrolled in the course «%@»", title)
+        case .notOpened: return tr("The course «%@» will not run", title)
         case .signedUp, .waiting, .declined: return title
         }
     }
@@ -182,9 +182,9 @@ struct Words: Sendable {
         let time = passedGateAt?.text ?? ""
         switch kind {
         case .markedAbsent: return tr("At school since %@, but marked absent: %@", time, lessons ?? "")
-        case .leftEarly: return tr("Went out at %@ before the lessons were over, still to come: %@", time, lessons ?? "")
+        case .leftEarly: return tr("Left school early at %@, before %@", time, lessons ?? "")
         case .absentWithoutReason:
-            return lessons.map { tr("Absent and nobody has said why: %@", $0) } ?? tr("Has not come to school and nobody has said why")
+            return lessons.map { tr("Absent without a note: %@", $0) } ?? tr("Has not arrived at school, and there is no absence note")
         }
     }
 
@@ -203,10 +203,11 @@ struct Words: Sendable {
         let paid: [CancelledMeal] = late.filter { $0.price > .zero }
         // Nothing is said of paying for these: they are free, or a subsidy pays an unknown part.
         let others: [CancelledMeal] = late.filter { $0.price <= .zero }
-        let cooked: String = paid.isEmpty ? tr("The kitchen cooked already (%@)", list(others)) : tr("Also cooked already (%@)", list(others))
+        let cooked: String =
+            paid.isEmpty ? tr("Cooking had already started (%@)", list(others)) : tr("Also already cooked (%@)", list(others))
         return [
             saved.isEmpty ? nil : inTime,
-            paid.isEmpty ? nil : tr("The kitchen cooked already (%@), but you pay only for what the child eats", list(paid)),
+            paid.isEmpty ? nil : tr("Cooking had already started (%@), but you pay only for what your child eats", list(paid)),
             others.isEmpty ? nil : cooked,
         ].compactMap(\.self).joined(separator: ". ")
     }
@@ -230,13 +231,13 @@ struct Words: Sendable {
             switch cause {
             case .granted, .raised: tr("a benefit applies, and the budget pays more")
             case .withdrawn: tr("no benefit applied, and the budget does not pay")
-            case .lowered: tr("the budget pays less by the benefit")
-            case .reassigned: tr("the budget pays by another benefit")
+            case .lowered: tr("the benefit covers less")
+            case .reassigned: tr("a different benefit applies")
             }
         }.joined(separator: "; ")
         return amount < .zero
-            ? tr("Meals of %@ recounted, %@ more is charged: %@", days, format.money(-amount), why)
-            : tr("Meals of %@ recounted, %@ is back on the account: %@", days, format.money(amount), why)
+            ? tr("Meals for %@ recalculated, %@ more charged: %@", days, format.money(-amount), why)
+            : tr("Meals for %@ recalculated, %@ refunded: %@", days, format.money(amount), why)
     }
 
     private func movement(_ kind: MovementKind, _ amount: Money, isMisdirected: Bool) -> String {
@@ -246,30 +247,30 @@ struct Words: Sendable {
         case .familyTransfer: tr("To another child of the family: %@", sum)
         case .payout: tr("Paid out of the account: %@", sum)
         case .cardReturn: tr("An online payment was returned: %@", sum)
-        case .cancelledTopUp where isMisdirected: tr("The accountant took off a bank payment that was credited by mistake: %@", sum)
+        case .cancelledTopUp where isMisdirected: tr("The accountant reversed a bank payment that was credited by mistake: %@", sum)
         case .cancelledTopUp: tr("A top-up was cancelled: %@", sum)
         }
     }
 
     private func transfer(_ state: TransferState, to place: String, from firstDay: Day?) -> String {
         switch state {
-        case .confirmed: return tr("Learns in %@ from %@", place, firstDay.map { format.date($0) } ?? "")
-        case .done: return tr("Account, cards, meals and diary are in the new place: %@", place)
-        case .refused: return tr("The move to %@ is refused; the reason is on the page of the transfer", place)
+        case .confirmed: return tr("Joins %@ on %@", place, firstDay.map { format.date($0) } ?? "")
+        case .done: return tr("The account, cards, meals and diary have moved to %@", place)
+        case .refused: return tr("The move to %@ was declined; the transfer page says why", place)
         case .withdrawn: return tr("The request to move to %@ is withdrawn", place)
-        case .asked: return tr("A move to %@ is asked for; nothing changes until the school confirms", place)
+        case .asked: return tr("A move to %@ was requested; nothing changes until the school confirms", place)
         }
     }
 
     /// What became of a paid service, with its sum and day.
     private func service(_ news: Notice.ServiceNews, _ title: String) -> String {
         switch news {
-        case .subscribed: tr("Service subscribed: %@", title)
-        case .ended(let lastDay): tr("Service unsubscribed: %@, the last day is %@", title, format.date(lastDay))
+        case .subscribed: tr("Subscribed to %@", title)
+        case .ended(let lastDay): tr("Unsubscribed from %@; the last day is %@", title, format.date(lastDay))
         case .charged(let amount): tr("Paid service: %@, %@", title, format.money(amount))
         case .refused(let amount, _, let retriedUntil?):
-            tr("No money for the service: %@, %@; tried again until %@", title, format.money(amount), format.date(retriedUntil))
-        case .refused(let amount, _, nil): tr("No money for the service: %@, %@", title, format.money(amount))
+            tr("Not enough money for %@, %@; we will retry until %@", title, format.money(amount), format.date(retriedUntil))
+        case .refused(let amount, _, nil): tr("Not enough money for %@, %@", title, format.money(amount))
         case .refunded(let amount): tr("Refund: %@", "\(title), \(format.money(amount))")
         }
     }
@@ -282,9 +283,9 @@ struct Words: Sendable {
         switch reason {
         case .banned: tr("the parents have banned: %@", bannedGoods ?? "")
         case .notEnoughMoney: tr("not enough money")
-        case .dailyLimit: tr("the day's limit is used up")
+        case .dailyLimit: tr("daily limit reached")
         case .noAccount, .accountClosed: tr("there is no open account")
-        case .tooLate, .withdrawn: tr("the answer came too late")
+        case .tooLate, .withdrawn: tr("the payment timed out")
         }
     }
 

@@ -26,7 +26,7 @@ extension ChildMatters {
         else { return nil }
         return matter(
             .lowBalance, words.tr("%@ is left", words.format.money(account.free)),
-            words.tr("you asked to be told below %@", words.format.money(threshold)), link: link, from: notices)
+            words.tr("you asked for a warning below %@", words.format.money(threshold)), link: link, from: notices)
     }
 
     /// Only its payer is asked to confirm an automatic top-up.

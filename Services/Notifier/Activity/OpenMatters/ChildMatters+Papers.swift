@@ -17,7 +17,7 @@ extension ChildMatters {
             let detail: String = title + words.tr("until %@: bring a new one to the school", words.format.date(lastDay))
             let link: Matter.Link = Matter.Link(
                 title: words.tr("Whom to ask about it"), path: Routes.address("/canteen/children/{child}/menu", child.id, fragment: "ask"))
-            return matter(.document, words.tr("the document for free meals ends"), detail, link: link, from: [notice])
+            return matter(.document, words.tr("the document for free meals is expiring"), detail, link: link, from: [notice])
         }
     }
 
@@ -46,12 +46,12 @@ extension ChildMatters {
             let link: Matter.Link = Matter.Link(
                 title: words.tr("Answer"), path: Routes.address("/journal/children/{child}/contracts/{contract}", child.id, contract))
             let detail: String = words.tr("«%@», you would pay %@", programme, words.format.money(parents))
-            return matter(.contract, words.tr("the contract waits for your yes"), detail, link: link, from: [notice])
+            return matter(.contract, words.tr("the contract needs your approval"), detail, link: link, from: [notice])
         case .enrolment(.prolonged, let programme, let until?) where reader.isRepresentative:
             let link: Matter.Link = Matter.Link(
                 title: words.tr("Open the contract"), path: Routes.address("/journal/contracts", query: ["tab": "waiting"]))
             let detail: String = words.tr("«%@», you can refuse until %@", programme, words.format.date(until))
-            return matter(.contract, words.tr("the contract goes on"), detail, link: link, from: [notice])
+            return matter(.contract, words.tr("the contract is being renewed"), detail, link: link, from: [notice])
         case .parentRights(let news):
             let link: Matter.Link = Matter.Link(title: words.tr("Who has access"), path: "/identity/family")
             return matter(.familyChange, words.subjectInSentence(words.headline(news)), words.detail(news), link: link, from: [notice])

@@ -6,7 +6,7 @@ extension Visit {
         LinkRow(
             tr("Announcements"),
             [
-                (tr("To you"), "/notifier/announcements"), (tr("News"), "/notifier/news"), (tr("Events"), "/notifier/events"),
+                (tr("For you"), "/notifier/announcements"), (tr("News"), "/notifier/news"), (tr("Events"), "/notifier/events"),
             ].map { title, address in .init(title, address, isCurrent: address == current) })
     }
 }

@@ -22,7 +22,7 @@ extension MatterSorter {
             return [Matter(weight: .lowMoney, headline: headline, line: line(low), link: topUp, notices: notices)]
         }
         guard let funds = background.funds, let forecast = funds.forecast, forecast.schoolDays < funds.daysToLast else { return [] }
-        let headline: String = words.tr("the money is %@", words.lasts(forecast))
+        let headline: String = words.tr("the balance is %@", words.lasts(forecast))
         return [Matter(weight: .lowMoney, headline: headline, line: headline.asSentence)]
     }
 

@@ -132,7 +132,7 @@ extension MatterSorter {
         }
         if background.notes != nil {
             matter.headline = words.tr("%@ without a note", headline)
-            matter.note = words.tr("the school has no note and knows no reason")
+            matter.note = words.tr("the school has had no note or explanation")
         } else if entries.isEmpty {
             matter.note = notices.last.map(line)
         } else if entries.count == 1 {

@@ -55,8 +55,8 @@ struct MatterSorter {
         return split(told) { "\($0.kind) \($0.day.iso)" }.map { notices in
             let lines: [String] = notices.map { words.lineWithValue($0, isWoman: background.isWoman) }
             return Matter(
-                weight: .other, headline: words.tr("an entry is taken back"),
-                line: words.tr("Taken back: %@", lines.joined(separator: "; ")), notices: notices)
+                weight: .other, headline: words.tr("the school withdrew an entry"),
+                line: words.tr("Withdrawn: %@", lines.joined(separator: "; ")), notices: notices)
         }
     }
 
@@ -129,8 +129,8 @@ struct MatterSorter {
         case .studyCertificateReady: return words.tr("the certificate of study is ready")
         case .newYear: return words.tr("the new school year")
         case .seatsLost: return words.tr("places in clubs or courses were not kept")
-        case .documentEnds: return words.tr("the document for free meals ends")
-        case .certificate(.splitWaits): return words.tr("the contract waits for your yes")
+        case .documentEnds: return words.tr("the document for free meals is expiring")
+        case .certificate(.splitWaits): return words.tr("the contract needs your approval")
         default:
             let text: String =
                 background.showsAmounts ? words.lineWithValue(notice, isWoman: background.isWoman) : line(notice)

@@ -7,13 +7,13 @@ struct AnnouncementInputs: Inputs {
     /// The school; if omitted, the author's first.
     let school = Input.identifier("school", .tr("School")).optional
     let people = Input.choice("people", of: Audience.People.allCases).many
-        .checked(.tr("Choose whom it is for.")) { people, _ in !people.isEmpty }
+        .checked(.tr("Choose who it is for.")) { people, _ in !people.isEmpty }
     /// The chosen classes; none means all that the author may address.
     let classes = Input.identifier("class").many
-    let headline = Input.headline(.tr("Headline"), hint: .tr("What it is about: it stands in lists and letters."))
+    let headline = Input.headline(.tr("Headline"), hint: .tr("The headline appears in lists and e-mails."))
         .ifEmpty(.tr("Write what it is about."))
     let text = Input.body(.tr("Text"))
-    let lastDay = Input.day("until", .tr("News until"), hint: .tr("After this day it is among the past ones."))
+    let lastDay = Input.day("until", .tr("Show until"), hint: .tr("After this day it is among the past ones."))
         .within(days: 0...366).explained(.tr("Choose a day from today on, within a year."))
     let asksConfirmation = Input.box("confirm")
 }

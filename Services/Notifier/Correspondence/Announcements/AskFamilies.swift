@@ -57,7 +57,7 @@ struct AskFamilies: Sendable {
             (0..<question.reminders).map { question.news(ofReminder: $0 + 1) }, from: parents, in: tx)
         let said: SendCopies.Said = letter.said(
             question.news(ofReminder: question.reminders + 1), asks: true,
-            heading: { letter.announcement.isAnonymous ? $0.tr("Reminder: %@", $1) : $0.tr("Your answer is awaited: %@", $1) }, note: nil)
+            heading: { letter.announcement.isAnonymous ? $0.tr("Reminder: %@", $1) : $0.tr("Please reply: %@", $1) }, note: nil)
         try send(said, of: letter, to: parents, in: tx)
         try UnreachedPupils.record(among: silent, of: letter.announcement, on: letter.dayOfRights, in: tx)
         return .reminded(children: silent.count)
@@ -66,7 +66,7 @@ struct AskFamilies: Sendable {
     /// Tells everybody of an edit and leaves the answers as they are. Store the announcement's new title and text first.
     func tellOfCorrection(_ id: UUID, at now: Date, note: (@Sendable (Words) -> String)? = nil, in tx: borrowing Transaction) throws {
         guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
-        try tellOfChange(after: before, heading: { $0.tr("It has changed: %@", $1) }, note: note, at: now, in: tx)
+        try tellOfChange(after: before, heading: { $0.tr("Updated: %@", $1) }, note: note, at: now, in: tx)
     }
 
     /// Ends the question and tells its audiences, once. Its page stays, unless the announcement is withdrawn.
@@ -179,7 +179,7 @@ extension AskFamilies {
                 let plea: String? = asks ? words.tr("Please answer by %@.", words.deadline(of: question)) : nil
                 let excuse: String? =
                     isBlindRepeat
-                    ? words.tr("The poll is anonymous, so all families get this letter. If yours has answered, nothing more is needed.")
+                    ? words.tr("The poll is anonymous, so all families get this e-mail. If yours has answered, nothing more is needed.")
                     : nil
                 let all: [String] = [note?(words), plea, excuse].compactMap(\.self)
                 return all.isEmpty ? nil : all.joined(separator: " ")

@@ -22,7 +22,7 @@ enum Leadership {
         }
     }
 
-    static let input: Input<UUID> = Input.identifier("leader", .tr("Who leads it")).explained(.tr("Choose somebody from the list."))
+    static let input: Input<UUID> = Input.identifier("leader", .tr("Person in charge")).explained(.tr("Choose somebody from the list."))
 
     /// Returns these schools' trips and evenings that are not over and need a leader, the nearest first.
     static func vacancies(at schools: [UUID], on today: Day, in tx: borrowing Transaction) throws -> [Vacancy] {

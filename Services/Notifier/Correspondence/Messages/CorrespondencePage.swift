@@ -61,6 +61,6 @@ extension CorrespondencePage {
                 after: day < today ? address(day + 1) : nil, visit.tr("The day after")),
             rows: rows,
             empty: rows.isEmpty
-                ? .empty(visit.tr("Nobody wrote on this day"), visit.tr("Here stands who wrote to whom, and never what.")) : nil)
+                ? .empty(visit.tr("Nobody wrote on this day"), visit.tr("This page shows who wrote to whom, without the messages.")) : nil)
     }
 }

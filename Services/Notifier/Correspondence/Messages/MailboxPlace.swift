@@ -58,7 +58,7 @@ struct MailboxPlace: Sendable {
 
     func emptyState(_ visit: Visit) -> StateBlock {
         words.isEmpty
-            ? .empty(visit.tr("No messages yet"), visit.tr("What you write and what is written to you appears here."))
+            ? .empty(visit.tr("No messages yet"), visit.tr("Messages that you send and receive will appear here."))
             : .empty(visit.tr("Nothing was found"), visit.tr("Try another word, or only its beginning."))
     }
 

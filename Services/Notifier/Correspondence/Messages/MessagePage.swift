@@ -105,7 +105,7 @@ extension MessagePage {
                 Earlier(
                     who: people.name($0.writtenBy, visit), time: visit.format.moment($0.sentAt, now: visit.now), text: $0.text,
                     said: TextPiece.all(of: $0.text), address: Routes.address("/notifier/messages/{message}", $0.id))
-            }, hasEarlier: !chain.isEmpty, done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil,
+            }, hasEarlier: !chain.isEmpty, done: visit.isAsked(.done) ? visit.tr("Message sent.") : nil,
             heading: name ?? message.subject,
             caption: thread.partner.map { people.what($0, visit) } ?? [who, readers].compactMap(\.self).joined(separator: " · "),
             thread: view, older: thread.older.map(address), newer: thread.newer.map(address),

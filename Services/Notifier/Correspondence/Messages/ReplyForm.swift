@@ -31,7 +31,7 @@ struct ReplyForm: Encodable, Sendable {
         link = form.field(inputs.link)
         isAttaching = form.errors[inputs.files] != nil || !form.text(inputs.link).isEmpty
         if isCopied {
-            readers = visit.tr("What you write to a child of another family, its parents read too.")
+            readers = visit.tr("If you write to somebody else's child, the parents can read it too.")
         } else {
             let followsMany: Bool = thread.entries.last.map { $0.isShared && !$0.message.isOwn } ?? false
             readers = followsMany ? visit.tr("Only the sender will see your reply.") : nil

@@ -59,7 +59,7 @@ struct SendMessage: Sendable {
         }
         let answers = answered ?? reader[inputs.answers]
         let chosen = answers == nil ? reader.read(inputs.recipients, noting: &errors) ?? [] : []
-        if chosen.isEmpty, answers == nil { errors[inputs.recipients] = visit.tr("Choose whom you write to.") }
+        if chosen.isEmpty, answers == nil { errors[inputs.recipients] = visit.tr("Choose a recipient.") }
         let (subject, text, files) = try reader.read(inputs.subject, inputs.text, inputs.files, besides: errors)
         let id = UUID.v7(at: visit.now)
         let title = subject.isEmpty ? Self.title(text, files, link) : subject
@@ -67,7 +67,7 @@ struct SendMessage: Sendable {
         let words = [text, link].compactMap(\.self).filter { !$0.isEmpty }.joined(separator: "\n\n")
         let recipients: [UUID] = try await database.transaction { tx in
             let to = try Self.addressees(chosen, answering: answers, visit, in: tx)
-            guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("Nobody of them can be reached now.")) }
+            guard !to.people.isEmpty else { throw FieldErrors(inputs.recipients, visit.tr("None of them can be reached now.")) }
             try WritingRate.messages.admit(visit.viewer.personID, at: visit.now, in: tx)
             let kept = try AttachedFile.keep(files, from: inputs.files.name, on: id, for: visit, in: tx)
             try Self.write(

@@ -44,7 +44,7 @@ struct SetMessageHours: Sendable {
     private static func typed(_ reader: FormReader, _ visit: Visit) throws -> MessageHours {
         let (weekdays, begins, ends) = try reader.read(inputs.weekdays, inputs.begins, inputs.ends)
         guard !weekdays.isEmpty else { throw FieldErrors(inputs.weekdays, visit.tr("Tick at least one day.")) }
-        guard begins < ends else { throw FieldErrors(inputs.ends, visit.tr("The hours must end after they begin.")) }
+        guard begins < ends else { throw FieldErrors(inputs.ends, visit.tr("The end must be later than the start.")) }
         return MessageHours(weekdays: Set(weekdays), begins: begins, ends: ends, zone: visit.zone)
     }
 

@@ -92,7 +92,7 @@ extension WriteMessagePage {
         self.init(
             title: read.receiver == nil ? visit.tr("New message") : visit.tr("Answer"),
             receiver: read.receiver.map { visit.tr("To: %@", $0) },
-            copied: read.isCopied ? visit.tr("What you write to a child of another family, its parents read too.") : nil,
+            copied: read.isCopied ? visit.tr("If you write to somebody else's child, the parents can read it too.") : nil,
             answers: answers?.text, school: school, others: folded == 0 ? nil : visit.tr("Other recipients"),
             further: further, hasFurther: read.sections.contains(where: \.isFurther),
             isFurtherOpen: school.isEmpty || further.contains(where: \.isOpen),
@@ -160,7 +160,7 @@ extension WriteMessagePage {
                         ? nil : Routes.address("/notifier/messages/new", query: ["open": key]),
                     isOpen: isOpen,
                     note: audience.people == .pupils && !entry.isWhole && !reader.isPupil
-                        ? visit.tr("What you write to a child of another family, its parents read too.") : nil)
+                        ? visit.tr("If you write to somebody else's child, the parents can read it too.") : nil)
                 sections.append((section, isFurther, audience.people == .teachers))
             }
         }

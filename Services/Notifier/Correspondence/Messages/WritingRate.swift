@@ -22,7 +22,7 @@ enum WritingRate: Sendable, CaseIterable {
             _ visit: Visit, beside text: Input<String>, _ again: (FieldErrors) async throws -> some Page
         ) async throws -> Answer {
             let time = visit.format.moment(until.addingTimeInterval(60), now: visit.now)
-            let errors = FieldErrors(text, visit.tr("You have written much in a short time. This can be sent later: %@.", time))
+            let errors = FieldErrors(text, visit.tr("You have sent a lot of messages. You can send this one later: %@.", time))
             return Answer.page(try await again(errors), .tooManyRequests)
                 .with(.retryAfter, "\(max(1, Int(until.timeIntervalSince(visit.now))))")
         }

@@ -16,9 +16,9 @@ enum AlertPreset: String, Sendable, CaseIterable {
 
     func title(_ visit: Visit) -> String {
         switch self {
-        case .quiet: visit.tr("Nothing at once")
-        case .important: visit.tr("What cannot wait")
-        case .everything: visit.tr("Everything at once")
+        case .quiet: visit.tr("No notifications")
+        case .important: visit.tr("Important only")
+        case .everything: visit.tr("Every event")
         }
     }
 
@@ -28,11 +28,11 @@ enum AlertPreset: String, Sendable, CaseIterable {
             kinds.map { ($0 == .messages ? visit.tr("Who has written to you") : visit.name(of: $0)).lowercased() }.joined(separator: "; ")
         }
         let calendar: String = visit.tr(
-            "Bells and holidays are told on their eve from 17:00; by e-mail in the evening letter, if it is still to come."
+            "Bell changes and holidays are announced the day before, from 17:00, or in the evening e-mail if still due."
         )
         let exception: String = kinds.contains(.lessons) ? " " + calendar : ""
         switch self {
-        case .quiet: return visit.tr("No notifications. The evening letter and your account stay as they are.")
+        case .quiet: return visit.tr("No notifications. The evening e-mail and your account stay as they are.")
         case .everything: return visit.tr("A notification of every event: there may be many in a day.") + exception
         case .important:
             let mailed: [AlertKind] = kinds.filter { $0.isOn(by: .email) || $0 == .messages }
@@ -41,10 +41,10 @@ enum AlertPreset: String, Sendable, CaseIterable {
             guard !mailed.isEmpty else {
                 return rung.isEmpty
                     ? Self.quiet.explanation(of: kinds, by: channels, visit)
-                    : visit.tr("At once on the telephone: %@.", names(rung))
+                    : visit.tr("Right away on your phone: %@.", names(rung))
             }
-            return visit.tr("At once: %@.", names(mailed))
-                + (rung.isEmpty ? "" : " " + visit.tr("On the telephone also: %@.", names(rung))) + exception
+            return visit.tr("Right away: %@.", names(mailed))
+                + (rung.isEmpty ? "" : " " + visit.tr("Also on your phone: %@.", names(rung))) + exception
         }
     }
 }

@@ -23,7 +23,7 @@ struct CopiesOfMessages: Encodable, Sendable {
                     isOn: choices.isOn(.messages, by: .email, for: reader, about: reader),
                     wantsNotes: choices.wantsMessageNotes(reader, isPupil: visit.viewer.isPupil),
                     note: try AlertChannel.email.reached([reader], in: tx).isEmpty
-                        ? visit.tr("Letters come when your address is entered in the profile and confirmed.") : nil)
+                        ? visit.tr("To get e-mails, add your address to your profile and confirm it.") : nil)
             }
             let text = pages.render(copies, template: "subscription/copies", language: visit.language)
             return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")

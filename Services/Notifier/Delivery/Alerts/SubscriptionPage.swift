@@ -135,7 +135,7 @@ extension SubscriptionPage {
             case .daily: visit.tr("every day at %@", letter.sendAt.text)
             case .weekly: visit.tr("once a week at %@", letter.sendAt.text)
             case .both: visit.tr("every day and once a week at %@", letter.sendAt.text)
-            case .never: visit.tr("it does not come")
+            case .never: visit.tr("turned off")
             }
         let kinds: [(about: UUID, kinds: [AlertKind])] =
             children.map { ($0.id, Self.kinds(of: $0, modules, sharings)) } + [(reader, AlertKind.ofOneself)]
@@ -154,9 +154,9 @@ extension SubscriptionPage {
             fromField: Self.hour(ChooseAlerts.inputs.from, hours.from, visit),
             untilField: Self.hour(ChooseAlerts.inputs.until, hours.until, visit), missing: missing,
             addressNote: hasAddress
-                ? nil : stopped?.words(visit) ?? visit.tr("Letters come when your address is entered in the profile and confirmed."),
+                ? nil : stopped?.words(visit) ?? visit.tr("To get e-mails, add your address to your profile and confirm it."),
             phoneNote: hasPhone || !offered.all.contains(.gateway)
-                ? nil : visit.tr("%@ comes when the number of your telephone is entered in the profile.", offered.gateway),
+                ? nil : visit.tr("Add your phone number to your profile to get %@.", offered.gateway),
             devices: offered.all.contains(.push) ? key.map { Devices($0, devices, visit) } : nil, done: Self.done(visit))
     }
 
@@ -198,7 +198,7 @@ extension SubscriptionPage {
         switch visit.query(saved) {
         case nil: nil
         case .deviceOn: visit.tr("Notifications are on here. The first one comes in a moment.")
-        case .deviceOff: visit.tr("Nothing is told there any more.")
+        case .deviceOff: visit.tr("Notifications are off on that device.")
         case .choices: visit.tr("Saved.")
         }
     }
@@ -256,14 +256,14 @@ extension Visit {
 
     func name(of kind: AlertKind) -> String {
         switch kind {
-        case .passages: tr("Came and left")
+        case .passages: tr("Arriving and leaving")
         case .absences: tr("Missed lessons and lateness")
         case .lessons: tr("Changed lessons, bells and holidays, days at home, a term at risk")
         case .marks: tr("Marks")
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")
         case .money: tr("Money on the account")
-        case .books: tr("Books of the library")
+        case .books: tr("Library books")
         case .contracts: tr("Certificate and programmes")
         case .messages: tr("Copies of messages")
         case .announcements: tr("Announcements")
@@ -273,8 +273,8 @@ extension Visit {
     fileprivate func name(of channel: AlertChannel) -> String {
         switch channel {
         case .cabinet: tr("in your account")
-        case .email: tr("by mail")
-        case .push: tr("on the telephone")
+        case .email: tr("by e-mail")
+        case .push: tr("on your phone")
         case .gateway: ""
         }
     }

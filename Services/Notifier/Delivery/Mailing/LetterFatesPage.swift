@@ -102,7 +102,7 @@ extension LetterFatesPage {
                 why: visit.explanation(of: fate.diagnosis), reason: fate.state == "sent" ? nil : fate.reason)
         }
         self.init(
-            title: visit.tr("Did the letter arrive?"),
+            title: visit.tr("Did the e-mail arrive?"),
             parts: LinkRow(
                 visit.tr("Letters"),
                 [
@@ -122,9 +122,9 @@ extension LetterFatesPage {
             empty: !rows.isEmpty || !read.silent.isEmpty
                 ? nil
                 : words.isEmpty
-                    ? .empty(visit.tr("Every letter has arrived"), visit.tr("Those of the last two weeks that did not would appear here."))
-                    : .empty(visit.tr("Nothing was found"), visit.tr("No letter went to such a name or address in two weeks.")),
-            done: visit.isAsked(.done) ? visit.tr("Letters go there again.") : nil)
+                    ? .empty(visit.tr("Every e-mail has arrived"), visit.tr("Those of the last two weeks that did not would appear here."))
+                    : .empty(visit.tr("Nothing was found"), visit.tr("No e-mail went to such a name or address in two weeks.")),
+            done: visit.isAsked(.done) ? visit.tr("E-mails are back on.") : nil)
     }
 
     /// Returns the buttons that reopen all these addresses, or one of the largest domains with several but not all.
@@ -201,7 +201,7 @@ extension Visit {
         case .alert: tr("News of the child")
         case .announcement: tr("Announcement")
         case .message: tr("A copy of a message")
-        case .digest: tr("A daily or weekly letter")
+        case .digest: tr("A daily or weekly e-mail")
         }
     }
 
@@ -209,7 +209,7 @@ extension Visit {
         switch diagnosis {
         case .noMailbox: tr("The mail service answers that there is no such mailbox.")
         case .troubledMailbox: tr("The mailbox is full or cannot be reached.")
-        case .content: tr("The letter is too large, or the mail service cannot read it.")
+        case .content: tr("The e-mail is too large, or the mail service cannot read it.")
         case .limit, .spam, .sender: tr("The trouble is with the school's mail, not with this address. Tell the system's administrator.")
         case .unknown: nil
         }

@@ -27,20 +27,20 @@ struct AccessLetterContent: Sendable {
                 )
             ]
             (fact, button) = (nil, words.tr("Confirm the address"))
-            closing = words.tr("If you did not enter it, do nothing: no more letters will come.")
+            closing = words.tr("If you did not enter it, ignore this e-mail. We will not write again.")
         case .addressChanged:
             subject = words.tr("Another address was entered for your account")
             let new = letter.about.map {
-                words.tr("The new address is %@. It counts as soon as it is confirmed there; until then letters come here.", $0)
+                words.tr("The new address is %@. Until it is confirmed, we will keep writing to this one.", $0)
             }
-            paragraphs = [new ?? words.tr("Your address was removed from your school account. Letters will not come here any more.")]
-            (fact, button) = (nil, words.tr("Look at the profile"))
-            closing = words.tr("If it was not you, change your password and tell the curator of the school.")
+            paragraphs = [new ?? words.tr("Your address was removed from your school account. E-mails will not come here any more.")]
+            (fact, button) = (nil, words.tr("View your profile"))
+            closing = words.tr("If it was not you, change your password and tell the school's curator.")
         case .recoverAccess:
             subject = words.tr("A new password for your school account")
             paragraphs = [
-                words.tr("Somebody, probably you, has asked for the way to a new password."),
-                until.map { words.tr("The link is good once, until %@.", $0) },
+                words.tr("Somebody, probably you, asked to reset your password."),
+                until.map { words.tr("The link works once, until %@.", $0) },
             ].compactMap(\.self)
             (fact, button) = (letter.about.map { words.tr("Your login: %@", $0) }, words.tr("Choose a new password"))
             closing = words.tr("If it was not you, do nothing: your password stays as it is.")
@@ -49,15 +49,15 @@ struct AccessLetterContent: Sendable {
             let what =
                 letter.about == AccessReset.password.rawValue
                 ? words.tr("The curator or the operator has reset your password.")
-                : words.tr("The curator or the operator has reset your second step of signing in.")
-            paragraphs = [what, words.tr("All your sessions were ended. Your profile says who did it and when.")]
+                : words.tr("The curator or the operator has reset your two-step verification.")
+            paragraphs = [what, words.tr("You were signed out everywhere. Your profile shows who did it and when.")]
             (fact, button) = (nil, nil)
             closing = words.tr("If you did not ask for it, tell the director or the operator of the system at once.")
         case .accessChanged:
             subject = words.tr("Your sign-in settings were changed")
-            paragraphs = [words.tr("Your password or the second step of signing in was changed, and other sessions were ended.")]
-            (fact, button) = (nil, words.tr("Look at the profile"))
-            closing = words.tr("If it was not you, tell the curator of the school at once.")
+            paragraphs = [words.tr("Your password or two-step verification was changed. Your other devices were signed out.")]
+            (fact, button) = (nil, words.tr("View your profile"))
+            closing = words.tr("If it was not you, tell the school's curator at once.")
         }
     }
 }

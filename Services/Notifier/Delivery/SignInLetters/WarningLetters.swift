@@ -33,9 +33,9 @@ extension AccessLetterContent {
         switch warning.kind {
         case .newBrowser:
             subject = words.tr("A sign-in from a new browser")
-            paragraphs = [words.tr("Your account was entered from a new browser: %@.", when)]
-            button = words.tr("Look at the profile")
-            closing = words.tr("If it was not you, change your password and tell the curator of the school.")
+            paragraphs = [words.tr("Somebody signed in to your account from a new browser: %@.", when)]
+            button = words.tr("View your profile")
+            closing = words.tr("If it was not you, change your password and tell the school's curator.")
         case .bankDetails:
             subject = words.tr("Bank details were changed")
             paragraphs = [words.tr("Bank details were changed at your school: %@. The log says which, and by whom.", when)]

@@ -172,7 +172,8 @@ struct ChildWeek: Sendable {
         of child: ChildRecord, _ records: [WeekMaterial.Record], _ tasks: [WeekMaterial.Task], _ material: WeekMaterial
     ) -> [Coming] {
         let days: ClosedRange<Day> = material.homeworkDays(of: child)
-        let planned = ((material.week.lowerBound - 7)...days.upperBound).flatMap { day in
+        let oldest: Day = material.oldestLessonDay(of: child)
+        let planned = (oldest...days.upperBound).flatMap { day in
             material.lessons(of: child, on: day, forHomework: true).map {
                 (day: day, number: $0.number, subject: $0.subject, work: $0.work)
             }
@@ -182,7 +183,9 @@ struct ChildWeek: Sendable {
         // What his present class is set for a day after he has left it is not his.
         let itinerary: Itinerary = material.itinerary(of: child)
         let homework = records.compactMap { record -> Coming? in
-            guard let text = record.homework, !text.isEmpty else { return nil }
+            guard let text = record.homework, !text.isEmpty, record.due != nil || record.isCarried || record.day >= oldest else {
+                return nil
+            }
             let isOfMeeting: Bool = LessonNumber.isOfMeeting(record.number)
             let alike = held.filter { $0.subject == record.subject && LessonNumber.isOfMeeting($0.number) == isOfMeeting }
             let later = alike.filter { ($0.day, $0.number) > (record.day, record.number) }

@@ -69,7 +69,7 @@ extension LetterContent.Draft {
             coming: report.ahead.map { LetterContent.Line($0, today: today, words) },
             marks: report.lines(today: today, words) { $0 == .mark }, topics: topics,
             others: report.lines(today: today, words) { $0.rank == .rest && $0 != .mark && !$0.isRoutine },
-            spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last letter: %@.", $0) })
+            spent: spent.map { isOfToday ? words.tr("Today: %@.", $0) : words.tr("Since the last e-mail: %@.", $0) })
         var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: today, words)
         opening.routine = opening.routine(of: story, changed)
         self.init(kid: kid, opening: opening)

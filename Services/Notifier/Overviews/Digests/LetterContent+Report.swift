@@ -133,7 +133,7 @@ extension ChildReport {
 
     /// The whole report rank by rank, for programs.
     func groups(today: Day, _ words: Words) -> [LetterContent.Group] {
-        let titles: [String] = [words.tr("Waiting for you"), words.tr("Needs you"), words.tr("Ahead")]
+        let titles: [String] = [words.tr("Waiting for you"), words.tr("Please note"), words.tr("Ahead")]
         let ranked: [LetterContent.Group] = zip(titles, Matter.Rank.allCases).map { title, rank in
             LetterContent.Group(title: title, lines: lines(today: today, words) { $0.rank == rank })
         }

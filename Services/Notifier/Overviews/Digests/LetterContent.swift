@@ -177,13 +177,13 @@ struct LetterContent: Sendable, Codable {
         subject = days.map { words.tr("%@: the week of %@", all, $0) } ?? "\(all): \(words.format.longDate(day))"
         lead = Lead(asking: open, since: news, now: now, dueWithin: guardian.kind == .weekly ? 7 : 2, words)
         if lead == nil, let title = self.announced?.last?.title, !hasNews, comings.isEmpty {
-            lead = Lead(words.tr("The school announces: %@", title), weight: .other)
+            lead = Lead(words.tr("Announcement: %@", title), weight: .other)
         }
         preview = ""
         school = material.schools(of: children, and: comings)
         let hour = choice.sendAt.text
-        let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("the letter of the day, %@", hour) : words.tr("the evening letter, %@", hour)
-        occasion = guardian.kind == .weekly ? words.tr("the letter of the week, %@", hour) : daily
+        let daily = choice.sendAt.minutes < 16 * 60 ? words.tr("daily summary, %@", hour) : words.tr("the evening e-mail, %@", hour)
+        occasion = guardian.kind == .weekly ? words.tr("weekly summary, %@", hour) : daily
         let titles: [String] = announced.map(\.title).filter { [lead] in lead?.sentence.contains($0) != true }
         preview = (firstLines + titles + staff.suffix(2).map(\.line)).joined(separator: ". ")
     }

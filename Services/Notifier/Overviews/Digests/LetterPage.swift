@@ -92,11 +92,11 @@ extension LetterPage {
             return LetterContent(for: guardian, from: material, now: visit.now, visit.words(catalogue, zone: zone))
         }
         self.init(
-            title: content?.mailSubject ?? visit.tr("The next letter"),
+            title: content?.mailSubject ?? visit.tr("The next e-mail"),
             occasion: visit.tr("This is how it would look if it were sent now"),
             content,
             visit.language,
-            empty: content == nil ? .empty(visit.tr("Nothing to tell yet"), visit.tr("No letter is sent when there is no news.")) : nil)
+            empty: content == nil ? .empty(visit.tr("Nothing to report yet"), visit.tr("No e-mail is sent when there is no news.")) : nil)
     }
 
     /// Creates the page of a sent digest, without the parts that the user may no longer see.

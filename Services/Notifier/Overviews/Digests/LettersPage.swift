@@ -56,7 +56,11 @@ extension LettersPage {
         // ID-14: nothing goes to an address that somebody has only typed.
         let email = contact.flatMap(\.0)
         let waiting = contact.flatMap { $0.2 ?? $0.1 }
-        let note = waiting.map { visit.tr(email == nil ? "%@ is not confirmed yet: letters begin when it is." : "%@ is not confirmed yet; letters go there when it is.", $0) }
+        let note = waiting.map {
+            email == nil
+                ? visit.tr("%@ is not confirmed yet. Confirm it to start getting e-mails.", $0)
+                : visit.tr("%@ is not confirmed yet. E-mails will go there once you confirm it.", $0)
+        }
         let words = [
             Rhythm.daily: visit.tr("Every day"), .weekly: visit.tr("Once a week"), .never: visit.tr("Never"),
             .both: visit.tr("Every day and once a week"),

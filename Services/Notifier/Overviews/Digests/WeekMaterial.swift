@@ -4,7 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 
-/// The data, other than notices, for several children's weekly digests, read in at most six statements.
+/// The data, other than notices, for several children's weekly digests, read in a fixed number of statements.
 struct WeekMaterial: Sendable {
     /// What was taught and set in a lesson.
     struct Record: Sendable {
@@ -55,6 +55,8 @@ struct WeekMaterial: Sendable {
     /// The day on which the letters are sent.
     private let day: Day
     private let published: PublishedDays
+    /// By child, the first day of the lessons whose undated homework may still be due.
+    private let homeworkSince: [UUID: Day]
     /// The lesson records by group; a whole class counts as a group.
     private let records: [UUID: [Record]]
     private let own: [UUID: Own]
@@ -73,8 +75,14 @@ struct WeekMaterial: Sendable {
         let classes = Array(Set(children.compactMap(\.classID)))
         let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
         // The week before too: its homework may be for a lesson that is still to come.
-        let published: PublishedDays = try PublishedDays(
+        var published: PublishedDays = try PublishedDays(
             of: children, classes: classes, groups: groupIDs, from: day, earliest: first - 7, in: tx)
+        let since: [UUID: Day] = Self.homeworkSince(for: children, week: week, published)
+        homeworkSince = since
+        let earliest: Day = since.values.min() ?? first - 7
+        if earliest < first - 7 {
+            published = try PublishedDays(of: children, classes: classes, groups: groupIDs, from: day, earliest: earliest, in: tx)
+        }
         self.published = published
         let coming: [UUID: [Itinerary.Place]] = Dictionary(children.map { ($0.id, Self.comingPlaces(of: $0, published, day)) }) { $1 }
         let lessons: [UUID: [Day: [LessonSlot]]] = published.days.mapValues { days in
@@ -93,7 +101,7 @@ struct WeekMaterial: Sendable {
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for
-            from lesson_record where \(isTheirs) and day between \(first - 7) and \(until)
+            from lesson_record where \(isTheirs) and day between \(earliest) and \(until)
             union
             select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor) from lesson_record
             where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
@@ -108,6 +116,21 @@ struct WeekMaterial: Sendable {
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
         own = try Self.own(of: children, groups, coming, ahead: from...lastDue, sentOn: day, readers: readers, in: tx)
     }
+
+    /// Looks back one week before the reported one, and past the longest holidays for a class that is on a break all week.
+    private static func homeworkSince(for children: [ChildRecord], week: ClosedRange<Day>, _ published: PublishedDays) -> [UUID: Day] {
+        children.reduce(into: [:]) { since, child in
+            let next: Day? = published.days(of: child.id, in: child.classID).first { one in
+                one.day >= week.lowerBound && one.lessons.contains { !$0.isCancelled && !$0.isClub }
+                    && published.learningDay(one.day, of: child, in: child.classID)?.areClassLessonsOff != true
+            }?.day
+            let isOnBreak: Bool = next.map { $0 > week.upperBound } == true
+            since[child.id] = week.lowerBound - (isOnBreak ? 7 + WhatComes.longestBreak : 7)
+        }
+    }
+
+    /// Returns the first day of the lessons whose undated homework may still be due.
+    func oldestLessonDay(of child: ChildRecord) -> Day { homeworkSince[child.id] ?? week.lowerBound - 7 }
 
     /// Returns the classes to which a child comes soon enough for their present homework to be his.
     private static func comingPlaces(of child: ChildRecord, _ published: PublishedDays, _ day: Day) -> [Itinerary.Place] {
@@ -205,7 +228,9 @@ struct WeekMaterial: Sendable {
                 one.lessons.filter { !$0.isCancelled && ($0.groupID.map(place.classAndGroups.contains) ?? true) }.map { (one.day, $0) }
             }
             return place.classAndGroups.flatMap { records[$0] ?? [] }.compactMap { record -> ChildWeek.Coming? in
-                guard !record.offFor.contains(place.classID) else { return nil }
+                guard !record.offFor.contains(place.classID), record.due != nil || record.day >= oldestLessonDay(of: child) else {
+                    return nil
+                }
                 let later = held.filter { $0.lesson.subject == record.subject && ($0.day, $0.lesson.number) > (record.day, record.number) }
                 guard let text = record.homework, !text.isEmpty, let due = record.due ?? later.map(\.day).min(), place.includes(due),
                     !published.curricula.exempts(child.id, from: record.subject, on: due)

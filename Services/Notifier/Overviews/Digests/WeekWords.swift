@@ -176,7 +176,7 @@ struct WeekWords {
         let record = week.taught.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
         let parts = [record?.topic ?? entry.lessonTopic, record?.homework.map { words.tr("homework: %@", $0) }].compactMap(\.self)
         let isApart: Bool = LessonNumber.isOfMeeting(entry.lessonNumber)
-        let lesson: String = isApart ? words.tr("a lesson apart from the class") : words.tr("lesson %@", entry.lessonNumber)
+        let lesson: String = isApart ? words.tr("a separate lesson") : words.tr("lesson %@", entry.lessonNumber)
         let text = parts.isEmpty ? lesson : parts.joined(separator: "; ")
         return LetterWeek.Item(label: entry.subject, text: text, isStrong: true)
     }
@@ -246,7 +246,7 @@ struct WeekWords {
         let lacksMoney: Bool = report.matters.contains { [.lackOfMoney, .lowMoney].contains($0.weight) && $0.link != nil }
         return LetterWeek.Purse(
             balance: week.account.map { format.money($0.balance) }, isAlarm: outlook?.isAlarm ?? false,
-            outlook: notes.isEmpty ? nil : notes, spent: spent.map { words.tr("In the week: %@.", $0) },
+            outlook: notes.isEmpty ? nil : notes, spent: spent.map { words.tr("This week: %@.", $0) },
             topUpPath: lacksMoney ? week.account?.topUp(for: week.child.id).path : nil)
     }
 }

@@ -40,8 +40,8 @@ struct Awaited: Encodable, Sendable {
         }
         let ofParents = missing.filter { !$0.mayDecide }.map {
             Line(
-                child: nil, text: visit.tr("%@: letters need a consent", $0.person), detail: visit.tr("A parent must give it."),
-                action: visit.tr("About the letters"), address: $0.href)
+                child: nil, text: visit.tr("%@: e-mails need consent", $0.person), detail: visit.tr("A parent must give it."),
+                action: visit.tr("About the e-mails"), address: $0.href)
         }
         let asked =
             waits.map { Line(child: $0.child, text: $0.headline ?? $0.text, detail: $0.detail, action: $0.action, address: $0.address) }

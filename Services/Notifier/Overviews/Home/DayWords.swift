@@ -93,7 +93,7 @@ extension Words {
         } else if let forecast = account.forecast, account.free >= .zero {
             notes.append(lasts(forecast))
         }
-        if account.owed > .zero { notes.append(tr("%@ waits to be paid", format.money(account.owed))) }
+        if account.owed > .zero { notes.append(tr("%@ to pay", format.money(account.owed))) }
         return (notes, account.free < .zero || account.forecast?.shortfall != nil)
     }
 

@@ -121,10 +121,10 @@ extension KidBrief {
     }
 
     private static func outlook(_ account: ChildAccount, _ words: Words) -> String? {
-        if account.owed > .zero { return words.tr("%@ waits to be paid", words.format.money(account.owed)) }
+        if account.owed > .zero { return words.tr("%@ to pay", words.format.money(account.owed)) }
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }
-        return account.held > .zero ? words.tr("%@ is held", words.format.money(account.held)) : nil
+        return account.held > .zero ? words.tr("%@ on hold", words.format.money(account.held)) : nil
     }
 
     /// Returns the flag for days at home that were taken back on the day; those that hold stand in `AheadView`.

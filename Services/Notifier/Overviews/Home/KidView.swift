@@ -90,7 +90,7 @@ struct KidView: Encodable, Sendable {
         accent = day.child.accent.rawValue
         let told = Self.dayInWords(day, words)
         dayLine = day.line.svg(
-            id: "dl-\(day.child.id.text)", title: words.tr("The line of the day: %@, %@", day.name, format.longDate(day.day)),
+            id: "dl-\(day.child.id.text)", title: words.tr("Timeline of the day: %@, %@", day.name, format.longDate(day.day)),
             words: told, amount: { format.amount($0) })
         status = words.status(of: day)
         sentence = words.sentence(of: day)
@@ -285,7 +285,7 @@ extension HomePage {
         let day = days.first?.day ?? visit.today
         let menu = visit.menuSections
         let stopped: WaitsForReader? = read.unreached.address.map {
-            WaitsForReader(text: $0.words(visit), action: words.tr("Look what to do"), address: "/notifier/letters")
+            WaitsForReader(text: $0.words(visit), action: words.tr("See what to do"), address: "/notifier/letters")
         }
         let ofChildren: [WaitsForReader] = WaitsForReader.all(of: days, writable: read.writable, visit, catalogue)
         let waits: [WaitsForReader] = ofChildren + [stopped].compactMap(\.self) + read.unreached.linesOfDevices(visit) + read.work

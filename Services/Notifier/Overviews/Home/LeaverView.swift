@@ -27,7 +27,7 @@ struct LeaverView: Encodable, Sendable {
             let pages: [(isOpen: Bool, title: String, address: String)] = [
                 (powers.may(.seeMarks, id), visit.tr("Marks"), Routes.address("/journal/children/{child}/results", id)),
                 (
-                    powers.may(.seeMarks, id), visit.tr("Papers for the next school"),
+                    powers.may(.seeMarks, id), visit.tr("Documents for the new school"),
                     Routes.address("/journal/children/{child}/leaving", id)
                 ),
                 (
@@ -35,7 +35,7 @@ struct LeaverView: Encodable, Sendable {
                     Routes.address("/ledger/children/{child}/statement", id)
                 ),
                 (
-                    hasWallet && powers.may(.takeMoneyOut, id), visit.tr("Take the money back"),
+                    hasWallet && powers.may(.takeMoneyOut, id), visit.tr("Get the balance refunded"),
                     Routes.address("/ledger/children/{child}/cash-outs", id)
                 ),
                 (

@@ -52,7 +52,7 @@ struct Unreached: Sendable {
         devices.map { name in
             WaitsForReader(
                 text: visit.tr("Notifications no longer reach one of your devices: %@.", name.isEmpty ? visit.tr("A browser") : name),
-                action: visit.tr("Look what to do"), address: "/notifier/subscription")
+                action: visit.tr("See what to do"), address: "/notifier/subscription")
         }
     }
 }

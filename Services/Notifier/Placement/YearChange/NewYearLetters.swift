@@ -150,10 +150,10 @@ struct NewYearLetters: Sendable {
         let paragraphs: [String] = named.map { name, part in
             let sentences: [String] =
                 part.news.map(words.sentences)
-                ?? [words.tr("What we wrote about the new school year no longer holds. The school can tell you more")]
+                ?? [words.tr("What we wrote about the new school year no longer applies. The school can tell you more")]
             return ([name] + sentences).joined(separator: ". ") + "."
         }
-        let opening: [String] = isCorrection ? [words.tr("Something has changed since our last letter.")] : []
+        let opening: [String] = isCorrection ? [words.tr("Something has changed since our last e-mail.")] : []
         return Letter(
             brand: words.tr("Zvonok"),
             subject: isCorrection
@@ -161,7 +161,7 @@ struct NewYearLetters: Sendable {
             greeting: words.tr("Hello"), paragraphs: opening + paragraphs, fact: nil,
             button: words.tr("Open your account"), link: publicAddress + "/",
             closing: words.tr(
-                "To get no more of the school's announcements by mail: %@",
+                "Unsubscribe from school announcements: %@",
                 publicAddress + Unsubscribing.path(reader.token, .announcement)))
     }
 }

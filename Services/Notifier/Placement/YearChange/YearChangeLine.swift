@@ -34,8 +34,8 @@ struct YearChangeLine: Page {
         }
         let letters =
             unreached == 0
-            ? visit.tr("Every family has an address for letters.")
-            : visit.tr("Pupils whose families have no address for letters: %@.", unreached)
+            ? visit.tr("Every family has an address for e-mails.")
+            : visit.tr("Pupils whose families have no address for e-mails: %@.", unreached)
         let announcements =
             carried == 0 ? nil : visit.tr("Current announcements that stay with the former families of a class: %@.", carried)
         title = visit.tr("Announcements")

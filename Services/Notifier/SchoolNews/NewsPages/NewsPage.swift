@@ -72,7 +72,7 @@ extension NewsPage {
             mayPublish: !right.schools.isEmpty,
             publicPages: right.schools.map { SchoolLink(name: $0.name, address: EditSchoolPage.path(of: $0.id)) },
             empty: stories.isEmpty
-                ? .empty(visit.tr("No news yet"), visit.tr("What schools and authorities tell everybody appears here.")) : nil)
+                ? .empty(visit.tr("No news yet"), visit.tr("News from schools and authorities will appear here.")) : nil)
     }
 
     /// The first line, or as much of it as one reads in passing.

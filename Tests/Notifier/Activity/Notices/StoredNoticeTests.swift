@@ -77,8 +77,8 @@ import Web
         }
         let expected = [
             "At school since 8:07, but marked absent: lessons 1, 2",
-            "Went out at 12:30 before the lessons were over, still to come: lesson 6",
-            "Has not come to school and nobody has said why",
+            "Left school early at 12:30, before lesson 6",
+            "Has not arrived at school, and there is no absence note",
         ]
         #expect(lines == expected)
     }

@@ -19,7 +19,7 @@ import Web
     {
         let school = TalkingSchool(seed: 20)
         try await school.story { browsers in
-            for (language, words) in [("ru", ["Журнал обращений", "через 30 дней"]), ("en", ["Log of appeals", "within 30 days"])] {
+            for (language, words) in [("ru", ["Журнал обращений", "через 30 дней"]), ("en", ["Request log", "within 30 days"])] {
                 let answer = try await browsers.client.execute(
                     uri: "/notifier/rules", method: .get, headers: [.accept: "text/html", .acceptLanguage: language])
                 let page = String(buffer: answer.body)

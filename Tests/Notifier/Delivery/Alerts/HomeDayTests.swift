@@ -287,7 +287,7 @@ import Web
                 facts: .mealsCancelled(inTime: [], tooLate: late), version: 1)
             return words.line(notice, isWoman: true, showsMoney: true).replacing("\u{A0}", with: " ")
         }
-        #expect(line([0]) == "The kitchen cooked already (23 November: breakfast)")
-        #expect(line([0, 90]).hasPrefix("The kitchen cooked already (23 November: lunch), but you pay only"))
+        #expect(line([0]) == "Cooking had already started (23 November: breakfast)")
+        #expect(line([0, 90]).hasPrefix("Cooking had already started (23 November: lunch), but you pay only"))
     }
 }

@@ -18,6 +18,8 @@ import Web
         let truth: String
         /// What the opening must contain.
         let token: String
+        /// What it contains instead if the child's gender is unknown.
+        var verbless: String?
         var topic: Topic = .diary
         let facts: [Notice.Facts]
     }
@@ -59,17 +61,26 @@ import Web
         let place: Int = dice.below(Self.subjects.count)
         let (subject, spoken): (String, String) = Self.subjects[place]
         let good: String = "\(3 + dice.below(3))"
+        let word: String = ["3": "тройка", "4": "четвёрка"][good] ?? "пятёрка"
         func mark(_ value: String, was: String? = nil, work: String? = nil) -> Notice.Facts {
             .mark(Notice.Mark(subject: subject, lessonNumber: place + 1, value: value, previousValue: was, work: work, comment: "Тайна"))
         }
         func term(_ value: String, others: String) -> [Notice.Facts] { quarter(Self.subjects.indices.map { $0 == place ? value : others }) }
         let risk: TermRisk = TermRisk(subject: subject, period: "2 четверть", lastDay: school.day + 30, cause: .lowAverage, figure: 233)
         return [
-            Story(truth: "lesson mark \(good), \(subject)", token: "\(good) по \(spoken)", facts: [mark(good, work: "Тайна")]),
-            Story(truth: "test mark 2, \(subject)", token: "2 за контрольную по \(spoken)", facts: [mark("2", work: "Контрольная: Тайна")]),
+            Story(
+                truth: "lesson mark \(good), \(subject)", token: "\(good) по \(spoken)", verbless: "\(word) по \(spoken)",
+                facts: [mark(good, work: "Тайна")]),
+            Story(
+                truth: "test mark 2, \(subject)", token: "2 за контрольную по \(spoken)", verbless: "двойка за контрольную по \(spoken)",
+                facts: [mark("2", work: "Контрольная: Тайна")]),
             Story(truth: "lesson marks 5, 5, 4, 5", token: "три пятёрки и четвёрк", facts: ["5", "5", "4", "5"].map { mark($0) }),
-            Story(truth: "all quarter marks are 4", token: "на одни четвёрки", facts: term("4", others: "4")),
-            Story(truth: "quarter: 3 in \(subject), the rest better", token: "тройкой — по \(spoken)", facts: term("3", others: "5")),
+            Story(
+                truth: "all quarter marks are 4", token: "на одни четвёрки", verbless: "за четверть — шесть четвёрок",
+                facts: term("4", others: "4")),
+            Story(
+                truth: "quarter: 3 in \(subject), the rest better", token: "тройкой — по \(spoken)",
+                verbless: "пять пятёрок и тройка (по \(spoken))", facts: term("3", others: "5")),
             Story(truth: "quarter: 2 in \(subject), five others 4", token: "четверть «2» по \(spoken)", facts: term("2", others: "4")),
             Story(truth: "risk of a 2 for the quarter, \(subject)", token: "пока выходит двойка", facts: [.termRisk(risk)]),
         ]
@@ -78,6 +89,7 @@ import Web
     private func events(_ dice: inout SeededGenerator) -> [Story] {
         let place: Int = dice.below(5)
         let (subject, spoken): (String, String) = Self.subjects[place]
+        let genitive: String = ["алгебры", "биологии", "физики", "литературы", "русского"][place]
         let minutes: Int = 5 + dice.below(18)
         func entry(_ state: AttendanceState, _ index: Int) -> Notice.Facts {
             .attendance(Notice.Attendance(subject: Self.subjects[index].name, lessonNumber: index + 1, state: state, minutesLate: minutes))
@@ -85,8 +97,10 @@ import Web
         let bill: Notice.Bill = Notice.Bill(tillName: "Буфет", items: [], amount: Money(roubles: 70))
         return [
             Story(truth: "remark, \(subject)", token: "замечание", facts: [.remark(subject: subject, text: "Тайна")]),
-            Story(truth: "teacher's comment, \(subject)", token: "отзыв", facts: [.comment(subject: subject, text: "Тайна")]),
-            Story(truth: "unexplained absence, \(subject)", token: "урок по \(spoken)", topic: .attendance, facts: [entry(.absent, place)]),
+            Story(
+                truth: "teacher's comment, \(subject)", token: "комментарий по \(spoken)",
+                facts: [.comment(subject: subject, text: "Тайна")]),
+            Story(truth: "unexplained absence, \(subject)", token: "урок \(genitive)", topic: .attendance, facts: [entry(.absent, place)]),
             Story(truth: "excused from 3 lessons", token: "3 урока", topic: .attendance, facts: (0..<3).map { entry(.excused, $0) }),
             Story(truth: "\(minutes) min late, \(subject)", token: "на \(minutes) мин", topic: .attendance, facts: [entry(.late, place)]),
             Story(
@@ -115,10 +129,11 @@ import Web
             "insert into child_average (child_id, averages, version) select \(school.egor), averages, version from child_average")
         var dice: SeededGenerator = SeededGenerator(seed: 1)
         var openings: String = ""
+        var english: String = ""
         var truths: String = ""
         for number in 1...(folder == nil ? 10 : 30) {
             let kind: DigestKind = number.isMultiple(of: 3) ? .weekly : .daily
-            var children: [(name: String, stories: [Story])] = []
+            var children: [(name: String, stories: [Story], tokens: [String])] = []
             var all: [Notice] = []
             for (child, names) in zip([school.masha, school.egor], Self.names) {
                 let (name, gender): (String, Gender?) = names[dice.below(names.count)]
@@ -126,7 +141,7 @@ import Web
                 var stories: [Story] = Array(marks(&dice).shuffled(using: &dice).prefix(dice.chance(75) ? 1 : 0))
                 stories += events(&dice).shuffled(using: &dice).prefix(stories.isEmpty || dice.chance(70) ? 1 : 0)
                 all += stories.flatMap { notices($0.facts, $0.topic, of: child, on: kind == .daily ? 4 : 2) }
-                children.append((name, stories))
+                children.append((name, stories, stories.map { gender == nil ? $0.verbless ?? $0.token : $0.token }))
             }
             try await school.database.transaction { [all] tx in
                 try tx.execute("delete from notice")
@@ -137,15 +152,23 @@ import Web
             let text: String = try opening(of: letter)
             #expect(!(text + letter.subject + letter.html.components(separatedBy: "<h1")[0]).contains("Тайна"))
             openings += "\(number). \(letter.text.unbound.prefix { $0 != "\n" })\n\(text)\n\n"
+            english += try "\(number). " + opening(of: await week.letter(kind, to: school.mother, language: "en")) + "\n\n"
             truths += "\(number).\n" + (kind == .weekly ? "Both: a physics test is planned for 24 November\n" : "")
-            for (name, stories) in children {
+            for (name, stories, tokens) in children {
                 let stem: String = name == "Пётр" ? "Петр" : String(name.prefix(3))
                 let line: Substring = try #require(text.split(separator: "\n").first { $0.contains(name) || $0.contains(stem) })
-                #expect(line.ranges(of: ". ").count <= 1 && stories.allSatisfy { line.contains($0.token) }, "\(line)")
+                #expect(line.ranges(of: ". ").count <= 1 && tokens.allSatisfy { line.contains($0) }, "\(line)")
                 truths += "\(name): \(stories.map(\.truth).joined(separator: "; "))\n"
             }
         }
+        let samples: [String] = [
+            "Саша had a canteen purchase declined (daily limit reached).", "Никита finished the quarter with straight 4s.",
+            "Тимофей is heading for a 2 in algebra for Quarter 2", "Your children have a class test in physics on 24 November.",
+            "Маша missed the biology lesson with no reason given", "Пётр left school at 11:20, before lessons ended.",
+        ]
+        #expect(samples.filter { !english.contains($0) } == [] && !english.contains("Тайна"))
         guard let folder else { return }
+        try english.write(toFile: "\(folder)/openings-english.txt", atomically: true, encoding: .utf8)
         try openings.write(toFile: "\(folder)/openings.txt", atomically: true, encoding: .utf8)
         try truths.write(toFile: "\(folder)/openings-truth.txt", atomically: true, encoding: .utf8)
     }
@@ -158,7 +181,8 @@ import Web
             .remark(subject: "Русский язык", text: "Тайна"),
         ]
         let cases: [(name: String, gender: Gender?, start: String)] = [
-            ("Маша", .female, "Маша получила"), ("Никита", .male, "Никита получил"), ("Саша", nil, "У Саши"), ("Ким", nil, "Ким:"),
+            ("Маша", .female, "Маша получила 2"), ("Никита", .male, "Никита получил 2"), ("Саша", nil, "У Саши двойка"),
+            ("Ким", nil, "У вашего ребёнка (Ким) двойка"),
         ]
         for one in cases {
             try await rename(school.masha, one.name, one.gender)
@@ -169,7 +193,7 @@ import Web
                 let report: ChildReport = ChildReport(alerts: notices(facts, of: child.id), about: child, words)
                 return ChildOpening(report, of: child, nil, today: school.day, words).lead(without: []).sentence
             }
-            #expect(said[0] == "\(one.start) 2 за контрольную по русскому; учитель оставил замечание")
+            #expect(said[0] == "\(one.start) за контрольную по русскому; учитель оставил замечание")
             #expect(said[1] == "\(one.name) got a 2 for a class test in Russian; the teacher left a remark")
         }
     }

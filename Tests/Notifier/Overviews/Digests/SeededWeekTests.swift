@@ -76,7 +76,7 @@ import Web
                 tier: nil, topic: .meals, token: "Полдник",
                 facts: .refusal(bill("Полдник"), kind: .collective, reason: .notEnoughMoney, bannedGoods: nil)),
             Happening(
-                tier: 3, lead: "книга «Муму»", topic: .diary, token: "Муму",
+                tier: 3, lead: "книгу «Муму»", topic: .diary, token: "Муму",
                 facts: .loanReminder(.overdue, title: "Муму", dueOn: school.day - 9)),
             Happening(
                 tier: 4, lead: "по химии за 2-ю четверть пока выходит двойка", topic: .diary, token: "балл 2,33", facts: .termRisk(risk)),
@@ -87,9 +87,9 @@ import Web
                 tier: 6, lead: "замечание по физике", topic: .remarks, token: "Тайное",
                 facts: .remark(subject: "Физика", text: "Тайное слово")),
             Happening(
-                tier: 7, lead: "отзыв учителя", topic: .diary, token: "Молодец",
+                tier: 7, lead: "оставил комментарий", topic: .diary, token: "Молодец",
                 facts: .comment(subject: "Физика", text: "Молодец")),
-            Happening(tier: 8, lead: "отменён урок по черчению", topic: .diary, token: "Черчение", facts: .lesson(lesson)),
+            Happening(tier: 8, lead: "отменён урок черчения", topic: .diary, token: "Черчение", facts: .lesson(lesson)),
             Happening(
                 tier: 9, lead: "осталось", topic: .money, token: "меньше 9",
                 facts: .lowBalance(available: Money(roubles: 5000), threshold: Money(roubles: 9000))),
@@ -115,7 +115,7 @@ import Web
     }
 
     /// The class test of next Tuesday, which only the weekly letter leads with.
-    private static let classTest: (tier: Int, lead: String) = (13, "24 ноября будет контрольная по физике")
+    private static let classTest: (tier: Int, lead: String) = (13, "контрольную по физике 24 ноября")
 
     private func notice(_ facts: Notice.Facts, _ topic: Topic, on day: Int, _ hour: Int, _ minute: Int = 0) -> Notice {
         Notice(

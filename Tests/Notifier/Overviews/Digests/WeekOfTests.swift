@@ -156,11 +156,14 @@ struct WeekOfTests: Sendable {
     }
 
     /// A letter as the mail server would get it.
-    func letter(_ kind: DigestKind, to reader: UUID, on day: Int = 4, hour: Int = 19) async throws -> QueuedLetter? {
+    func letter(
+        _ kind: DigestKind, to reader: UUID, on day: Int = 4, hour: Int = 19, language: String = "ru"
+    ) async throws -> QueuedLetter? {
         let digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test", lag: -5)
         let contact = ContactChanged(personID: reader, version: 1, email: "a@example.org", emailConfirmed: true, language: "ru")
         return try await school.database.transaction { tx in
             try NotifierHearings.remember(contacts: [Received(contact)], in: tx)
+            try tx.execute("update contact set language = \(language) where person_id = \(reader)")
             try tx.script("delete from digest; delete from letter; delete from letter_choice")
             try tx.execute(
                 """

@@ -34,7 +34,7 @@ import Web
         let masha = "https://school.test/journal/children/\(school.masha.text)"
         let ofWeek = [
             "без объяснения причины и получила за 1-ю четверть «5» по алгебре. Ещё она получила 2 по русскому на уроке;",
-            "У детей 24 ноября будет контрольная по физике.",
+            "Ваши дети будут писать контрольную по физике 24 ноября.",
             "- Егор: не хватает 90 ₽ (на питание в следующий учебный день)\n  Пополнить: https://school.test/ledger/",
             "- Маша: пропуск 18 ноября: алгебра, биология (записки нет, причина школе неизвестна)\n",
             "Объяснить пропуск 18 ноября: \(masha)/absence?day=2026-11-18",
@@ -151,6 +151,17 @@ import Web
         try await school.database.execute("update notice set changed_at = \(week.at(8, 9))")
         let tuesday = try #require(try await week.letter(.daily, to: school.mother, on: 8)).text.unbound
         #expect(tuesday.contains("Задано на завтра") && tuesday.contains("- Литература: Сдать сочинение"))
+    }
+
+    @Test("late in long holidays, the homework for the first day back is that of the last lessons before them") func longHolidays()
+        async throws
+    {
+        let week: WeekOfTests = WeekOfTests(school: school)
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await school.database.execute("update class_day set day = day + 14 where day > \(school.day)")
+        let text: String = try #require(try await week.letter(.weekly, to: school.mother, on: 20)).text.unbound
+        #expect(["№ 240, 242", "упр. 201", "§ 9"].allSatisfy { text.contains($0) }, "\(text)")
+        #expect(!text.contains("№ 220") && !text.contains("§ 12"), "these were for lessons before the holidays")
     }
 
     @Test("topics lose what they repeat, and no initial or abbreviation ends a sentence") func topics() async throws {

@@ -48,7 +48,7 @@ struct BookMeetings: Sendable {
         return try await change(visit) { family, tx in
             let meetings: [EveningMeeting] = family.meetings.filter { shown.contains($0.id) && [nil, .parent].contains($0.suspension) }
             guard !shown.isEmpty, meetings.count == shown.count else {
-                throw Self.refusal(visit.tr("These times are no longer held. Ask for a new proposal."))
+                throw Self.refusal(visit.tr("These times are no longer reserved for you. Choose again."))
             }
             try tx.execute(
                 """
@@ -74,7 +74,7 @@ struct BookMeetings: Sendable {
             guard let old = family.meeting(pair), old.suspension != .teacher, let evening = family.evening(old.eveningID) else {
                 throw Self.refusal(visit.tr("This meeting is no longer booked."))
             }
-            guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking is over.")) }
+            guard evening.takesBookings(at: visit.now) else { throw Self.refusal(visit.tr("Booking has closed.")) }
             guard old.slot.lowerBound > visit.now || old.suspension != nil else {
                 throw Self.refusal(visit.tr("This time has already passed."))
             }
@@ -167,7 +167,7 @@ struct BookMeetings: Sendable {
         guard let option = family.option(pair), !option.offer.misses(option.evening) else {
             throw refusal(visit.tr("One of these teachers will not be there. Choose again."))
         }
-        guard option.evening.takesBookings(at: visit.now) else { throw refusal(visit.tr("Booking is over.")) }
+        guard option.evening.takesBookings(at: visit.now) else { throw refusal(visit.tr("Booking has closed.")) }
         return option
     }
 
@@ -186,7 +186,7 @@ struct BookMeetings: Sendable {
             let evenings: [Evening] = try Evening.withSameDay(as: id, at: schools, for: visit.viewer.personID, in: tx)
             let children: [ChildRecord] = all.filter { !evenings[0].lostChildren.contains($0.id) }
             guard children.contains(where: evenings[0].invites) else { throw Problem.notFound }
-            guard !evenings[0].isCancelled else { throw Self.refusal(visit.tr("Booking is over.")) }
+            guard !evenings[0].isCancelled else { throw Self.refusal(visit.tr("Booking has closed.")) }
             // The page also books for a sibling's evening later on that day.
             guard evenings.contains(where: { $0.isAhead(at: visit.now) && children.contains(where: $0.invites) }) else {
                 throw Self.refusal(visit.tr("The evening is over, so nothing in it can be changed."))

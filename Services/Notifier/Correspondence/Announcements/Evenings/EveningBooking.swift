@@ -126,7 +126,7 @@ extension EveningBooking {
         let people: [UUID: PersonRecord]
 
         func name(_ teacher: UUID) -> String {
-            people[teacher]?.name.full ?? form.visit.tr("somebody who is no more here")
+            people[teacher]?.name.full ?? form.visit.tr("a former member")
         }
 
         func teacher(_ pair: MeetingPair, namesChild: Bool, room: String? = nil) -> Teacher {

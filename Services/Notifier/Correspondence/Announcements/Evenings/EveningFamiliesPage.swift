@@ -116,7 +116,7 @@ extension EveningFamiliesPage {
             teachers: teachers.map { Teacher($0, offers.of($0.id, at: evening.id), at: evening, meetings, waits, visit) },
             removal: evening.isAhead(at: visit.now) ? Routes.address("/notifier/evenings/{evening}/teachers", evening.id) : nil,
             remindedAt: question?.remindedAt.map {
-                visit.tr("The silent were reminded %@.", visit.format.moment($0, now: visit.now))
+                visit.tr("The last reminder was sent %@.", visit.format.moment($0, now: visit.now))
             },
             unreached: try UnreachedPupils(of: question, at: visit.now, in: tx).names(among: pupils.filter { !decided.contains($0.id) }),
             reminder: mayRemind && pupils.contains { !decided.contains($0.id) }

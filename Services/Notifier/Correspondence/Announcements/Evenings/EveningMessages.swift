@@ -13,9 +13,9 @@ struct EveningMessages: Sendable {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
             let advice: String = words.tr(
-                "You were on the waiting list, and this time is now yours. If it does not suit you, give it up.")
+                "You were on the waiting list, and this time is now yours. Cancel it if it does not suit you.")
             let text: String = details.line(words) + "\n" + advice + link(to: evening)
-            return (words.tr("A time with the teacher has come free"), text)
+            return (words.tr("A slot with the teacher has opened up"), text)
         }
     }
 
@@ -48,7 +48,7 @@ struct EveningMessages: Sendable {
     func tell(restored meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
         try send(evening, from: evening.leaderID, to: details.parents, at: now, in: tx) { words in
-            (words.tr("Your meeting with the teacher holds again"), details.line(words) + link(to: evening))
+            (words.tr("Your meeting with the teacher is back on"), details.line(words) + link(to: evening))
         }
     }
 

@@ -66,13 +66,13 @@ extension EveningPage {
                 ? visit.tr("Your access to the child ends before that day, so you cannot answer.")
                 : visit.tr("By that day the child will have left the class that is invited.")
         } else if hasLostMeetings {
-            obstacle = visit.tr("The child has left the class that is invited, so the meetings that you booked do not hold.")
+            obstacle = visit.tr("The child has left the invited class, so your bookings are not valid.")
         }
         self.init(
             title: evening.title, text: evening.text,
             state: evening.takesBookings(at: visit.now)
                 ? visit.tr("Booking is open through %@.", visit.format.date(evening.deadline))
-                : visit.tr("Booking is over."), isCancelled: evening.isCancelled,
+                : visit.tr("Booking has closed."), isCancelled: evening.isCancelled,
             remaining: evening.isCancelled ? other?.address : nil, done: done,
             warning: form.errors.messages.values.min() ?? (outcome == .partly ? partly : obstacle),
             booking: books && !evening.isCancelled

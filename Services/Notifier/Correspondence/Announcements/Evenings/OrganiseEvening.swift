@@ -128,7 +128,7 @@ struct OrganiseEvening: Sendable {
             let evening: Evening = try Self.locked(id, in: tx)
             guard try evening.isTaught(by: teacher, in: tx) else { throw Problem.notFound }
             let (room, times, isAway, comes) = try reader.read(inputs.room, inputs.slots, inputs.isAway, inputs.comes)
-            guard evening.isAhead(at: visit.now) else { throw FieldErrors(inputs.slots, visit.tr("Booking is over.")) }
+            guard evening.isAhead(at: visit.now) else { throw FieldErrors(inputs.slots, visit.tr("Booking has closed.")) }
             let closed: [Date] = evening.slots.map(\.lowerBound).filter {
                 !times.contains(evening.zone.timeOfDay(of: $0))
             }

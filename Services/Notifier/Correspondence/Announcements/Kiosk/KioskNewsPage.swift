@@ -44,7 +44,7 @@ struct KioskNewsPage: Page {
         news = announced.filter { $0.lastDay >= today }.prefix(10).map {
             Row(title: $0.title, time: visit.posted($0.publishedAt), text: $0.localizedText(visit.format))
         }
-        noNews = news.isEmpty && atHome.isEmpty ? .empty(visit.tr("Nothing is announced now"), visit.tr("Have a good day.")) : nil
+        noNews = news.isEmpty && atHome.isEmpty ? .empty(visit.tr("No announcements at the moment"), visit.tr("Have a good day.")) : nil
         contacts = (school?.contacts ?? []).filter { !$0.phone.isEmpty }.map { Contact(question: $0.question, phone: $0.phone) }
         hasContacts = !contacts.isEmpty
     }

@@ -38,10 +38,10 @@ struct AnswerPoll: Sendable {
             else { throw Problem.notFound }
             // It may have been closed while this request waited for the lock.
             guard question.isOpen(at: visit.now), !poll.isSealed else {
-                throw FieldErrors(Self.inputs.chosen, visit.tr("The answer was not taken: the poll is closed."))
+                throw FieldErrors(Self.inputs.chosen, visit.tr("Your answer was not saved: the poll is closed."))
             }
             guard !reader.has(Self.inputs.wording) || reader[Self.inputs.wording] == poll.wording else {
-                throw FieldErrors(Self.inputs.chosen, visit.tr("The answer was not taken: the poll has changed. Read it and answer again."))
+                throw FieldErrors(Self.inputs.chosen, visit.tr("Your answer was not saved: the poll has changed. Please answer again."))
             }
             let sent: [Int] = try reader.read(Self.inputs.chosen)
             let chosen: Set<Int> = Set(sent)

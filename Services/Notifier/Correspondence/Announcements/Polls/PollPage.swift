@@ -145,7 +145,7 @@ extension PollReading {
     fileprivate func state(_ words: Words) -> String {
         let kind: String = poll.isAnonymous ? words.tr("Anonymous poll") : words.tr("Poll with names")
         let until: String =
-            isOpen ? words.tr("answers through %@", words.deadline(of: question)) : words.tr("it is over")
+            isOpen ? words.tr("open through %@", words.deadline(of: question)) : words.tr("it is over")
         return "\(kind) · \(until)"
     }
 

@@ -57,14 +57,14 @@ struct AnswerTrip: Sendable {
     private static func refusal(of isYes: Bool, _ reader: FormReader, _ trip: Trip, _ consent: TripConsent) -> String? {
         let visit: Visit = reader.visit
         if trip.isCancelled || trip.hasBegun(at: visit.now) {
-            return visit.tr("The answer was not taken: the trip has begun or is cancelled.")
+            return visit.tr("Your answer was not saved: the trip has begun or is cancelled.")
         }
         let isLate: Bool = !trip.question.isOpen(at: visit.now)
         if isYes, reader[inputs.terms] != trip.terms {
             return visit.tr("The date, place or price changed while this page was open. Read it and answer again.")
         }
         if isYes, isLate, consent.answer(of: visit.viewer.personID)?.isYes != true {
-            return visit.tr("The answer was not taken: the last day for answers has passed.")
+            return visit.tr("Your answer was not saved: the last day for answers has passed.")
         }
         if !isYes, isLate, consent.standing == .agreed, trip.plan.price > .zero, !reader.has(inputs.isWarned) {
             return visit.tr("The last day for answers passed while this page was open. Read it and answer again.")

@@ -35,7 +35,7 @@ struct LostTripPlace: Sendable {
         said.body = { SendCopies.Body(text: told.localizedText($1.format)) }
         said.heading = { $0.tr("%@ does not take part: %@", name, $1) }
         said.note = { words in
-            guard isStillInClass else { return words.tr("The child has left the class that goes.") }
+            guard isStillInClass else { return words.tr("The child has left the class that is going.") }
             guard isAsked else { return words.tr("By that day the child will have left the class that goes.") }
             return consent.standing == .refused
                 ? words.tr("An earlier refusal by one of the parents holds again.")

@@ -87,10 +87,10 @@ struct TripCard: Sendable {
     /// Says what was charged or returned, or is about to be.
     private func payment(_ words: Words) -> String? {
         let format: Format = words.format
-        if paid > owed { return words.tr("%@ will return to the account.", format.money(paid - owed)) }
+        if paid > owed { return words.tr("%@ will be refunded.", format.money(paid - owed)) }
         if paid < owed {
             return unpaid > .zero
-                ? words.tr("Money was short: %@ is charged within five minutes of a top-up.", format.money(owed - paid))
+                ? words.tr("The balance was too low: %@ will be charged within five minutes of a top-up.", format.money(owed - paid))
                 : words.tr("%@ will be charged to the account.", format.money(owed - paid))
         }
         let sentences: [String] = [

@@ -108,7 +108,7 @@ extension TripChildView {
 
     private static func explanation(_ child: TripFamily.Child, _ trip: Trip, _ visit: Visit) -> String? {
         guard !trip.isCancelled else { return nil }
-        guard trip.addresses(child.record) else { return visit.tr("The child has left the class that goes.") }
+        guard trip.addresses(child.record) else { return visit.tr("The child has left the class that is going.") }
         guard !trip.hasBegun(at: visit.now) else { return nil }
         let consent: TripConsent = child.consent
         guard trip.asks(about: child.record) else { return visit.tr("By that day the child will have left the class that goes.") }
@@ -153,15 +153,15 @@ extension TripChildView.Buttons {
         let money: String =
             isOpen
             ? visit.tr(
-                "A consent costs %@ from the child's account. Withdraw it by %@, and it returns; later it stays owed.",
+                "If you agree, the child's account is charged %@. You get a refund only if you withdraw by %@.",
                 price, deadline)
-            : visit.tr("The last day for answers has passed: if you refuse now, %@ stays owed.", price)
+            : visit.tr("The deadline has passed: if you decline now, you still pay %@.", price)
         self.init(
             address: Routes.address("/notifier/children/{child}/trips/{trip}/answer", id, trip.id),
             consent: offersYes ? trip.plan.consent : nil,
             contact: takesContact ? form.field(AnswerTrip.inputs.contact, contact, id: "phone-\(id.text)") : nil,
             money: trip.plan.price > .zero ? money : nil, isWarned: !isOpen,
-            yes: offersYes ? visit.tr("I give my consent") : takesContact ? visit.tr("Save the telephone") : nil,
+            yes: offersYes ? visit.tr("I give my consent") : takesContact ? visit.tr("Save the phone number") : nil,
             no: own == false ? nil : own == true ? visit.tr("Withdraw my consent") : visit.tr("I refuse"),
             isFolded: (own != nil || goes) && form.typed == nil)
     }

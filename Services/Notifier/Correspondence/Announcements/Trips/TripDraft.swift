@@ -43,7 +43,7 @@ struct TripDraft: Sendable {
         let isAsked: Bool = before == nil || revision?.asksAgain == true
         var errors = FieldErrors()
         if beginsAt <= visit.now, isAsked || before?.hasBegun(at: visit.now) == false {
-            errors[inputs.from.name] = visit.tr("This day and hour have passed.")
+            errors[inputs.from.name] = visit.tr("This date and time are in the past.")
         } else if deadline > from {
             errors[inputs.deadline.name] = visit.tr("Answers must close by the day of the trip.")
         } else if deadline < today, isAsked || deadline != before?.deadline {

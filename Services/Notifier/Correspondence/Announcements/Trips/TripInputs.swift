@@ -64,7 +64,7 @@ struct TripPaperInputs: Inputs {
 extension Input<String> {
     fileprivate static var emergencyContact: Input {
         line(
-            "phone", .tr("Emergency telephone"), maximumLength: 100,
+            "phone", .tr("Emergency phone"), maximumLength: 100,
             hint: .tr("Those who lead the trip will see it. A name may stand beside the number.")
         ).checked(.tr("Write a number like +7 916 123-45-67.")) { text, _ in text.count(where: \.isNumber) >= 6 }
     }

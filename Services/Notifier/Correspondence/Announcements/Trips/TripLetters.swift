@@ -71,7 +71,7 @@ struct TripLetters: Sendable {
     private func standing(of card: TripCard, _ words: Words) -> String? {
         guard !card.isCancelled else { return nil }
         guard card.isAnswered else { return trip.terms > 1 ? words.tr("The new terms need a new consent.") : nil }
-        return card.goes ? words.tr("The consent stands.") : words.tr("The refusal stands until whoever gave it takes it back.")
+        return card.goes ? words.tr("The consent is still valid.") : words.tr("The refusal stands until whoever gave it takes it back.")
     }
 
     private static func joined(_ paragraphs: [[String]]) -> String {

@@ -118,7 +118,7 @@ extension TripPage {
     private static func sentence(_ outcome: Outcome, _ visit: Visit) -> String {
         switch outcome {
         case .published: visit.tr("It is published, and the parents are asked.")
-        case .saved: visit.tr("It is saved.")
+        case .saved: visit.tr("Changes saved.")
         case .askedAgain: visit.tr("It is saved, and the parents are asked again.")
         case .corrected: visit.tr("It is saved. The answers still count, and the families are told what has changed.")
         case .stillRefused: visit.tr("The paper is entered, but the child does not go until the parent who refused changes that answer.")

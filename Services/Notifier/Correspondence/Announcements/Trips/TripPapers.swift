@@ -53,7 +53,7 @@ struct TripPapers: Sendable {
             blocks.append(
                 .text(
                     visit.tr(
-                        "A consent costs %@ from the child's account. Withdraw it by %@, and it returns; later it stays owed.",
+                        "If you agree, the child's account is charged %@. You get a refund only if you withdraw by %@.",
                         price, trip.closing(visit.format))))
         }
         if let given {
@@ -63,7 +63,7 @@ struct TripPapers: Sendable {
             blocks.append(.fact(visit.tr("The parent's full name"), .text(line + line)))
         }
         let contact: String = pupil.contacts.isEmpty ? line : pupil.contacts.joined(separator: "; ")
-        blocks.append(.fact(visit.tr("Emergency telephone"), .text("\(contact) · \(visit.tr("Date")): \(line.prefix(14))")))
+        blocks.append(.fact(visit.tr("Emergency phone"), .text("\(contact) · \(visit.tr("Date")): \(line.prefix(14))")))
         let signer: String = given.flatMap { roll.people[$0.answeredBy]?.name.initials } ?? ""
         return Paper.Part(
             pupil.name, blocks: blocks,
@@ -81,7 +81,7 @@ struct TripPapers: Sendable {
         }
         let table = DataTable(
             columns: [
-                TableColumn("№", .figure), TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Emergency telephone")),
+                TableColumn("№", .figure), TableColumn(visit.tr("Pupil")), TableColumn(visit.tr("Emergency phone")),
                 TableColumn(visit.tr("Who consented")), TableColumn(visit.tr("Is with us"), .mark),
             ], rows: rows, repeatedColumns: 2)
         let body: Paper.Block = rows.isEmpty ? .text(visit.tr("Nobody has agreed yet.")) : .table(table)

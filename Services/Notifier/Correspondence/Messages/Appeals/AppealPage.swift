@@ -51,7 +51,7 @@ extension AppealPage {
             text: form.field(AppealInputs.words.text, label: found.isOwn ? visit.tr("Add something") : visit.tr("The answer")),
             files: form.field(AppealInputs.words.files),
             isAnswering: !found.isOwn, mayTake: !found.isOwn && appeal.state == .asked, mayClose: found.isOwn && appeal.state != .closed,
-            done: visit.isAsked(.done) ? visit.tr("It is sent.") : nil)
+            done: visit.isAsked(.done) ? visit.tr("Message sent.") : nil)
     }
 
     /// An appeal and whether the user wrote it; throws `Problem.notFound` unless the user wrote or may answer it.

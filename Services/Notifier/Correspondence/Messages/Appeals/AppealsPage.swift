@@ -76,8 +76,8 @@ extension Visit {
         switch appeal.state {
         case .asked where appeal.dueDay < today, .taken where appeal.dueDay < today:
             .alarm(tr("late: was due on %@", format.date(appeal.dueDay)))
-        case .asked: .wait(tr("waits, until %@", format.date(appeal.dueDay)))
-        case .taken: .wait(tr("is looked into, until %@", format.date(appeal.dueDay)))
+        case .asked: .wait(tr("reply due by %@", format.date(appeal.dueDay)))
+        case .taken: .wait(tr("in progress, reply due by %@", format.date(appeal.dueDay)))
         case .answered: .plain(tr("answered"))
         case .closed: .plain(tr("settled"))
         }

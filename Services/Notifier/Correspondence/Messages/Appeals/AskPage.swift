@@ -36,7 +36,7 @@ extension AskPage {
             title: visit.tr("New question"), contacts: contacts, hasContacts: !contacts.isEmpty,
             school: schools.count > 1 ? form.field(question.school, among: schools.map { (value: $0.id, title: $0.name) }) : nil,
             addressee: form.field(question.addressee, visit.query(question.addressee)), subject: form.field(question.subject),
-            text: form.field(AppealInputs.words.text, hint: visit.tr("The answer comes within %@ days.", Appeal.term)),
+            text: form.field(AppealInputs.words.text, hint: visit.tr("You will get a reply within %@ days.", Appeal.term)),
             files: form.field(AppealInputs.words.files))
     }
 }

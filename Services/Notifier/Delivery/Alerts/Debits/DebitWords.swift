@@ -13,7 +13,7 @@ struct DebitWords: Sendable {
         let sum: String = words.format.money(news.amount)
         let source: String = news.card.map { words.tr("from the card ···· %@", $0) } ?? words.tr("by SBP")
         let cause: [String] = news.cause.map { [Self.sentence($0, words)] } ?? news.intervention.map { [Self.sentence($0, words)] } ?? []
-        let stop: String = words.tr("Look or stop it")
+        let stop: String = words.tr("View or turn off")
         switch news.step {
         case .warning:
             let when: String = words.format.moment(news.dueAt ?? news.at, now: .distantPast)
@@ -46,18 +46,18 @@ struct DebitWords: Sendable {
             paragraphs = cause + [words.tr("Nothing is taken. If the school cancels its order, it works again, and we warn you first.")]
             button = words.tr("Open in your account")
         case .paused where news.intervention != nil:
-            headline = words.tr("Automatic top-up waits for your yes")
-            paragraphs = cause + [words.tr("That was not a purchase, so we begin no debit until you confirm.")]
+            headline = words.tr("Please confirm automatic top-up")
+            paragraphs = cause + [words.tr("That was not a purchase, so we make no new charge until you confirm.")]
             button = words.tr("Open in your account")
         case .paused:
-            headline = words.tr("Automatic top-up waits for your yes")
+            headline = words.tr("Please confirm automatic top-up")
             paragraphs = [
                 words.tr("The school's records were restored after a failure. Nothing is taken until you confirm.")
             ]
             button = words.tr("Open in your account")
         case .ended:
             headline = words.tr("Automatic top-up is off")
-            paragraphs = cause + [words.tr("We will begin no more debits.")]
+            paragraphs = cause + [words.tr("We will make no new charges.")]
             button = words.tr("Open in your account")
         }
     }
@@ -66,8 +66,8 @@ struct DebitWords: Sendable {
         switch intervention {
         case .chargeback: words.tr("A payment to this account was disputed at the bank.")
         case .cardRefund: words.tr("A refund from this account to a payer was ordered.")
-        case .cashOut: words.tr("The family has asked for money of this account to be paid out.")
-        case .familyTransfer: words.tr("Money of this account was moved to another child.")
+        case .cashOut: words.tr("The family has asked to withdraw money from this account.")
+        case .familyTransfer: words.tr("Money from this account was moved to another child.")
         case .paymentMoved: words.tr("The accountant has moved a payment from this account to another.")
         case .topUpCancelled: words.tr("A top-up of this account was cancelled.")
         case .stoppedBySchool: words.tr("The school's accountant has stopped it.")
@@ -79,7 +79,7 @@ struct DebitWords: Sendable {
         case .stopped: words.tr("You have stopped it.")
         case .replaced: words.tr("You have agreed to other terms.")
         case .notLinked: words.tr("The bank did not save your card or account.")
-        case .notEnoughMoney: words.tr("There is not enough money at your bank.")
+        case .notEnoughMoney: words.tr("Your card or bank account lacks funds.")
         case .bankLimit: words.tr("Your bank's limit on payments is used up.")
         case .declined: words.tr("Your bank refused the payment.")
         case .revoked: words.tr("The permission for debits was withdrawn at your bank.")

@@ -99,7 +99,7 @@ struct TellPayer: Sendable {
             subject: message.childName.map { "\($0): \(words.subjectInSentence(said.headline))" } ?? said.headline,
             greeting: words.tr("Hello"), paragraphs: said.paragraphs, fact: nil, button: said.button,
             link: message.path.map { publicAddress + $0 },
-            closing: words.tr("You get this letter because you set up automatic top-up."))
+            closing: words.tr("You get this e-mail because you set up automatic top-up."))
         return [
             QueuedLetter(
                 id: .derived(from: news.stepID, "letter"), personID: news.payerID, kind: .alert, email: email,

@@ -18,10 +18,10 @@ struct FamilyChanges: Sendable {
 
         var at: Date { Date(timeIntervalSince1970: seconds) }
 
-        func phrase(_ words: Words) -> String { deed.phrase(teacher: teacher ?? words.tr("somebody who is no more here"), words) }
+        func phrase(_ words: Words) -> String { deed.phrase(teacher: teacher ?? words.tr("a former member"), words) }
 
         func authorName(_ words: Words) -> String {
-            deed.isSecret ? words.tr("your family") : author ?? words.tr("somebody who is no more here")
+            deed.isSecret ? words.tr("your family") : author ?? words.tr("a former member")
         }
     }
 

@@ -66,13 +66,13 @@ enum FamilyDeed: Sendable, Equatable, Codable {
     func phrase(teacher: String, _ words: Words) -> String {
         switch self {
         case .tripAnswered(let title, let agrees):
-            return agrees ? words.tr("consent given to the trip “%@”", title) : words.tr("the trip “%@” refused", title)
+            return agrees ? words.tr("agreed to the trip “%@”", title) : words.tr("declined the trip “%@”", title)
         case .tripPaper(let title, let agrees):
             guard let agrees else { return words.tr("a paper answer about the trip “%@” removed as a mistake", title) }
             return agrees
                 ? words.tr("a paper consent to the trip “%@” entered", title) : words.tr("a paper refusal of the trip “%@” entered", title)
-        case .pollAnswered(let title, let answer): return words.tr("the poll “%@” answered", title) + " — " + answer
-        case .anonymousPollAnswered(let title): return words.tr("the anonymous poll “%@” answered", title)
+        case .pollAnswered(let title, let answer): return words.tr("answered the poll “%@”", title) + " — " + answer
+        case .anonymousPollAnswered(let title): return words.tr("answered the anonymous poll “%@”", title)
         case .meeting(let step, _, let day): return "\(Self.phrase(of: step, on: words.format.date(day), words)) (\(teacher))"
         case .eveningDeclined(let day): return words.tr("booking with teachers on %@ declined", words.format.date(day))
         case .meal(let name, let days, let isWanted):
@@ -99,8 +99,8 @@ enum FamilyDeed: Sendable, Equatable, Codable {
         case .booked(let time): words.tr("meeting with a teacher booked for %@ at %@", date, time)
         case .moved(let from, let to): words.tr("meeting with a teacher on %@ moved from %@ to %@", date, from, to)
         case .cancelled(let time): words.tr("meeting with a teacher on %@ at %@ cancelled", date, time)
-        case .joinedList: words.tr("a teacher's waiting list for %@ joined", date)
-        case .leftList: words.tr("a teacher's waiting list for %@ left", date)
+        case .joinedList: words.tr("joined a teacher's waiting list for %@", date)
+        case .leftList: words.tr("left a teacher's waiting list for %@", date)
         }
     }
 }

@@ -62,7 +62,7 @@ extension Words {
     fileprivate func headline(of entries: [FamilyChanges.Entry]) -> String {
         guard let last = entries.last else { return "" }
         var phrase: String = last.phrase(self)
-        if case .pollAnswered(let title, _) = last.deed { phrase = tr("the poll “%@” answered", title) }
+        if case .pollAnswered(let title, _) = last.deed { phrase = tr("answered the poll “%@”", title) }
         return "\(phrase) — \(last.authorName(self))" + (entries.count > 1 ? "; " + tr("other changes: %@", entries.count - 1) : "")
     }
 }

@@ -91,7 +91,7 @@ struct TellOtherParents: Sendable {
     private func letter(of news: ParentRightsNews, about child: String?, _ words: Words) -> Letter {
         let subject: String = words.tr("The other parent's access")
         let advice: String = words.tr(
-            "Your own access stays as it is. If letters about the child need your consent now, the home page will say so.")
+            "Your own access stays as it is. If e-mails about the child need your consent now, the home page will say so.")
         return Letter(
             brand: words.tr("Zvonok"), subject: child.map { "\($0): \(words.subjectInSentence(subject))" } ?? subject,
             greeting: words.tr("Hello"),

@@ -37,7 +37,7 @@ struct ChooseDevices: Sendable {
                 [
                     Ping(
                         id: .v7(at: visit.now), personID: device.personID, channel: .push, deviceID: device.id, kind: .messages,
-                        title: visit.tr("Zvonok"), text: visit.tr("This is how news from school comes."), path: "/notifier/subscription",
+                        title: visit.tr("Zvonok"), text: visit.tr("News from school will look like this."), path: "/notifier/subscription",
                         expiresAt: visit.now.addingTimeInterval(3600))
                 ], at: visit.now, in: tx)
         }
@@ -57,7 +57,7 @@ struct ChooseDevices: Sendable {
         let reader = try await visit.formReader()
         let inputs = Self.inputs
         guard let push, let address = PushAddress(reader[inputs.address] ?? "", among: push.hosts) else {
-            throw Problem(.unprocessableContent, "The push service of this browser is not one of those that the school uses")
+            throw Problem(.unprocessableContent, "The school cannot send notifications to this browser. Try another one")
         }
         guard let publicKey = Data(base64URL: reader[inputs.key] ?? ""), let secret = Data(base64URL: reader[inputs.secret] ?? ""),
             let keys = PushDevice.Keys(publicKey: publicKey, secret: secret)

@@ -61,7 +61,7 @@ struct LostDevices: Sendable {
             address: publicAddress + "/notifier/subscription")
         let id = Self.letter(about: device.address, to: person)
         let letter = QueuedLetter(
-            id: id, personID: person, kind: .alert, email: email, subject: words.tr("Notifications on your telephone have stopped"),
+            id: id, personID: person, kind: .alert, email: email, subject: words.tr("Notifications on your phone have stopped"),
             text: pages.render(content, template: "device/text", language: words.language) ?? "",
             html: pages.render(content, template: "device/html", language: words.language) ?? "",
             name: "device.\(id.text)", expiresAt: now.addingTimeInterval(7 * 86_400),

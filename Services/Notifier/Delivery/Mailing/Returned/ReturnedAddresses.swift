@@ -83,7 +83,7 @@ enum ReturnedAddresses {
 
         /// The sentence for the owner of the address.
         func words(_ visit: Visit) -> String {
-            visit.tr("Letters to %@ came back, and no more are sent there.", address)
+            visit.tr("E-mails to %@ bounced, so we have stopped sending them.", address)
         }
     }
 

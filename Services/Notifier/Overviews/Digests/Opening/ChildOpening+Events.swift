@@ -35,11 +35,11 @@ extension ChildOpening {
             noun: words.tr("a late arrival for %@", what))
     }
 
-    /// Returns «урок по алгебре» or «3 урока».
+    /// Returns «урок алгебры» or «3 урока».
     private func lessons(_ entries: [Notice.Attendance]) -> String {
         switch entries.count {
         case 0: words.tr("some lessons")
-        case 1: words.tr("a lesson %@", words.inSubjects(entries.map(\.subject)))
+        case 1: words.lesson(of: entries[0].subject)
         default: words.trn(entries.count, "%d lesson", "%d lessons")
         }
     }
@@ -66,11 +66,9 @@ extension ChildOpening {
         if let lesson = matter.only?.lesson, lesson.state != .cancelled {
             text = words.tr("the timetable of %@ has changed", words.format.date(lesson.day))
         } else if let subject = matter.subject ?? matter.only?.lesson?.subject, let day = matter.day ?? matter.only?.lesson?.day {
-            let place: String = words.inSubjects([subject])
             let date: String = words.format.date(day)
-            text =
-                matter.weight == .work
-                ? words.tr("on %@ there is a class test %@", date, place) : words.tr("on %@ a lesson %@ is cancelled", date, place)
+            guard matter.weight != .work else { return classTest(in: subject, on: date) }
+            text = words.tr("on %@ %@ is cancelled", date, words.lesson(of: subject))
         }
         let isPlanned: Bool = matter.weight == .calendar && matter.notices.isEmpty
         var clause: Clause = isPlanned ? maker.possession(.calendar, text) : maker.circumstance(matter.weight, text)
@@ -84,6 +82,14 @@ extension ChildOpening {
         clause.common = LetterContent.Lead(
             weight: matter.weight.rawValue, headline: isOfCalendar ? text.asSentence : ofAll, sentence: isOfCalendar ? matter.line : ofAll)
         clause.isOfCalendar = isOfCalendar
+        return clause
+    }
+
+    private func classTest(in subject: String, on date: String) -> Clause {
+        let place: String = words.inSubjects([subject])
+        var clause: Clause = maker.possession(.work, words.tr("a class test %@ on %@", place, date))
+        let ofAll: String = words.tr("Your children have a class test %@ on %@", place, date)
+        clause.common = LetterContent.Lead(weight: clause.weight.rawValue, headline: ofAll, sentence: ofAll)
         return clause
     }
 
@@ -124,7 +130,10 @@ extension ChildOpening {
         case .complaintAnswer:
             return maker.event(weight, headline) { words.tr("the canteen has answered your complaint about %@'s purchase", $0) }
         case .refusal(_, _, let reason, let banned):
-            return maker.circumstance(weight, words.tr("a purchase was declined (%@)", words.reason(reason, bannedGoods: banned)))
+            let why: String = words.reason(reason, bannedGoods: banned)
+            return maker.deed(
+                weight, he: words.tr("had (he) a canteen purchase declined (%@)", why),
+                she: words.tr("had (she) a canteen purchase declined (%@)", why), noun: words.tr("a declined canteen purchase (%@)", why))
         case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
             let date: String = words.format.date(day)
             let what: String = words.meal(meal) + " " + (isStanding ? words.tr("every day from %@ on", date) : words.tr("on %@ only", date))
@@ -133,7 +142,9 @@ extension ChildOpening {
                 she: isWanted ? words.tr("ordered (she) %@", what) : words.tr("cancelled (she) %@", what),
                 noun: isWanted ? words.tr("%@ ordered", what) : words.tr("%@ cancelled", what))
         case .loanReminder(.overdue, let title, _):
-            return maker.possession(weight, words.tr("an overdue library book, «%@»", title))
+            return maker.deed(
+                weight, he: words.tr("is (he) late returning «%@» to the library", title),
+                she: words.tr("is (she) late returning «%@» to the library", title), noun: words.tr("an overdue library book, «%@»", title))
         case .enrolment(.enrolled, let programme, _):
             return maker.deed(
                 weight, he: words.tr("was (he) enrolled in «%@»", programme), she: words.tr("was (she) enrolled in «%@»", programme),

@@ -37,7 +37,7 @@ extension ChildOpening {
         let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
         let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
         if matter.weight == .result, followsFailing, !isListed, !graded.isEmpty {
-            return maker.event(.failingResult, words.tr("other subjects ended with %@", words.counted(marks: graded, isObject: false)))
+            return maker.event(.failingResult, words.tr("the other subjects ended with %@", words.counted(marks: graded, isObject: false)))
         }
         return got(matter.weight) { isObject in
             let period: String = words.forPeriod(title)
@@ -60,14 +60,16 @@ extension ChildOpening {
         let threes: [String] = marks.filter { $0.value == "3" }.map(\.subject).sorted()
         let how: String =
             switch (threes.count, values.count) {
-            case (0, 1): values.contains("5") ? words.tr("with straight fives") : words.tr("with straight fours")
-            case (0, _): words.tr("with fours and fives")
-            case (1, _): words.tr("with one three, %@", words.inSubjects(threes))
-            default: words.tr("with threes %@", words.inSubjects(threes))
+            case (0, 1): values.contains("5") ? words.tr("with straight 5s") : words.tr("with straight 4s")
+            case (0, _): words.tr("with 4s and 5s")
+            case (1, _): words.tr("with just one 3, %@", words.inSubjects(threes))
+            default: words.tr("with 3s %@", words.inSubjects(threes))
             }
+        let tally: String = words.counted(marks: marks.map(\.value).filter { values.contains($0) }, isObject: false)
+        let lowest: String = threes.isEmpty ? "" : " (\(words.inSubjects(threes)))"
         return maker.deed(
             .result, he: words.tr("finished (he) %@ %@", period, how), she: words.tr("finished (she) %@ %@", period, how),
-            noun: words.tr("%@ ending %@", period, how))
+            noun: words.tr("final marks for %@ of %@", period, tally + lowest))
     }
 
     func risk(_ notices: [Notice], isLow: Bool) -> Clause? {
@@ -76,9 +78,10 @@ extension ChildOpening {
         let subjects: String = words.inSubjects(risks.map(\.subject))
         let period: String = words.forPeriod(first.period)
         let text: String =
-            isLow
-            ? words.tr("the mark %@ %@ is heading for a 2", subjects, period) : words.tr("there may be no mark %@ %@", subjects, period)
-        return maker.circumstance(.failingTerm, text)
+            isLow ? words.tr("is heading for a 2 %@ %@", subjects, period) : words.tr("may get no mark %@ %@", subjects, period)
+        // The child is the subject of the English sentence, and the mark of the Russian one.
+        guard words.language == .english else { return maker.circumstance(.failingTerm, text) }
+        return maker.deed(.failingTerm, he: text, she: text, noun: text)
     }
 
     /// Says that teachers left remarks, or comments. The subject of the one failing mark among `earlier` is not named again.
@@ -95,11 +98,14 @@ extension ChildOpening {
         let many: String = isRemark ? words.trn(count, "%d remark", "%d remarks") : words.trn(count, "%d comment", "%d comments")
         let what: String = count > 1 ? many : isRemark ? words.tr("a remark") : words.tr("a comment")
         let place: String = subjects.count == count ? " " + words.inSubjects(subjects) : ""
-        var clause: Clause = got(isRemark ? .remark : .praise) { _ in
-            (isRemark || count > 1 ? what : words.tr("a teacher's comment")) + place
+        guard isRemark else {
+            // Only its text says whether a comment is praise, so the sentence says where to read it.
+            let text: String = count > 1 ? words.tr("teachers left %@", what + place) : words.tr("the teacher left %@", what + place)
+            return maker.event(.praise, words.tr("%@ in the diary", text)) { words.tr("%@ in %@'s diary", text, $0) }
         }
+        var clause: Clause = got(.remark) { _ in what + place }
         let failed: [String] = earlier.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)
-        guard count == 1, isRemark || earlier.isEmpty else { return clause }
+        guard count == 1 else { return clause }
         clause.again = words.tr("the teacher left %@", what + (failed == subjects ? "" : place))
         clause.form = .event
         return clause
@@ -119,7 +125,9 @@ extension ChildOpening {
         return words.list(
             places.withoutRepeats.map { place in
                 let values: [String] = zip(places, marks).filter { $0.0 == place }.map(\.1.value)
-                let areAlike: Bool = values.count > 1 && Set(values).count == 1 && MarkValue(given: values[0]) != nil
+                // Without a verb, «у Саши 5» needs the word: «у Саши пятёрка».
+                let isSpelled: Bool = values.count > 1 || !isObject && ["2", "3", "4", "5"].contains(values[0])
+                let areAlike: Bool = isSpelled && Set(values).count == 1 && MarkValue(given: values[0]) != nil
                 let what: String = areAlike ? words.counted(marks: values, isObject: isObject) : words.list(values.map(words.spoken))
                 return "\(what) \(place)"
             })

@@ -31,7 +31,7 @@ struct ChildOpening: Sendable {
         let all: [[Clause]] = [
             results, marks(notices(.mark), week: week, besideResults: !results.isEmpty),
             [risk(notices(.failingTerm), isLow: true), risk(notices(.failingTerm), isLow: false)].compactMap(\.self),
-            [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: notices(.remark))].compactMap(\.self),
+            [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: [])].compactMap(\.self),
             [lateness(notices(.lateness))].compactMap(\.self), told.compactMap { clause(of: $0, today: week == nil ? today : nil) },
         ]
         clauses = Array(all.joined()).withoutRepeats.sorted { $0.weight < $1.weight }
@@ -71,7 +71,7 @@ struct ChildOpening: Sendable {
         guard canJoin(clause, next) else { return "\(start); \(next.again)".asSentence }
         // «получила 2 по физике, а также 5 по алгебре» names its verb once.
         let verb: String = clause.bare.prefix { $0 != " " } + " "
-        let second: String = next.bare.hasPrefix("was ") ? next.bare : String(next.bare.trimmingPrefix(verb))
+        let second: String = ["was ", "не "].contains(verb) ? next.bare : String(next.bare.trimmingPrefix(verb))
         let hasList: Bool = (clause.bare + second).contains(" \(words.tr("and")) ")
         return (hasList ? words.tr("%@, and also %@", start, second) : words.list([start, second])).asSentence
     }

@@ -37,6 +37,9 @@ struct ClauseMaker: Sendable {
         genitive = words.language == .english ? name : GivenName(name, gender).genitive ?? (isInvariable ? name : nil)
     }
 
+    /// The child after «у». A name that cannot be declined follows a noun that can: «вашего ребёнка (Ким)».
+    private var owner: String { genitive ?? words.tr("your child (%@)", name) }
+
     /// Says what the child did.
     ///
     /// - Parameter noun: what the child "has" instead, because a Russian verb in the past tense needs a known gender.
@@ -50,20 +53,19 @@ struct ClauseMaker: Sendable {
 
     /// Says what the child has: «у Маши контрольная».
     func possession(_ weight: Matter.Weight, _ noun: String) -> Clause {
-        let named: String? = genitive.map { words.tr("%@ has %@", $0, noun) }
+        let named: String = words.tr("%@ has %@", owner, noun)
         let again: String =
             gender == nil
             ? words.tr("there is also %@", noun) : gender == .female ? words.tr("she has %@", noun) : words.tr("he has %@", noun)
         let repeatsName: Bool = gender == nil && words.language == .english
-        return Clause(
-            weight: weight, form: .event, named: named ?? "\(name): \(noun)", again: repeatsName ? named ?? again : again, bare: noun)
+        return Clause(weight: weight, form: .event, named: named, again: repeatsName ? named : again, bare: noun)
     }
 
     /// Says something that has a subject of its own.
     ///
     /// - Parameter named: words it with the genitive of the child's name. Otherwise the name precedes a colon.
     func event(_ weight: Matter.Weight, _ text: String, named: (String) -> String? = { _ in nil }) -> Clause {
-        Clause(weight: weight, form: .event, named: genitive.flatMap(named) ?? "\(name): \(text)", again: text, bare: text)
+        Clause(weight: weight, form: .event, named: named(owner) ?? "\(name): \(text)", again: text, bare: text)
     }
 
     /// Says something that can follow «у Маши» as well as stand alone.

@@ -34,6 +34,18 @@ extension Words {
         return withPreposition(list(known + [(own.count > 1 ? "предметам " : "предмету ") + list(own)]))
     }
 
+    /// Returns «урок русского». The genitive follows from the listed dative, and a school's own name is quoted.
+    func lesson(of subject: String) -> String {
+        guard let known = Self.spokenSubjects[subject.lowercased()] else {
+            return tr("the %@ lesson", subject.hasPrefix("«") ? subject : "«\(subject)»")
+        }
+        let endings: KeyValuePairs<String, String> = ["му": "го", "ке": "ки", "е": "ы", "ю": "я", "у": "а"]
+        let genitive: [String] = known.dative.components(separatedBy: " ").map { word in
+            endings.first { word.hasSuffix($0.key) }.map { "\(word.dropLast($0.key.count))\($0.value)" } ?? word
+        }
+        return tr("the %@ lesson", language == .russian ? genitive.joined(separator: " ") : String(known.english.trimmingPrefix("the ")))
+    }
+
     private func withPreposition(_ subjects: String) -> String { (language == .russian ? "по " : "in ") + subjects }
 
     /// Returns «за контрольную» for a usual kind of work. Any other title is the teacher's own text, which no subject line may show.

@@ -31,7 +31,7 @@ struct EventsPage: Page {
 
 extension EventsPage {
     /// The organisation to filter by; all if omitted.
-    static let school = Input.identifier("from", .tr("Who holds it"))
+    static let school = Input.identifier("from", .tr("Organised by"))
 
     init(for visit: Visit, _ database: Database) async throws {
         let chosen = visit.query(Self.school)
@@ -58,7 +58,7 @@ extension EventsPage {
                     Self.school, chosen, among: read.schools.map { (value: $0.id, title: $0.name) }, blank: visit.tr("All organisations")),
             coming: read.coming.map(row), past: read.past.map(row), hasPast: !read.past.isEmpty, mayPublish: read.mayPublish,
             empty: read.coming.isEmpty
-                ? .empty(visit.tr("Nothing is planned"), visit.tr("What schools invite to appears here, with day and place.")) : nil)
+                ? .empty(visit.tr("Nothing is planned"), visit.tr("School events will appear here, with dates and places.")) : nil)
     }
 
     private struct Reading: Sendable {

@@ -14,14 +14,14 @@ struct HoldEvent: Sendable {
         let place = Input.line("place", .tr("Place"), maximumLength: 160, hint: .tr("Address or room, so that a stranger finds it."))
             .ifEmpty(.tr("Write where it is."))
         let people = Input.line(
-            "people", .tr("Whom it is for"), maximumLength: 160, hint: .tr("For example: grades 5 to 9 and their parents.")
+            "people", .tr("Who it is for"), maximumLength: 160, hint: .tr("For example: grades 5 to 9 and their parents.")
         ).ifEmpty(.tr("Write whom it is for."))
-        let text = Input.body(.tr("What one should know")).or("")
+        let text = Input.body(.tr("Good to know")).or("")
     }
 
     static let inputs = Fields()
     /// The school that holds a new event; if omitted, the author's first.
-    static let school = Input.identifier("school", .tr("Who holds it")).optional
+    static let school = Input.identifier("school", .tr("Organised by")).optional
     private static let dayError = Phrase.tr("Choose a day from today on, within a year.")
     /// How far ahead one plans, in days.
     private static let maximumDaysAhead = 400
