@@ -25,13 +25,27 @@ drop function derived_id;
 
 -- A digest that mentions the poll marks a silent family. All the school's digests of those days lose the school's lead and the
 -- preview, because otherwise the erasure itself would mark the same families.
-with concerned as (
-    select d.id, array_agg('/notifier/polls/' || a.id) as paths
-    from poll p join announcement a on a.id = p.announcement_id
-    left join directory_school s on s.id = a.school_id
-    join digest d on d.until >= a.published_at and d.day <= a.last_on + 1
-    where p.is_anonymous and (strpos(d.content ->> 'school', s.name) > 0 or strpos(d.content::text, a.id::text) > 0)
-    group by d.id
+-- Each digest is parsed once and joined by equality, so the cost does not grow with polls times digests.
+with anonymous as materialized (
+    select a.id::text, s.name, a.published_at, a.last_on
+    from poll p join announcement a on a.id = p.announcement_id left join directory_school s on s.id = a.school_id
+    where p.is_anonymous
+), stored as materialized (
+    select d.id, d.until, d.day, d.content ->> 'school' as schools,
+        array(select left(rest, 36) from unnest((string_to_array(d.content::text, '/notifier/polls/'))[2:]) as rest) as polls
+    from digest d
+    where d.content is not null and d.until >= (select min(published_at) from anonymous)
+        and d.day <= (select max(last_on) + 1 from anonymous)
+), of_schools as materialized (
+    select named.schools, a.* from (select distinct schools from stored) named join anonymous a on strpos(named.schools, a.name) > 0
+), mentions as materialized (
+    select id, unnest(polls) as poll from stored
+), concerned as (
+    select id, array_agg('/notifier/polls/' || poll) as paths
+    from (
+        select d.id, a.id as poll from stored d join of_schools a using (schools) where d.until >= a.published_at and d.day <= a.last_on + 1
+        union select m.id, m.poll from mentions m join anonymous a on a.id = m.poll) pairs
+    group by id
 ), cleaned as (
     select d.id, told.announced, d.notices - told.erased as notices, (
         select coalesce(jsonb_agg(item order by place), '[]')
