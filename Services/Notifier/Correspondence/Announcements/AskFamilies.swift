@@ -171,6 +171,7 @@ extension AskFamilies {
             let question: Question = question
             let zone: SchoolZone = school.zone
             let isBlindRepeat: Bool = asks && announcement.isAnonymous && id != announcement.id
+            let isAnonymous: Bool = announcement.isAnonymous
             var said = SendCopies.Said(
                 id: id, kind: .announcement, title: announcement.title, text: announcement.text, from: school.name,
                 school: school.id, place: announcement.isWithdrawn ? "/notifier/announcements" : announcement.address)
@@ -181,7 +182,8 @@ extension AskFamilies {
                     isBlindRepeat
                     ? words.tr("The poll is anonymous, so all families get this e-mail. If yours has answered, nothing more is needed.")
                     : nil
-                let all: [String] = [note?(words), plea, excuse].compactMap(\.self)
+                let secrecy: String? = isAnonymous && !isBlindRepeat ? words.tr("Anonymous poll") + "." : nil
+                let all: [String] = [note?(words), secrecy, plea, excuse].compactMap(\.self)
                 return all.isEmpty ? nil : all.joined(separator: " ")
             }
             said.heading = heading
