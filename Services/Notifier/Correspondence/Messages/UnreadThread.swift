@@ -8,7 +8,7 @@ struct UnreadThread: Sendable, Equatable {
     /// The first unread message.
     let id: UUID
     let sender: String
-    /// The subject of the first unread message. It may be the beginning of the text, so it must not be mailed.
+    /// The subject of the newest unread message. It may be the beginning of the text, so it must not be mailed.
     let subject: String
     let count: Int
     let since: Date
@@ -27,7 +27,8 @@ struct UnreadThread: Sendable, Equatable {
     /// Returns the query with one row for each reader and sender.
     static func query(_ readers: [UUID]) -> SQL {
         """
-        select distinct on (c.person_id, m.written_by) c.person_id, m.id, m.subject, m.sent_at as since,
+        select distinct on (c.person_id, m.written_by) c.person_id, m.id, m.sent_at as since,
+            first_value(m.subject) over (partition by c.person_id, m.written_by order by m.sent_at desc, m.id desc) as subject,
             coalesce((select p.full_name from \(Directory.names) p where p.person_id = m.written_by), '') as sender,
             count(*) over (partition by c.person_id, m.written_by) as unread
         from message_copy c join message m on m.id = c.message_id

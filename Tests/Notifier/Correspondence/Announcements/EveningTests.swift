@@ -191,6 +191,44 @@ import Testing
         }
     }
 
+    @Test("PO-5: booked and waiting families hear of a removal and its undoing, and only the last news is mailed and shown on home")
+    func lastNews() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 6406)
+        try await school.story { browsers in
+            let leader: TalkingSchool.Person = school.person(.classTeacher)
+            let head: Browser = try await browsers.of(school.person(.director))
+            let page: String = try await announce(by: head, school, [("ends", "18:10")])
+            let parents: [TalkingSchool.Person] = school.people.filter { $0.name.given == "Мама" }
+            let booked: Browser = try await browsers.of(parents[0])
+            try await booked.post("\(page)/proposal", [with(leader, about: parents[0].children[0].id)])
+            try await booked.post("\(page)/confirmation", shownRound(booked, page))
+            try await browsers.of(parents[1]).post("\(page)/waiting", [with(leader, about: parents[1].children[0].id)])
+            try await school.database.execute(
+                """
+                insert into contact (person_id, email, email_confirmed, language, version)
+                select id, id || '@example.org', true, 'ru', 1 from unnest(\([parents[0].id, parents[1].id])::uuid[]) as id
+                """)
+            func unsent() async throws -> [String] {
+                try await school.database.rows(
+                    "select split_part(subject, ': ', 2) from letter where state = 'waiting' order by 1", as: String.self)
+            }
+            let missed: String = "Учителя не будет на встречах с родителями"
+            let restored: String = "Ваша встреча с учителем снова в силе"
+            try await head.post("\(page)/teachers", [("teacher", leader.id.text), ("removed", "yes")])
+            try await SettleEvenings(school.parts()).round(at: Date())
+            try await expectEqual(subjects(school, to: parents[1]), [missed])
+            try await expectEqual(unsent(), ["Ваша запись к учителю приостановлена", missed])
+            try await head.post("\(page)/teachers", [("teacher", leader.id.text)])
+            try await expectEqual(unsent(), [restored, "Вы снова в листе ожидания"])
+            let home: String = try await booked.get("/notifier/home").body
+            #expect(home.contains(restored) && !home.contains("приостановлена"))
+            try await browsers.of(leader).post("\(page)/offer", [("away", "yes")])
+            try await expectEqual(unsent(), ["Ваша встреча с учителем отменена", missed])
+            try await head.post("\(page)/end")
+            try await expect(!unsent().contains(missed))
+        }
+    }
+
     @Test("PO-5: a teacher of two classes has one room, one set of breaks and one list; a class is invited once")
     func sameHours() async throws {
         let school = TalkingSchool(seed: 6403)

@@ -11,7 +11,7 @@ struct EveningMessages: Sendable {
     /// Tells a family, in the teacher's name, that a slot has come to it from the waiting list.
     func tell(given meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
-        try send(evening, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
+        try send(evening, about: meeting.pair.key, from: meeting.pair.teacher, to: details.parents, at: now, in: tx) { words in
             let advice: String = words.tr(
                 "You were on the waiting list, and this time is now yours. Cancel it if it does not suit you.")
             let text: String = details.line(words) + "\n" + advice + link(to: evening)
@@ -24,7 +24,7 @@ struct EveningMessages: Sendable {
         lost meeting: EveningMeeting, at evening: Evening, from writer: UUID, now: Date, in tx: borrowing Transaction
     ) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
-        try send(evening, from: writer, to: details.parents, at: now, in: tx) { words in
+        try send(evening, about: meeting.pair.key, from: writer, to: details.parents, at: now, in: tx) { words in
             let reason: String =
                 switch meeting.suspension {
                 // The evening's page may be closed to a family that is no longer invited.
@@ -47,8 +47,25 @@ struct EveningMessages: Sendable {
     /// Tells a family that a meeting of whose suspension it was told takes place after all.
     func tell(restored meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
-        try send(evening, from: evening.leaderID, to: details.parents, at: now, in: tx) { words in
-            (words.tr("Your meeting with the teacher is back on"), details.line(words) + link(to: evening))
+        try send(evening, about: meeting.pair.key, from: evening.leaderID, to: details.parents, at: now, in: tx) { words in
+            let news: String = words.tr("The meeting will take place. You need not book again.")
+            return (words.tr("Your meeting with the teacher is back on"), details.line(words) + "\n" + news + link(to: evening))
+        }
+    }
+
+    /// Tells a family on a waiting list that the teacher will not come, or will come after all.
+    func tell(
+        waiting pair: MeetingPair, isAway: Bool, at evening: Evening, from writer: UUID, now: Date, in tx: borrowing Transaction
+    ) throws {
+        let details: Details = try Details(of: pair, start: nil, at: evening, now: now, in: tx)
+        try send(evening, about: pair.key, from: writer, to: details.parents, at: now, in: tx) { words in
+            let subject: String =
+                isAway ? words.tr("The teacher will miss the parents' evening") : words.tr("You are back on the waiting list")
+            let news: String =
+                isAway
+                ? words.tr("You were on the waiting list, but the teacher cannot come.")
+                : words.tr("The teacher will come after all, and you have kept your place on the waiting list.")
+            return (subject, details.line(words) + "\n" + news + link(to: evening))
         }
     }
 
@@ -56,7 +73,8 @@ struct EveningMessages: Sendable {
     func tell(released meetings: [EveningMeeting], at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         var all: [Details] = []
         for meeting in meetings { all.append(try Details(of: meeting, at: evening, now: now, in: tx)) }
-        try send(evening, from: evening.leaderID, to: all.flatMap(\.parents), at: now, in: tx) { words in
+        let topic: String = meetings.map(\.id.text).joined()
+        try send(evening, about: topic, from: evening.leaderID, to: all.flatMap(\.parents), at: now, in: tx) { words in
             let reason: String = words.tr("These meetings are possible again, but their times had already been released.")
             let advice: String = evening.takesBookings(at: now) ? " " + words.tr("You can book again.") : ""
             let lines: [String] = all.map { $0.line(words) } + [reason + advice]
@@ -66,11 +84,23 @@ struct EveningMessages: Sendable {
 
     /// Tells a teacher that an organiser has taken him off an evening, or has put him back.
     func tell(_ teacher: UUID, isRemoved: Bool, at evening: Evening, by organiser: UUID, now: Date, in tx: borrowing Transaction) throws {
-        try send(evening, from: organiser, to: [teacher], at: now, in: tx) { words in
+        try send(evening, about: teacher.text, from: organiser, to: [teacher], at: now, in: tx) { words in
             let subject: String =
                 isRemoved ? words.tr("Parents cannot book meetings with you") : words.tr("You are back on the parents' evening")
             return (subject, "\(evening.title). \(evening.when(words.format))." + link(to: evening))
         }
+    }
+
+    /// Withdraws the unsent copies of an evening's messages, on one topic or on all.
+    ///
+    /// E-mails that are due together leave in any order, so an outdated one could arrive last.
+    static func withdrawCopies(of evening: UUID, on topic: UUID? = nil, in tx: borrowing Transaction) throws {
+        let outdated: [(UUID, [UUID])] = try tx.rows(
+            """
+            select m.id, array(select c.person_id from message_copy c where c.message_id = m.id) from message m
+            where m.evening_id = \(evening) and m.evening_topic = coalesce(\(topic), m.evening_topic) order by m.id
+            """, as: UUID.self, [UUID].self)
+        for (message, readers) in outdated { try SendCopies.withdraw([message], from: readers, in: tx) }
     }
 
     private func link(to evening: Evening) -> String { "\n\n" + copies.publicAddress + evening.address }
@@ -83,23 +113,28 @@ struct EveningMessages: Sendable {
         private let teacher: String
 
         init(of meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
-            let pair: MeetingPair = meeting.pair
+            try self.init(of: meeting.pair, start: meeting.slot.lowerBound, at: evening, now: now, in: tx)
+        }
+
+        init(of pair: MeetingPair, start: Date?, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
             parents = try Question.answerers(for: [pair.child], on: max(evening.day, evening.zone.day(of: now)), in: tx)
             let pupil: ChildRecord? = try Directory.children([pair.child], in: tx).first
             child = pupil?.name?.given ?? ""
             day = evening.day
-            time = evening.time(meeting.slot.lowerBound)
+            time = start.map { ", " + evening.time($0) } ?? ""
             teacher = try Directory.person(pair.teacher, in: tx)?.name.full ?? ""
         }
 
-        func line(_ words: Words) -> String { "\(child). \(words.format.longDate(day)), \(time). \(teacher)." }
+        func line(_ words: Words) -> String { "\(child). \(words.format.longDate(day))\(time). \(teacher)." }
     }
 
-    /// Writes one message for each language that the people read.
+    /// Writes one message for each language that the people read. It supersedes the unsent copies about the same `key`.
     private func send(
-        _ evening: Evening, from writer: UUID, to people: [UUID], at now: Date,
+        _ evening: Evening, about key: String, from writer: UUID, to people: [UUID], at now: Date,
         in tx: borrowing Transaction, _ compose: (Words) -> (title: String, text: String)
     ) throws {
+        let topic: UUID = .derived(from: evening.id, key)
+        try Self.withdrawCopies(of: evening.id, on: topic, in: tx)
         let readers: [UUID] = Set(people).subtracting([writer]).sorted()
         let languages: [UUID: Language] = try Language.ofReaders(readers, in: tx)
         let name: String = try Directory.person(writer, in: tx)?.name.full ?? ""
@@ -109,6 +144,7 @@ struct EveningMessages: Sendable {
             let to = AddressBook.Addressees(
                 people: Dictionary(uniqueKeysWithValues: same.map { ($0, true) }), schools: [evening.schoolID])
             try SendMessage.write(id, said.title, said.text, nil, [], to, answers: nil, by: writer, at: now, in: tx)
+            try tx.execute("update message set evening_id = \(evening.id), evening_topic = \(topic) where id = \(id)")
             // A message's text is not mailed by default, so this goes the way that the invitation went.
             try copies.send(
                 SendCopies.Said(

@@ -164,6 +164,9 @@ struct OrganiseEvening: Sendable {
             try messages.tell(lost: meeting, at: evening, from: offer.teacher, now: now, in: tx)
         }
         guard offer.isAway else { return }
+        for wait in try EveningWait.all(at: [evening.id], in: tx) where wait.pair.teacher == offer.teacher {
+            try messages.tell(waiting: wait.pair, isAway: true, at: evening, from: offer.teacher, now: now, in: tx)
+        }
         for wait in try EveningWait.all(at: [evening.id], withSuspended: true, in: tx) where wait.pair.teacher == offer.teacher {
             try wait.end(in: tx)
             try EveningMeeting.reopen(evening.id, for: wait.pair.child, in: tx)
@@ -230,6 +233,7 @@ struct OrganiseEvening: Sendable {
             try asking.cancel(
                 id, at: visit.now, note: { $0.tr("The evening is cancelled, and so are all its meetings.") }, in: tx)
             try tx.execute("delete from evening_wait where evening_id = \(id)")
+            try EveningMessages.withdrawCopies(of: id, in: tx)
             // This frees its meetings, and the teachers' time may go to another evening's waiting list.
             try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
         }

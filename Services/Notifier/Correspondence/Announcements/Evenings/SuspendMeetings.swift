@@ -38,6 +38,7 @@ struct SuspendMeetings: Sendable {
             }
             count += 1
         }
+        try tellWaiting(in: tx)
         return try count + tellOfLosses(in: tx)
     }
 
@@ -65,6 +66,23 @@ struct SuspendMeetings: Sendable {
         try tx.execute("update evening_meeting set suspended_at = null, is_suspension_told = false where id = \(meeting.id)")
         guard meeting.isSuspensionTold, meeting.slot.lowerBound > now else { return }
         try messages.tell(restored: meeting, at: evening, now: now, in: tx)
+    }
+
+    /// Tells the families on a teacher's waiting list once that he is kept away, and once that he is back.
+    private func tellWaiting(in tx: borrowing Transaction) throws {
+        let changed: [(pair: MeetingPair, isAway: Bool)] = try tx.records(
+            """
+            update evening_wait w set is_suspension_told = not w.is_suspension_told from evening e join announcement a on a.id = e.id
+            where w.evening_id = \(evening.id) and e.id = w.evening_id and e.starts_at > \(now)
+                and w.is_suspension_told <> \(TeacherObstacle.keepsAway("w.teacher_person_id"))
+                and \(Invitation.includes("w.child_id", on: "e.day"))
+                and \(Directory.giverHasRights("w.asked_by", about: "w.child_id", on: "e.day"))
+            returning w.child_id, w.teacher_person_id, w.is_suspension_told
+            """
+        ) { try (pair: MeetingPair(child: $0["child_id"], teacher: $0["teacher_person_id"]), isAway: $0["is_suspension_told"]) }
+        for (pair, isAway) in changed {
+            try messages.tell(waiting: pair, isAway: isAway, at: evening, from: evening.leaderID, now: now, in: tx)
+        }
     }
 
     /// Tells each family once of its released meetings that would hold again, unless it has booked that teacher anew.
