@@ -37,7 +37,7 @@ extension ChildOpening {
         let isListed: Bool = matter.weight == .failingResult || marks.count <= 3
         let graded: [String] = marks.map(\.value).filter { MarkValue($0)?.scale == .five }
         if matter.weight == .result, followsFailing, !isListed, !graded.isEmpty {
-            return maker.event(.failingResult, words.tr("the other subjects ended with %@", words.counted(marks: graded, isObject: false)))
+            return maker.event(.failingResult, words.tr("the other final marks are %@", words.counted(marks: graded, isObject: false)))
         }
         return got(matter.weight) { isObject in
             let period: String = words.forPeriod(title)
@@ -101,7 +101,7 @@ extension ChildOpening {
         guard isRemark else {
             // Only its text says whether a comment is praise, so the sentence says where to read it.
             let text: String = count > 1 ? words.tr("teachers left %@", what + place) : words.tr("the teacher left %@", what + place)
-            return maker.event(.praise, words.tr("%@ in the diary", text)) { words.tr("%@ in %@'s diary", text, $0) }
+            return maker.event(.praise, words.tr("%@ (see the diary)", text)) { words.tr("%@ (see %@'s diary)", text, $0) }
         }
         var clause: Clause = got(.remark) { _ in what + place }
         let failed: [String] = earlier.compactMap(\.mark).filter { MarkValue.hasFailing($0.value) }.map(\.subject)

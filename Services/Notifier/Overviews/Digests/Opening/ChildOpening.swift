@@ -51,11 +51,13 @@ struct ChildOpening: Sendable {
         if first.named == "\(maker.name) \(first.bare)" { first.form = .deed }
         let others: [Clause] = Array(chosen.dropFirst())
         let isPair: Bool =
-            others.count > 2 || others.first.map { [.remark, .failingResult].contains($0.weight) || canJoin(first, $0) } == true
+            others.count > 2 || others.first.map { [.remark, .failingResult].contains($0.weight) || sharesVerb(first, $0) } == true
         var sentences: [String] = [sentence(first.named, of: first, with: isPair ? others.first : nil)]
         let later: ArraySlice<Clause> = others.dropFirst(isPair ? 1 : 0)
         if let next = later.first {
-            let start: String = canJoin(first, next) ? words.tr("in addition, %@", next.again) : next.again
+            // After «учитель оставил комментарий», «он» would be the teacher.
+            let again: String = first.weight == .praise && next.form == .deed ? next.named : next.again
+            let start: String = canJoin(first, next) ? words.tr("in addition, %@", again) : again
             sentences.append(sentence(start, of: next, with: later.dropFirst().first))
         }
         let name: String? = maker.genitive.flatMap { first.named.hasPrefix(maker.name) ? nil : $0 }
@@ -66,13 +68,19 @@ struct ChildOpening: Sendable {
 
     private func canJoin(_ one: Clause, _ other: Clause) -> Bool { one.form == .deed && other.form == .deed }
 
+    /// Only such deeds are joined by a plain «и», which would make one of two unrelated facts seem to cause the other.
+    private func sharesVerb(_ one: Clause, _ other: Clause) -> Bool {
+        let verb: Substring = one.bare.prefix { $0 != " " }
+        return canJoin(one, other) && other.bare.hasPrefix("\(verb) ") && !["is", "was", "не"].contains(verb)
+    }
+
     private func sentence(_ start: String, of clause: Clause, with next: Clause?) -> String {
         guard let next else { return start.asSentence }
         guard canJoin(clause, next) else { return "\(start); \(next.again)".asSentence }
         // «получила 2 по физике, а также 5 по алгебре» names its verb once.
-        let verb: String = clause.bare.prefix { $0 != " " } + " "
-        let second: String = ["was ", "не "].contains(verb) ? next.bare : String(next.bare.trimmingPrefix(verb))
+        let isAlike: Bool = sharesVerb(clause, next)
+        let second: String = isAlike ? String(next.bare.drop { $0 != " " }.dropFirst()) : next.bare
         let hasList: Bool = (clause.bare + second).contains(" \(words.tr("and")) ")
-        return (hasList ? words.tr("%@, and also %@", start, second) : words.list([start, second])).asSentence
+        return (hasList || !isAlike ? words.tr("%@, and also %@", start, second) : words.list([start, second])).asSentence
     }
 }
