@@ -4,7 +4,7 @@ import re
 import uuid
 
 import pytest
-from conftest import DESK, PASSWORD, PHONE, body, fits, letters_to, link_to, reloaded, sign_in, submit, unfold, wait_for
+from conftest import DESK, PASSWORD, PHONE, ROOT, body, fits, letters_to, link_to, reloaded, sign_in, submit, unfold, wait_for
 from playwright.sync_api import expect
 
 SIZES = pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
@@ -38,8 +38,11 @@ def test_a_mother_asks_the_teacher_and_finds_his_file_by_a_word(visitor, demo, s
     tasks = tmp_path / f"Ёлочные задачи {mark}.txt"
     tasks.write_text("Задача 1", encoding="utf-8")
     asked.get_by_label("Сообщение", exact=True).fill(f"В пятницу. Темы приложил: {mark}.")
-    asked.get_by_label("Файлы").set_input_files(tasks)
+    asked.get_by_label("Файлы").set_input_files([tasks, ROOT / "deploy" / "pictures" / "diary.png"])
     submit(asked, "Отправить")
+    expect(asked.get_by_label("Сообщение", exact=True)).to_be_focused()
+    asked.get_by_role("link", name="diary.png").last.click()
+    expect(asked.get_by_role("img", name="diary.png")).not_to_have_js_property("naturalWidth", 0)
 
     page = mother.go("/notifier/messages")
     page.get_by_text("Поиск по переписке").click()
@@ -86,6 +89,10 @@ def test_a_mother_answers_from_her_mail_in_three_presses(visitor, guardian, teac
     fits(page)
     field.click()
     page.keyboard.type("Да, приду")
+    page.evaluate("void Object.defineProperty(navigator, 'onLine', { value: false, configurable: true })")
+    send.click()
+    expect(page.get_by_text("Не отправлено: нет связи")).to_be_in_viewport()
+    page.evaluate("delete navigator.onLine")
     send.click()
 
     expect(teacher.locator(".bubble", has_text="Да, приду")).to_be_in_viewport()

@@ -13,6 +13,8 @@ struct MessageRoutes: Sendable {
         let messages = Input.identifier("message").many
         /// Where to return afterwards.
         let place: MailboxPlace.Query = MailboxPlace.query
+        /// Whether to return to the first message's thread instead, unless it is left empty or was opened from a folder.
+        let staysInThread: Input<Bool> = Input.tick("stay")
     }
 
     static let marking = Marking()
@@ -74,12 +76,19 @@ struct MessageRoutes: Sendable {
         let inputs = Self.marking
         let (mark, messages) = try reader.read(inputs.mark, inputs.messages)
         let box = Mailbox(owner: visit.viewer.personID)
+        let place: MailboxPlace = MailboxPlace(reader)
+        var next: String = place.address
+        if reader[inputs.staysInThread] == true, !place.isFolder, let first = messages.first,
+            let neighbour = try await database.read({ try MessageThread.neighbour(of: first, owner: box.owner, in: $0) })
+        {
+            next = Routes.address("/notifier/messages/{message}", neighbour) + place.queryString
+        }
         let writers: [UUID] = try await database.transaction { tx in
             try box.mark(messages, mark, at: visit.now, in: tx)
             return try box.writers(of: messages, in: tx)
         }
         await LiveThreads.wake([box.owner] + writers, database)
-        return .seeOther(MailboxPlace(reader).address)
+        return .seeOther(next)
     }
 
     /// Returns an attached file, if the message is in the user's mailbox.

@@ -79,4 +79,12 @@ struct MessageThread: Sendable {
         older = stretch == .page ? found.first { $0.place / size > page }?.message.id : nil
         newer = stretch == .page ? found.first { $0.place / size < page }?.message.id : nil
     }
+
+    /// Returns the nearest other message on the same page whose address opens this thread, an older one first.
+    static func neighbour(of id: UUID, owner: UUID, in tx: borrowing Transaction) throws -> UUID? {
+        guard let message = try Mailbox(owner: owner).message(id, in: tx) else { return nil }
+        let page: [Message] = try MessageThread(of: message, .page, owner: owner, in: tx).entries.map(\.message)
+        let ids: [UUID] = page.filter { $0.partner != nil }.map(\.id)
+        return ids.prefix { $0 != id }.last ?? ids.first { $0 != id }
+    }
 }

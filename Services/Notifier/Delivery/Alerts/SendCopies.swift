@@ -180,9 +180,8 @@ private struct SaidLetter: Sendable {
         subject = title
         from = said.from
         note = said.note(words)
-        button =
-            said.kind == .message || said.answerBy != nil
-            ? words.tr("Answer in your account") : words.tr("Open in your account")
+        let answer: String = said.kind == .message && text.isEmpty ? words.tr("Read and reply") : words.tr("Answer in your account")
+        button = said.kind == .message || said.answerBy != nil ? answer : words.tr("Open in your account")
         address = site + path
         home = site + "/"
         settings = site + "/notifier/subscription"

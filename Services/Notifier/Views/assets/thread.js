@@ -22,7 +22,9 @@ async function reportSeen() {
   if (!answer || answer.status >= 400) seen.forEach((message) => reported.delete(message));
 }
 
-const opened = unread()[0] ?? document.getElementById(log.dataset.opened ?? "");
+// Whoever reloads is looking for the newest messages.
+const isReloaded = performance.getEntriesByType("navigation").some((entry) => "type" in entry && entry.type === "reload");
+const opened = unread()[0] ?? (isReloaded ? null : document.getElementById(log.dataset.opened ?? ""));
 if (log.matches(".thread-log") && opened) log.scrollTop += opened.getBoundingClientRect().top - log.getBoundingClientRect().top;
 else opened?.scrollIntoView({ block: "nearest" });
 
@@ -37,3 +39,19 @@ arrived.addEventListener("click", () => {
 reply?.addEventListener("keydown", (event) => {
   if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) reply.querySelector("button")?.click();
 });
+
+// Without a network the browser would replace the page, and the reply with it, by its own error.
+reply?.querySelector("button")?.addEventListener("click", (event) => {
+  const unsent = /** @type {HTMLElement} */ (document.getElementById("reply-unsent"));
+  unsent.textContent = navigator.onLine ? "" : unsent.dataset.text ?? "";
+  if (navigator.onLine) return;
+  event.preventDefault();
+  unsent.scrollIntoView({ block: "center" });
+});
+
+// After a reply the writer can type on. On a phone the keyboard would cover the thread.
+const isFromThread = /\/messages\/[\da-f]{8}-/.test(document.referrer);
+const hasReplied = isFromThread && opened?.matches(":last-child") && opened.querySelector(".bubble--own");
+if (hasReplied && matchMedia("(pointer: fine)").matches && !reply?.querySelector("[aria-invalid=true]")) {
+  reply?.querySelector("textarea")?.focus({ preventScroll: true });
+}

@@ -132,6 +132,24 @@ import Web
         }
     }
 
+    @Test("MS-14: deleting a message leaves the reader in its thread, or in the folder that he came from") func deleting() async throws {
+        let school: TalkingSchool = TalkingSchool(seed: 1305)
+        try await school.story { browsers in
+            let mother: Browser = try await browsers.of(school.mother(0))
+            let parents: String = Audience(.guardians, school.classes[0].id).key
+            let first: String = try await send("Вопрос", by: browsers.of(school.person(.classTeacher)), to: [parents])
+            func delete(_ address: String, from place: [(String, String)] = []) async throws -> String {
+                let fields: [(String, String)] = [("act", "delete"), ("stay", "yes"), ("message", String(address.suffix(36)))]
+                return try await mother.post("/notifier/messages/marked", fields + place).location
+            }
+            try await expectEqual(delete(send("Да", by: mother, under: first), from: [("page", "2")]), first + "?page=2")
+            try await expectEqual(delete(send("Нет", by: mother, under: first), from: [("box", "sent")]), "/notifier/messages?box=sent")
+            let last: String = try await send("Может быть", by: mother, under: first)
+            try await expectEqual(delete(first), last)
+            try await expectEqual(delete(last), "/notifier/messages")
+        }
+    }
+
     @Test("MS-08, MS-15: an adult is mailed who wrote, once until he reads it; a copy is his choice, and off means nothing")
     func notes() async throws {
         let school: TalkingSchool = TalkingSchool(seed: 1291)
@@ -146,6 +164,7 @@ import Web
                     try $0.rows("delete from letter returning subject || body_text || body_html", as: String.self)
                 }
                 #expect(letters.allSatisfy { $0.contains(address) && $0.contains(school.person(role).name.full) })
+                #expect(letters.allSatisfy { $0.contains("Прочитать и ответить") != $0.contains("Секрет") })
                 if isRead { _ = try await mother.get(address) }
                 return letters.map { $0.contains("Секрет") ? "copy" : "note" }
             }
