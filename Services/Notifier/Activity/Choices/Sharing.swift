@@ -59,7 +59,7 @@ struct Sharing: Sendable, Equatable, Codable {
             attendance.lessonTopic = nil
             told.facts = .attendance(attendance)
         // For which goods money came back is the meals'.
-        case .refund(let amount, _) where !purchases: told.facts = .refund(amount: amount, goods: "")
+        case .refund(let amount, _, _) where !purchases: told.facts = .refund(amount: amount, goods: "")
         default: break
         }
         return told

@@ -36,7 +36,7 @@ extension Notice {
 
         case topUp(amount: Money, method: TopUpMethod)
         /// A mistaken charge was paid back (AC-12). `goods` is empty for a reader who may not see purchases.
-        case refund(amount: Money, goods: String)
+        case refund(amount: Money, goods: String, saleID: UUID? = nil)
         /// Money moved without a purchase; the amount is negative when it left the account.
         case movement(MovementKind, amount: Money, isMisdirected: Bool = false, isChargeback: Bool = false)
         /// The accountant has recounted who pays for meals; the amount is negative when the family was charged more.
@@ -191,7 +191,7 @@ extension Notice {
     var listedAmount: Money? {
         switch facts {
         case .purchase(let bill, _, _): bill.amount
-        case .topUp(let amount, _), .refund(let amount, _): amount
+        case .topUp(let amount, _), .refund(let amount, _, _): amount
         default: nil
         }
     }

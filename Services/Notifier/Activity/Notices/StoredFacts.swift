@@ -109,7 +109,7 @@ struct StoredFacts: Codable, Sendable {
         case .mealChangedByPupil(let meal, let day, let isStanding, let isWanted):
             (self.meal, until, self.isStanding, self.isWanted) = (meal, day, isStanding, isWanted)
         case .topUp(let amount, let method): (self.amount, self.method) = (amount, method)
-        case .refund(let amount, let goods): (self.amount, text) = (amount, goods)
+        case .refund(let amount, let goods, let saleID): (self.amount, text, sale) = (amount, goods, saleID)
         case .movement(let kind, let amount, let isMisdirected, let isChargeback):
             self.isChargeback = isChargeback ? true : nil
             (movement, self.amount, self.isMisdirected) = (kind, amount, isMisdirected ? true : nil)
@@ -214,7 +214,7 @@ struct StoredFacts: Codable, Sendable {
         case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
         case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)
         case .answer: try .complaintAnswer(saleID: required(sale), items: required(items), text: required(text))
-        case .topUp where method == nil: try .refund(amount: required(amount), goods: required(text))
+        case .topUp where method == nil: try .refund(amount: required(amount), goods: required(text), saleID: sale)
         case .topUp: try .topUp(amount: required(amount), method: required(method))
         case .movement where causes != nil:
             try .recount(amount: required(amount), causes: required(causes), firstDay: required(since), lastDay: required(until))

@@ -193,7 +193,7 @@ enum WhenSomethingHappens {
         return Notice(
             id: .derived(from: refund.refundID, "notice"), childID: refund.personID, schoolID: refund.account.schoolID, day: day,
             at: refund.postedAt, audience: .guardians, topic: .money,
-            facts: .refund(amount: isOthers ? .zero : refund.amount - toOthers, goods: refund.what), version: version,
+            facts: .refund(amount: isOthers ? .zero : refund.amount - toOthers, goods: refund.what, saleID: refund.saleID), version: version,
             isEnded: isOthers, isOld: isOthers)
     }
 

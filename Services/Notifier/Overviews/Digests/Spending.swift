@@ -85,7 +85,9 @@ struct Spending {
     private static func sum(of refund: Notice, returning payment: Notice) -> Money? {
         switch (refund.facts, payment.facts) {
         case (.service(.refunded(let amount), let returned), .service(_, let title)) where returned == title: amount
-        case (.refund(let amount, let goods), .purchase(let bill, _, _)) where bill.items.contains { goods.contains($0.name) }: amount
+        case (.refund(let amount, _, let sale?), .purchase) where payment.id == WhenSomethingHappens.purchase(of: sale): amount
+        // A refund stored without its sale is matched by the goods.
+        case (.refund(let amount, let goods, nil), .purchase(let bill, _, _)) where bill.items.contains { goods.contains($0.name) }: amount
         case (.movement(.cancelledTopUp, let amount, _, _), .topUp(let paid, _)) where paid == -amount: paid
         case (.movement(.cardReturn, let amount, _, _), .topUp(let paid, .bankCard)) where paid >= -amount: -amount
         default: nil

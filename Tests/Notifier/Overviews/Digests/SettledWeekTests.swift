@@ -207,6 +207,23 @@ import Web
         #expect(text.contains("обед и булочка — 110 ₽, платные услуги на 650 ₽ (Хор).") && text.contains("Платёж оспорен"), "\(text)")
     }
 
+    @Test("a refund lowers only its own sale, and only one of two services with the same title") func ownRefunds() async throws {
+        let sale: UUID = .v7()
+        let price: Money = Money(roubles: 90)
+        let lunch: SoldItem = SoldItem(name: "Обед", quantity: 1, price: price, parts: [])
+        let bought: Notice = notice(
+            .purchase(Notice.Bill(tillName: "Касса", items: [lunch], amount: price), kind: .personal, meal: nil), .meals,
+            id: WhenSomethingHappens.purchase(of: sale))
+        let facts: [Notice.Facts] = [
+            .refund(amount: price, goods: "Обед", saleID: .v7()), .refund(amount: Money(roubles: 10), goods: "Суп", saleID: sale),
+            .service(.charged(amount: Money(roubles: 900)), title: "Хор"), .service(.charged(amount: Money(roubles: 700)), title: "Хор"),
+            .service(.refunded(amount: Money(roubles: 900)), title: "Хор"),
+        ]
+        try await week.tell(only: [bought] + facts.map { notice($0, .money) }, balance: Money(roubles: 5000))
+        let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        #expect(text.contains("обед — 80 ₽, платные услуги на 700 ₽"), "\(text)")
+    }
+
     @Test("in the evening a remark stands above the next day for whoever reads it, and no entry is awaited") func evening() async throws {
         try await week.tell(only: [notice(.remark(subject: nil, text: "Шумела"), .diary)], balance: Money(roubles: 5000))
         for reader in [school.mother, school.masha] {
