@@ -56,6 +56,7 @@ extension LetterContent.Draft {
             homeworkTitle: story.homework.isEmpty ? nil : due,
             homework: story.homework.map { "\($0.subject): \($0.text)" }.joined(separator: ". "), files: files)
         kid.topUpPath = background.topUp?.path
+        kid.isRunningLow = report.matters.contains { $0.weight == .lowMoney }
         let tasks: [LetterWeek.Item] = story.homework.map { LetterWeek.Item(label: $0.subject, text: $0.text) }
         kid.tasks = tasks + (files.isEmpty ? [] : [LetterWeek.Item(text: words.tr("Files:"), files: files)])
         kid.line = LetterLine(story.line, unknown: story.lessonsOfUnknownPresence, accent: story.child.accent, words)

@@ -74,6 +74,8 @@ struct LetterContent: Sendable, Codable {
         var told: Told?
         /// The page of payment with a sum filled in; nil in weekly letters, and in those stored without it.
         var topUpPath: String?
+        /// Whether a daily letter says that the money is running out.
+        var isRunningLow: Bool?
     }
 
     /// A file of the homework, by the name that its teacher gave it.

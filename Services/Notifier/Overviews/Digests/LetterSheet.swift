@@ -187,7 +187,7 @@ extension LetterSheet.DayPart {
         let topUp: String = kid.topUpPath ?? TopUpOffer(child: kid.childID, free: .zero, forecast: nil).path
         let account = LetterWeek.Purse(
             balance: kid.balance, isAlarm: kid.isAlarm, outlook: kid.balanceNote.isEmpty ? nil : kid.balanceNote,
-            spent: spent, topUpPath: kid.isAlarm ? topUp : nil)
+            spent: spent, topUpPath: kid.isAlarm || kid.isRunningLow == true ? topUp : nil)
         purse = kid.balance == nil && spent == nil ? nil : account
         let stored: [LetterSheet.Group] = kid.groups.map {
             .init(title: $0.title, lines: $0.lines.map(LetterSheet.Line.init))

@@ -243,7 +243,7 @@ struct WeekWords {
         guard week.account != nil || spent != nil else { return nil }
         let outlook = week.account.map { words.outlook(of: $0) }
         let notes = outlook?.notes.joined(separator: "; ") ?? ""
-        let lacksMoney: Bool = report.matters.contains { [.lackOfMoney, .lowMoney].contains($0.weight) && $0.link != nil }
+        let lacksMoney: Bool = report.matters.contains { $0.weight == .lowMoney || $0.weight == .lackOfMoney && $0.link != nil }
         return LetterWeek.Purse(
             balance: week.account.map { format.money($0.balance) }, isAlarm: outlook?.isAlarm ?? false,
             outlook: notes.isEmpty ? nil : notes, spent: spent.map { words.tr("This week: %@.", $0) },

@@ -93,8 +93,14 @@ extension Words {
         } else if let forecast = account.forecast, account.free >= .zero {
             notes.append(lasts(forecast))
         }
-        if account.owed > .zero { notes.append(tr("%@ to pay", format.money(account.owed))) }
+        if account.owed > .zero { notes.append(dues(of: account)) }
         return (notes, account.free < .zero || account.forecast?.shortfall != nil)
+    }
+
+    /// Words the sum of the dues. Ledger charges them by itself once the balance covers them.
+    func dues(of account: ChildAccount) -> String {
+        let sum: String = format.money(account.owed)
+        return account.owed > account.free ? tr("%@ to pay", sum) : tr("%@ will be charged shortly", sum)
     }
 
     /// What is on the account and how far it goes; nil where the reader sees no money.

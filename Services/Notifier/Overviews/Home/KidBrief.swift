@@ -121,7 +121,7 @@ extension KidBrief {
     }
 
     private static func outlook(_ account: ChildAccount, _ words: Words) -> String? {
-        if account.owed > .zero { return words.tr("%@ to pay", words.format.money(account.owed)) }
+        if account.owed > .zero { return words.dues(of: account) }
         if account.free < .zero { return words.tr("overdrawn") }
         if let forecast = account.forecast { return words.lasts(forecast) }
         return account.held > .zero ? words.tr("%@ on hold", words.format.money(account.held)) : nil

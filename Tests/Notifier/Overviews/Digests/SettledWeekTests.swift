@@ -166,6 +166,7 @@ import Web
             let text: String = try #require(try await week.letter(kind, to: reader, on: day)).text
             let asked: Substring = text.split(separator: "\n\n").first { $0.hasPrefix("Ждёт вашего ответа") } ?? ""
             #expect(asked.matches(of: /school\.test(\S+)/).map { String($0.output.1) }.sorted() == home, "\(text)")
+            #expect(text.contains("ждёт оплаты") == home.contains { $0.contains("/top-up") }, "\(text)")
             for (link, words) in [("/top-up", "Планетарий"), ("/menu#ask", "принесите"), ("/absence", "Объяснить"), ("/polls/", "Форма")] {
                 #expect((text.contains(link) || text.contains(words)) == home.contains { $0.contains(link) }, "\(link) in \(text)")
             }
@@ -222,6 +223,17 @@ import Web
         try await week.tell(only: [bought] + facts.map { notice($0, .money) }, balance: Money(roubles: 5000))
         let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
         #expect(text.contains("обед — 80 ₽, платные услуги на 700 ₽"), "\(text)")
+    }
+
+    @Test("money that is running out has a link beside the balance, and is no open matter") func runningLow() async throws {
+        try await week.tell(isImported: false)
+        try await week.play()
+        try await school.database.execute("update child_account set balance_kopecks = 30000")
+        for kind in DigestKind.allCases {
+            let text: String = try #require(try await week.letter(kind, to: school.mother)).text
+            let children: String.Index = try #require(text.firstRange(of: "== ")).lowerBound
+            #expect(!text[..<children].contains("/top-up") && text[children...].contains("\(school.egor.text)/top-up"), "\(text)")
+        }
     }
 
     @Test("in the evening a remark stands above the next day for whoever reads it, and no entry is awaited") func evening() async throws {
