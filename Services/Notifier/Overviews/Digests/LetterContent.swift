@@ -76,6 +76,8 @@ struct LetterContent: Sendable, Codable {
         var topUpPath: String?
         /// Whether a daily letter says that the money is running out.
         var isRunningLow: Bool?
+        /// The position of each of its actions among all open matters of the reader.
+        var actionPositions: [Int]?
     }
 
     /// A file of the homework, by the name that its teacher gave it.
@@ -164,7 +166,7 @@ struct LetterContent: Sendable, Codable {
         actions = open.filter { $0.childID == nil }.map {
             LetterWeek.Action(text: $0.headline, note: $0.detail, link: LetterWeek.Link($0.link))
         }
-        self.kids = kids
+        self.kids = kids.map { $0.positioned(among: open) }
         staff = comings.map {
             Line(
                 time: words.format.date(words.zone.day(of: $0.at)), line: words.line($0, material.staffNames), value: "", note: nil,
@@ -207,6 +209,14 @@ extension LetterContent.Draft {
 }
 
 extension LetterContent.Kid {
+    fileprivate func positioned(among open: [OpenMatter]) -> Self {
+        var kid: Self = self
+        kid.actionPositions = told?.actions.map { action in
+            open.firstIndex { $0.childID == childID && $0.link.path == action.link?.path } ?? open.count
+        }
+        return kid
+    }
+
     fileprivate init(_ story: ChildWeek, _ report: ChildReport, sentOn day: Day, _ words: Words) {
         let worded = WeekWords(story, report, words)
         let week = worded.letter

@@ -137,16 +137,7 @@ struct LetterSheet: Encodable, Sendable {
             }
         }
         summaries = leads.isEmpty ? stored : leads
-        var actions = content.kids.sorted { $0.lead?.weight ?? 0 < $1.lead?.weight ?? 0 }.flatMap { kid in
-            (kid.told?.actions ?? kid.week?.actions ?? []).map {
-                Lead(
-                    childName: kid.childName, accent: kid.accent.rawValue, text: $0.text, note: $0.note, link: $0.link,
-                    topUpPath: $0.topUpPath)
-            }
-        }
-        actions += (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }
-        if let first = actions.firstIndex(where: { $0.link != nil }) { actions[first].isFirst = true }
-        self.actions = actions
+        actions = Self.actions(of: content)
         let common: [LetterContent.Line] = (content.kids.dropFirst().first?.told?.coming ?? []).filter { line in
             line.isOfCalendar == true
                 && content.kids.allSatisfy { $0.told?.coming.contains { $0.line == line.line } == true }
@@ -161,6 +152,25 @@ struct LetterSheet: Encodable, Sendable {
         }
         (self.site, self.unsubscribe) = (site, unsubscribe)
         (school, lang, occasion) = (content.school, language.rawValue, content.occasion)
+    }
+
+    /// Returns the actions in the order of the home page. In a letter stored without positions, the children's come first.
+    private static func actions(of content: LetterContent) -> [Lead] {
+        var ofChildren: [(position: Int, action: Lead)] = []
+        for kid in content.kids.sorted(by: { $0.lead?.weight ?? 0 < $1.lead?.weight ?? 0 }) {
+            for (index, action) in (kid.told?.actions ?? kid.week?.actions ?? []).enumerated() {
+                let shown: Lead = Lead(
+                    childName: kid.childName, accent: kid.accent.rawValue, text: action.text, note: action.note, link: action.link,
+                    topUpPath: action.topUpPath)
+                ofChildren.append((kid.actionPositions?.dropFirst(index).first ?? ofChildren.count, shown))
+            }
+        }
+        var actions: [Lead] = (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }
+        for (inserted, next) in ofChildren.sorted(by: { $0.position < $1.position }).enumerated() {
+            actions.insert(next.action, at: min(max(next.position, inserted), actions.count))
+        }
+        if let first = actions.firstIndex(where: { $0.link != nil }) { actions[first].isFirst = true }
+        return actions
     }
 }
 

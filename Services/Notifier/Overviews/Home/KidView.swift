@@ -273,8 +273,11 @@ extension HomePage {
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             let unreached: Unreached = try Unreached.of(reader.personID, on: visit.today, in: tx)
             let changes: [HomeNews] = unreached.changes.news(of: children, visit.words(catalogue))
+            // That a child's trip is changed or cancelled matters more than how the other parent had answered.
+            let urgent: [HomeNews] = news.filter { $0.isWaiting || $0.child != nil }
+            let others: [HomeNews] = news.filter { !$0.isWaiting && $0.child == nil }
             return Read(
-                days: shown, news: changes + news, missing: try MissingConsent.all(for: visit, in: tx),
+                days: shown, news: urgent + changes + others, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: unreached, writable: writable,
                 work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
                 leavers: try LeaverView.all(of: family, for: visit, in: tx), places: places)

@@ -156,7 +156,7 @@ import Web
             try await school.get($0, "/notifier/home", reader, accept: "application/json").1
         }
         let home: Home = try JSONDecoder().decode(Home.self, from: Data(json.utf8))
-        return (home.waits + home.news).map(\.address).sorted()
+        return (home.waits + home.news).map(\.address)
     }
 
     private func check(_ reader: UUID, on day: Int, isAsked open: [Story]) async throws {
@@ -165,7 +165,7 @@ import Web
         for kind in DigestKind.allCases {
             let text: String = try #require(try await week.letter(kind, to: reader, on: day)).text
             let asked: Substring = text.split(separator: "\n\n").first { $0.hasPrefix("Ждёт вашего ответа") } ?? ""
-            #expect(asked.matches(of: /school\.test(\S+)/).map { String($0.output.1) }.sorted() == home, "\(text)")
+            #expect(asked.matches(of: /school\.test(\S+)/).map { String($0.output.1) } == home, "\(text)")
             #expect(text.contains("ждёт оплаты") == home.contains { $0.contains("/top-up") }, "\(text)")
             for (link, words) in [("/top-up", "Планетарий"), ("/menu#ask", "принесите"), ("/absence", "Объяснить"), ("/polls/", "Форма")] {
                 #expect((text.contains(link) || text.contains(words)) == home.contains { $0.contains(link) }, "\(link) in \(text)")
