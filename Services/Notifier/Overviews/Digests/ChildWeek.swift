@@ -72,6 +72,12 @@ struct ChildWeek: Sendable {
     var isEmpty: Bool { notices.isEmpty && taught.isEmpty && coming.isEmpty }
     var standing: [Notice] { notices.filter { !$0.isEnded } }
 
+    /// The days with more missed lessons than the register has entries for.
+    var partlyRecordedDays: Set<Day> {
+        let recorded: [Day] = standing.filter { $0.attendance != nil && $0.attendance?.state != .late }.map(\.day)
+        return Set(days.filter { one in one.lessons.count { $0 == .missed } > recorded.count { $0 == one.day } }.map(\.day))
+    }
+
     /// Builds a child's week from the data read for a digest.
     ///
     /// - Parameter notices: only those that the recipient may see.

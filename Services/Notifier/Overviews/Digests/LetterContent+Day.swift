@@ -84,7 +84,8 @@ extension LetterContent.Draft {
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
         case .unknown where lessons > 0 && !story.isExcused && story.trip == nil && story.homeKind == nil:
-            return words.trn(lessons, "%d lesson", "%d lessons")
+            let missed: Int = story.notices.filter { !$0.isEnded }.compactMap(\.attendance).count { $0.state != .late }
+            return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : words.trn(lessons, "%d lesson", "%d lessons")
         default: break
         }
         return words.status(of: story)

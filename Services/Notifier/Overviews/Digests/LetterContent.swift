@@ -202,7 +202,8 @@ extension LetterContent.File {
 extension LetterContent.Draft {
     fileprivate init(_ story: ChildWeek, sentOn day: Day, card: ReportCard?, asked: [OpenMatter], _ words: Words) {
         let report = story.report(sentOn: day, asked: asked, words)
-        var opening: ChildOpening = ChildOpening(report, of: story.child, card, today: day, week: story.week, words)
+        var opening: ChildOpening = ChildOpening(
+            report, of: story.child, card, today: day, week: story.week, partlyRecordedDays: story.partlyRecordedDays, words)
         opening.asides = opening.asides(of: story)
         self.init(kid: LetterContent.Kid(story, report, sentOn: day, words), opening: opening)
     }

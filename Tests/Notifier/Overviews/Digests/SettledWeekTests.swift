@@ -236,6 +236,29 @@ import Web
         }
     }
 
+    @Test("the opening and a child's heading agree about missed lessons") func missedLessons() async throws {
+        let story: Story = absence(on: 4)
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await school.database.transaction { try story.begin($0) }
+        try await week.play()
+        let daily: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        #expect(daily.contains("пропустила урок физики") && daily.contains(": пропущен 1 урок =="), "\(daily)")
+        try await school.database.transaction { try story.endings[0]($0) }
+        let weekly: String = try #require(try await week.letter(.weekly, to: school.mother)).text.unbound
+        #expect(weekly.contains("пропустила уроки 20 ноября") && weekly.contains(": пропущено 3 урока =="), "\(weekly)")
+    }
+
+    @Test("after an unpaid trip, a remark stays in one sentence with the failing mark") func crowdedOpening() async throws {
+        let facts: [Notice.Facts] = [
+            .mark(.init(subject: "Физика", lessonNumber: 3, value: "2")), .remark(subject: "Физика", text: "Шумела"),
+            .mark(.init(subject: "Алгебра", lessonNumber: 1, value: "5")),
+        ]
+        try await week.tell(only: facts.map { notice($0, .diary) }, balance: Money(roubles: 5000))
+        try await school.database.transaction { try trip(on: 4).begin($0) }
+        let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        #expect(text.contains(". Она получила 2 по физике; учитель оставил замечание.\n"), "\(text)")
+    }
+
     @Test("in the evening a remark stands above the next day for whoever reads it, and no entry is awaited") func evening() async throws {
         try await week.tell(only: [notice(.remark(subject: nil, text: "Шумела"), .diary)], balance: Money(roubles: 5000))
         for reader in [school.mother, school.masha] {

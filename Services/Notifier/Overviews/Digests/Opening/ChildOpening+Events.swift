@@ -52,11 +52,12 @@ extension ChildOpening {
         let preposition: String = words.language == .english ? "on " : ""
         let date: String = days.allSatisfy { $0 == today } || days.count > 2 ? "" : "\(preposition)\(words.dates(days)) "
         let why: String = date + (matter.weight == .excusedAbsence ? explained : words.tr("with no reason given"))
-        let what: String = "\(lessons(entries)) \(why)"
+        let counted: [Notice.Attendance] = matter.weight == .excusedAbsence && !partlyRecordedDays.isDisjoint(with: days) ? [] : entries
+        let what: String = "\(lessons(counted)) \(why)"
         let noun: String =
-            entries.count > 1
-            ? words.trn(entries.count, "%d lesson missed", "%d lessons missed")
-            : entries.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(entries))
+            counted.count > 1
+            ? words.trn(counted.count, "%d lesson missed", "%d lessons missed")
+            : counted.isEmpty ? words.tr("was absent") : words.tr("%@ missed", lessons(counted))
         return maker.deed(
             matter.weight, he: words.tr("missed (he) %@", what), she: words.tr("missed (she) %@", what), noun: "\(noun) \(why)")
     }

@@ -11,6 +11,8 @@ struct ChildOpening: Sendable {
 
     let maker: ClauseMaker
     let words: Words
+    /// The days on which a note covers more lessons than the register has entries for.
+    let partlyRecordedDays: Set<Day>
     /// The facts, the weightiest first.
     private(set) var clauses: [Clause] = []
     /// What is added while the sentences are short.
@@ -19,7 +21,11 @@ struct ChildOpening: Sendable {
     var routine: Clause?
 
     /// - Parameter week: the days of a weekly letter, whose marks count as new even if they were corrected.
-    init(_ report: ChildReport, of child: ChildRecord, _ card: ReportCard?, today: Day, week: ClosedRange<Day>? = nil, _ words: Words) {
+    init(
+        _ report: ChildReport, of child: ChildRecord, _ card: ReportCard?, today: Day, week: ClosedRange<Day>? = nil,
+        partlyRecordedDays: Set<Day> = [], _ words: Words
+    ) {
+        self.partlyRecordedDays = partlyRecordedDays
         maker = ClauseMaker(child.name?.given ?? child.accountNumber, child.gender, words)
         self.words = words
         let told: [Matter] = report.matters.filter { $0.headline != nil && !$0.weight.isRoutine }
@@ -43,6 +49,8 @@ struct ChildOpening: Sendable {
         // What has happened goes before what is planned, unless the plan changes when the child goes to school.
         let news: [Clause] = own.filter { $0.weight != .work && $0.weight != .other }
         var chosen: [Clause] = Array(news.prefix(Self.capacity))
+        // «Учитель оставил замечание; она получила 5» would tie the remark to the wrong mark.
+        if chosen.dropFirst().map(\.weight) == [.remark, .remark, .mark] { chosen.removeLast() }
         let rest: [Clause] = [Matter.Weight.work, .other].compactMap { weight in own.first { $0.weight == weight } }
         chosen += (rest + asides).prefix(max(0, 3 - chosen.count))
         let nothing: Clause = maker.event(.payment, words.tr("no special news")) { words.tr("there is no special news about %@", $0) }
@@ -50,8 +58,10 @@ struct ChildOpening: Sendable {
         // A remark that opens the sentence is something that the child "got".
         if first.named == "\(maker.name) \(first.bare)" { first.form = .deed }
         let others: [Clause] = Array(chosen.dropFirst())
+        let endsWithPair: Bool = others.map(\.weight) == [.remark, .remark]
         let isPair: Bool =
-            others.count > 2 || others.first.map { [.remark, .failingResult].contains($0.weight) || sharesVerb(first, $0) } == true
+            others.count > 2
+            || !endsWithPair && others.first.map { [.remark, .failingResult].contains($0.weight) || sharesVerb(first, $0) } == true
         var sentences: [String] = [sentence(first.named, of: first, with: isPair ? others.first : nil)]
         let later: ArraySlice<Clause> = others.dropFirst(isPair ? 1 : 0)
         if let next = later.first {
