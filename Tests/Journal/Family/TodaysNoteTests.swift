@@ -35,8 +35,11 @@ import Web
 
     @Test("JR-17: the form proposes the day that the home page asks about") func askedDay() async throws {
         try await school.story { [self] client in
-            let form = try await school.reader(school.mother, client, kids: [school.masha]).get(page + "?day=2026-11-18").body
-            #expect(form.contains("value=\"2026-11-18\"") && form.contains("Записка о пропуске"))
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            for day in ["2026-11-18", "2026-11-20"] {
+                let form: String = try await mother.get(page + "?day=\(day)").body
+                #expect(form.contains("value=\"\(day)\"") && form.contains("Записка о пропуске"))
+            }
         }
     }
 

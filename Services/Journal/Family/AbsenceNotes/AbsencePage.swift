@@ -110,10 +110,13 @@ extension AbsencePage {
             form = nil
         }
         isClosed = read.maySend && read.child.hasLeft
-        mealsHint = form == nil ? nil : read.meals?.hint(visit)
+        mealsHint = form == nil || Self.explainsAbsence(visit) ? nil : read.meals?.hint(visit)
         notes = read.notes.map { read.row($0, visit) }
         hasNotes = !notes.isEmpty
     }
+
+    /// Returns whether the page was opened to explain lessons that are already missed.
+    fileprivate static func explainsAbsence(_ visit: Visit) -> Bool { visit.query(query.day).map { $0 <= visit.today } ?? false }
 
     private struct Reading {
         let child: ChildRecord
@@ -221,7 +224,7 @@ extension AbsenceFields {
             Pick(value: $0.rawValue, title: AbsenceWords.title($0, visit), isChosen: $0 == chosen)
         }
         let begins = note?.term.from ?? visit.query(AbsencePage.query.day) ?? Self.nextDay(schoolClass, timetable, visit)
-        let new = begins < visit.today ? visit.tr("Was absent") : visit.tr("Will not come")
+        let new = AbsencePage.explainsAbsence(visit) ? visit.tr("Was absent") : visit.tr("Will not come")
         heading = isRunning ? visit.tr("Until when?") : note == nil ? new : visit.tr("Correct the note")
         from = form.field(inputs.days.first, begins)
         let ends = note.flatMap { isRunning || $0.term.until > $0.term.from ? $0.term.until : nil }
