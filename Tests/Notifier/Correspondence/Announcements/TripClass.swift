@@ -79,7 +79,7 @@ struct TripClass: Sendable {
 
     @discardableResult
     func paper(_ verdict: String, for pupil: UUID, terms: Int = 1, isByRefuser: Bool = false) async throws -> HTTPResponse.Status {
-        let form = [("pupil", pupil.text), ("paper", verdict), ("terms", "\(terms)")]
+        let form = [("pupil", pupil.text), ("paper", verdict), ("terms", "\(terms)"), ("review", "yes")]
         return try await teacher.post("\(address)/paper", form + (isByRefuser ? [("refuser", "yes")] : [])).status
     }
 

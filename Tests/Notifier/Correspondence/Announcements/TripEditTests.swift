@@ -88,7 +88,9 @@ import Testing
             try await trip.grant(father.id, child, [], version: 2)
             try await mother.say(true)
             try await trip.paper("no", for: child)
-            try await trip.paper("yes", for: child, isByRefuser: true)
+            try await check(trip.teacher.get(trip.address).body, has: ["name=\"review\""])
+            try await expectEqual(trip.paper("yes", for: child), .unprocessableContent)
+            try await trip.teacher.post("\(trip.address)/paper", [("pupil", child.text), ("paper", "yes"), ("terms", "1")])
             for counts in [[0, 1, 2], [1, 0, 2]] {
                 try await trip.paper("remove", for: child)
                 try await expectEqual(trip.counts(), counts)
@@ -115,6 +117,8 @@ import Testing
                 let father: TripClass.Adult = try await trip.adult(of: child)
                 try await father.say(false)
                 try await database.execute("update trip set terms = 2 where announcement_id = \(trip.id)")
+                try await expectEqual(trip.counts(), [0, 1, 2])
+                try await database.execute("update trip_answer set terms = 1 where trip_id = \(trip.id)")
                 try await (number == 1 ? father : trip.adult(of: child)).say(true, terms: 2)
                 trips.append(trip)
             }

@@ -94,7 +94,7 @@ struct AnswerTrip: Sendable {
             }
             try places.settle(trip, at: visit.now, in: tx)
             let known: TripAnswer? = try TripConsent.all(of: trip, for: [pupil], in: tx)[pupil]?.answer(of: nil)
-            if verdict == .yes, known?.isYes == false, !reader.has(inputs.isByRefuser) {
+            if verdict == .yes, known?.isYes == false, reader.has(inputs.allowsSecondStep), !reader.has(inputs.isByRefuser) {
                 throw FieldErrors(
                     inputs.isByRefuser, visit.tr("This pupil has a refusal on paper. Only the parent who signed it can take it back."))
             }

@@ -51,15 +51,6 @@ struct TripAnswer: Sendable, Equatable {
                 and later.is_on_paper = w.is_on_paper and (w.is_on_paper or later.answered_by = w.answered_by))
         """
 
-    /// Carries the standing refusals over to the trip's next terms, which void only consents (PO-3).
-    static func carryRefusals(of trip: Trip, in tx: borrowing Transaction) throws {
-        try tx.execute(
-            """
-            update trip_answer w set terms = terms + 1
-            where w.trip_id = \(trip.id) and w.terms = \(trip.terms) and w.state <> 'void' and \(isLastRefusal)
-            """)
-    }
-
     /// Voids a child's papers as entered by mistake. Removing a consent brings back the refusal that it lifted.
     static func removePapers(of child: UUID, on trip: Trip, keepingRefusal: Bool, in tx: borrowing Transaction) throws {
         let isPaper: SQL = "trip_id = \(trip.id) and child_id = \(child) and terms = \(trip.terms) and is_on_paper and state <> 'void'"

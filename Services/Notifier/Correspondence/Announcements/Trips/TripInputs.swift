@@ -55,6 +55,8 @@ struct TripPaperInputs: Inputs {
 
     let pupil: Input<UUID> = Input.identifier("pupil", .tr("Pupil")).explained(.tr("Choose a pupil of this trip."))
     let verdict: Input<Verdict> = Input.choice("paper", .tr("What the paper says"), of: Verdict.allCases)
+    /// Sent by a form that can ask who has signed. Without it, a paper replaces the one before.
+    let allowsSecondStep: Input<Bool> = .box("review")
     /// Whether a consent is signed by whoever refused on paper.
     let isByRefuser: Input<Bool> = .box("refuser")
     let terms: Input<Int> = Input.whole("terms", in: 1...1_000_000)
