@@ -68,6 +68,8 @@ import Testing
             check(corrected, has: ["было «Планетарий», стало «Планетарий, вход со двора»", "в силе", "100 ₽", "составит 400 ₽"])
             #expect(!corrected.contains("выросла") && !corrected.contains("Ответить"))
             try await hear(paid: 600, version: 2)
+            try await trip.teacher.post(trip.address, edit + [("deadline", (trip.school.today + 1).iso)])
+            try await check(mail(to: mother.id), has: ["отзыва согласия перенесён", "в силе"])
             try await trip.teacher.post("\(trip.address)/end")
             try await check(mail(to: mother.id), has: ["Отменено", "600 ₽", "Остаток составит"])
             try await hear(paid: 0, version: 3)

@@ -38,7 +38,9 @@ struct TripDraft: Sendable {
         let rewording: TripRevision.Rewording? = try reader.read(inputs.rewording)
         let isUndecided: Bool = rewording == nil && reader.has(inputs.allowsSecondStep)
         let revision: TripRevision? = before.flatMap {
-            TripRevision(from: $0.plan, to: plan, isCorrection: isUndecided || rewording == .correction, at: visit.now)
+            TripRevision(
+                from: $0.plan, to: plan, deadlines: TripRevision.Deadlines(old: $0.deadline, new: deadline),
+                isCorrection: isUndecided || rewording == .correction, at: visit.now)
         }
         let isAsked: Bool = before == nil || revision?.asksAgain == true
         var errors = FieldErrors()

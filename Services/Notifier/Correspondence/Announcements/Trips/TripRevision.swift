@@ -3,7 +3,7 @@ import Kernel
 import Postgres
 import Web
 
-/// One edit of a trip's times, place or price, with the old beside the new (PO-3).
+/// One edit of a trip's times, place, price or deadline, with the old beside the new (PO-3).
 struct TripRevision: Sendable, Equatable, Codable {
     /// What the teacher means by a new text of the place.
     enum Rewording: String, Sendable, CaseIterable { case correction, move }
@@ -23,19 +23,28 @@ struct TripRevision: Sendable, Equatable, Codable {
         }
     }
 
+    /// The last day for answers, which is also the last day for a refund.
+    struct Deadlines: Sendable, Equatable, Codable {
+        let old: Day
+        let new: Day
+    }
+
     private let old: Facts
     private let new: Facts
     private let isCorrection: Bool
+    /// Nil unless the deadline was brought forward.
+    private let shortened: Deadlines?
     /// In seconds since 1970.
     private let moment: TimeInterval
 
     /// Nil where nothing has changed that the families are told of.
-    init?(from before: TripPlan, to after: TripPlan, isCorrection: Bool, at now: Date) {
+    init?(from before: TripPlan, to after: TripPlan, deadlines: Deadlines, isCorrection: Bool, at now: Date) {
         old = Facts(before)
         new = Facts(after)
         self.isCorrection = isCorrection
+        shortened = deadlines.new < deadlines.old ? deadlines : nil
         moment = now.timeIntervalSince1970
-        guard old.times != new.times || old.price != new.price || rewordsPlace else { return nil }
+        guard old.times != new.times || old.price != new.price || rewordsPlace || shortened != nil else { return nil }
     }
 
     var madeAt: Date { Date(timeIntervalSince1970: moment) }
@@ -62,6 +71,10 @@ struct TripRevision: Sendable, Equatable, Codable {
             all.append("\(lead): \(words.tr("it was «%@»", old.destination)), \(words.tr("and is now «%@»", new.destination)).")
         }
         if old.price != new.price { all.append(showsPrice ? priceSentence(words) : words.tr("The price has changed.")) }
+        if let shortened, !movesDays {
+            let before: String = words.format.date(shortened.old)
+            all.append(words.tr("The last day to answer or withdraw has moved from %@ to %@.", before, words.format.date(shortened.new)))
+        }
         return all
     }
 
