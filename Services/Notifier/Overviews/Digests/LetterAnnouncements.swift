@@ -45,7 +45,7 @@ struct LetterAnnouncements: Sendable {
         let trips: Set<UUID> = Set(all.filter { $0.kind == .trip }.map(\.id))
         let asked: [Reading: [Answer]] = answers.filter { trips.contains($0.key.announcement) }
         cards = try TripCard.all(
-            of: Array(Set(asked.keys.map(\.announcement))), for: Array(Set(asked.values.joined().map(\.child))), at: now, in: tx)
+            of: Array(Set(asked.keys.map(\.announcement))), for: Array(Set(asked.values.joined().map(\.child))), on: day, at: now, in: tx)
         families = Dictionary(grouping: children, by: \.guardian).mapValues { $0.map(\.child) }
         guard !all.isEmpty else {
             (audiences, read, confirmed) = ([:], [], [])

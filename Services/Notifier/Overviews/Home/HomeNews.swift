@@ -33,7 +33,7 @@ extension HomeNews {
         var zones: [UUID: SchoolZone] = [:]
         for school in Set(all.filter { $0.question != nil }.map(\.schoolID)) { zones[school] = try Directory.zone(of: school, in: tx) }
         let cards: [TripCard] = try TripCard.all(
-            of: all.filter { $0.kind == .trip }.map(\.id), for: family.children.map(\.id), at: visit.now, in: tx)
+            of: all.filter { $0.kind == .trip }.map(\.id), for: family.children.map(\.id), on: visit.today, at: visit.now, in: tx)
         let paying: [ChildRecord] = try cards.isEmpty ? [] : Directory.children(of: visit.viewer, .seeMoney, at: visit.now, in: tx)
         let words: Words = visit.words(catalogue)
         let announced: [OpenMatter] = FamilyMatters(

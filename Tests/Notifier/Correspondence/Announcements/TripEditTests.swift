@@ -79,6 +79,33 @@ import Testing
         }
     }
 
+    @Test("PO-2: a top-up is offered where the trip takes the money for lunches or for another due") func reserve() async throws {
+        try await TalkingSchool(seed: 9004).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let database: Database = trip.school.database
+            let child: UUID = trip.school.pupil(0).id
+            let mother: TripClass.Adult = try await trip.adult(of: child)
+            let today: Day = trip.school.today
+            let topUp: String = "\(child.text)/top-up"
+            try await database.execute(
+                """
+                insert into child_account (child_id, balance_kopecks, spent_kopecks, day, version)
+                values (\(child), 69000, 0, \(today), 1)
+                """)
+            let bill: Notice.Bill = Notice.Bill(tillName: "", items: [], amount: Money(roubles: 80))
+            let lunch: Notice = Notice(
+                id: .v7(), childID: child, schoolID: nil, day: today, at: Date(), audience: .family, topic: .meals,
+                facts: .purchase(bill, kind: .collective, meal: "lunch"), version: 1)
+            try await database.transaction { try Notice.tell([lunch], in: $0) }
+            try await expect(!mother.browser.get(trip.address).body.contains(topUp))
+            try await database.execute("update child_account set balance_kopecks = 50000")
+            try await check(mother.browser.get(trip.address).body, has: ["останется 50 ₽", "80 ₽ в день", "\(topUp)?amount=800"])
+            let due: UnpaidDue = UnpaidDue(dueID: .v7(), serviceID: .v7(), what: "Хор", amount: Money(roubles: 700), day: today)
+            try await database.execute("insert into child_dues values (\(child), \(JSON([due])), 1)")
+            try await check(mother.browser.get(trip.address).body, has: ["ещё 700 ₽", "\(topUp)?amount=1500"])
+        }
+    }
+
     @Test("PO-3: a refusal comes back when a mistake is undone, and a trip that has returned takes no edit")
     func mistakes() async throws {
         try await TalkingSchool(seed: 9002).story { browsers in

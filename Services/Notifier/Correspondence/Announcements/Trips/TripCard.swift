@@ -1,3 +1,4 @@
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -24,6 +25,9 @@ struct TripCard: Sendable {
         }
     }
 
+    /// A top-up is offered where the payment leaves money for fewer school days than this.
+    private static let daysOfReserve: Int = 3
+
     let tripID: UUID
     let childID: UUID
     let isCancelled: Bool
@@ -41,6 +45,10 @@ struct TripCard: Sendable {
     private let returned: Money
     /// Nil while Ledger has told nothing of the account.
     private let free: Money?
+    /// What else waits for money on the account.
+    private let otherDues: Money
+    /// How long the money lasts once the price and the other dues are paid.
+    private var forecast: MoneyForecast?
 
     var day: Day { plan.from }
     var price: Money { plan.price }
@@ -49,11 +57,14 @@ struct TripCard: Sendable {
     /// The balance once the trip is paid or refunded; negative where the money is short.
     private var balanceAfterwards: Money? { free.map { $0 + paid - cost } }
     private var cost: Money { offersConsent ? price : owed }
+    private var leavesLittle: Bool { forecast.map { $0.schoolDays < Self.daysOfReserve } ?? false }
 
     /// Returns a card for every pair of a trip and a child, in one statement. The caller checks who may see which.
-    static func all(of trips: [UUID], for children: [UUID], at now: Date, in tx: borrowing Transaction) throws -> [TripCard] {
+    static func all(
+        of trips: [UUID], for children: [UUID], on today: Day, at now: Date, in tx: borrowing Transaction
+    ) throws -> [TripCard] {
         guard !trips.isEmpty, !children.isEmpty else { return [] }
-        return try tx.records(
+        let rows: [(card: TripCard, habits: JSON<MealHabits>)] = try tx.records(
             """
             select t.announcement_id, child.id as child_id, \(TripPlan.columns), t.revisions, q.is_cancelled,
                 q.closes_at > \(now) and not q.is_cancelled as is_open, coalesce(p.goes, false) as goes,
@@ -61,6 +72,8 @@ struct TripCard: Sendable {
                 coalesce(m.paid_kopecks, 0) as paid, coalesce(m.unpaid_kopecks, 0) as unpaid,
                 coalesce(m.returned_kopecks, 0) as returned,
                 (select balance_kopecks - held_kopecks from child_account where child_id = child.id) as free,
+                p.id as place_id, coalesce((select dues from child_dues where child_id = child.id), '[]') as dues,
+                \(MealHabits.json(of: "child.id", upTo: today)) as habits,
                 exists (select from question_answered where announcement_id = t.announcement_id and child_id = child.id) as is_answered,
                 (select max(answered_at) from trip_answer where trip_id = t.announcement_id and child_id = child.id) as answered_at
             from trip t join question q on q.announcement_id = t.announcement_id
@@ -68,20 +81,31 @@ struct TripCard: Sendable {
             left join trip_place p on p.trip_id = t.announcement_id and p.child_id = child.id
             left join trip_payment m on m.place_id = p.id
             where t.announcement_id = any(\(trips)) order by t.begins_at, t.announcement_id, child.number
-            """, as: TripCard.self)
+            """
+        ) { row in try (TripCard(row: row, on: today), row["habits"]) }
+        var cards: [TripCard] = []
+        for (var card, habits) in rows {
+            if let free = card.free, card.price > card.paid {
+                let purchases: [MoneyForecast.Purchase] = try habits.value.purchases(after: today, in: tx)
+                card.forecast = MoneyForecast(free: free + card.paid - card.price - card.otherDues, purchases: purchases, today: today)
+            }
+            cards.append(card)
+        }
+        return cards
     }
 
     /// - Parameter mayAnswer: whoever answers is told the price, even if the account is closed to him (AC-06).
     func text(_ words: Words, seesMoney: Bool, mayAnswer: Bool = false) -> Text {
         let showsPrice: Bool = (seesMoney || mayAnswer) && !isCancelled
         let sum: String = price > .zero ? words.format.money(price) : words.tr("free of charge")
-        let shortBalance: Money? = balanceAfterwards.flatMap { seesMoney && cost > paid && $0 < .zero ? $0 : nil }
+        let left: Money? = seesMoney && cost > paid ? balanceAfterwards.map { $0 - otherDues } : nil
+        let shortBalance: Money? = left.flatMap { $0 < .zero || leavesLittle ? $0 : nil }
         let money: [String] = seesMoney ? [payment(words), balance(words)].compactMap(\.self) : []
         return Text(
             facts: plan.times.text(words.format) + (showsPrice ? " · \(sum)" : ""),
             changes: isCancelled ? [] : revisions.flatMap { $0.sentences(words, showsPrice: showsPrice) },
             money: money.isEmpty ? nil : money.joined(separator: " "),
-            topUp: shortBalance.map { TopUpOffer(child: childID, free: $0, forecast: nil).path })
+            topUp: shortBalance.map { TopUpOffer(child: childID, free: $0, forecast: forecast).path })
     }
 
     /// Says what was charged or returned, or is about to be.
@@ -100,8 +124,21 @@ struct TripCard: Sendable {
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
-    /// Says what the account holds once the trip is paid or refunded.
+    /// Says what the account holds once the trip is paid or refunded, and before a payment what else needs that money.
     func balance(_ words: Words) -> String? {
+        guard let remainder = remainder(words), let after = balanceAfterwards else { return nil }
+        guard cost > paid else { return remainder }
+        var sentences: [String] = [remainder]
+        if otherDues > .zero {
+            sentences.append(words.tr("Another %@ is due for other trips and services.", words.format.money(otherDues)))
+        }
+        if let forecast, leavesLittle, after >= otherDues {
+            sentences.append(words.tr("That leaves little: a day's meals usually cost %@.", words.format.money(forecast.dailyCost)))
+        }
+        return sentences.joined(separator: " ")
+    }
+
+    private func remainder(_ words: Words) -> String? {
         guard let after = balanceAfterwards, cost > .zero || paid > .zero || returned > .zero else { return nil }
         let sum: String = words.format.money(after)
         if cost > paid, after < .zero { return words.tr("The account is %@ short of the price.", words.format.money(-after)) }
@@ -110,8 +147,11 @@ struct TripCard: Sendable {
     }
 }
 
-extension TripCard: Record {
-    init(row: DatabaseRow) throws {
+extension TripCard {
+    private init(row: DatabaseRow, on today: Day) throws {
+        let place: UUID? = try row["place_id"]
+        let dues: [UnpaidDue] = try row["dues", as: JSON<[UnpaidDue]>.self].value
+        let others: [UnpaidDue] = dues.filter { $0.isOwed(on: today) && (place == nil || $0.tripPlaceID != place) }
         let all: [TripRevision] = try row["revisions", as: JSON<[TripRevision]>.self].value
         let answeredAt: Date = try row["answered_at", as: Date?.self] ?? .distantPast
         let isAnswered: Bool = try row["is_answered"]
@@ -119,6 +159,6 @@ extension TripCard: Record {
             tripID: row["announcement_id"], childID: row["child_id"], isCancelled: row["is_cancelled"], isAnswered: isAnswered,
             goes: row["goes"], owed: row["owed"], offersConsent: row["is_open", as: Bool.self] && !isAnswered, plan: TripPlan(row: row),
             revisions: Array(all.suffix(max(1, all.count { $0.madeAt >= answeredAt }))), paid: row["paid"], unpaid: row["unpaid"],
-            returned: row["returned"], free: row["free"])
+            returned: row["returned"], free: row["free"], otherDues: others.map(\.amount).total)
     }
 }

@@ -34,7 +34,7 @@ struct TripFamily: Sendable {
                 seesMoney: paying.contains($0.id))
         }
         if trip.terms > 1 || !trip.revisions.isEmpty || trip.plan.price > .zero, children.contains(where: \.seesMoney) {
-            cards = try TripCard.all(of: [trip.id], for: own.map(\.id), at: now, in: tx)
+            cards = try TripCard.all(of: [trip.id], for: own.map(\.id), on: trip.zone.day(of: now), at: now, in: tx)
         }
         if children.contains(where: \.mayAnswer) {
             contacts = try TripContact.offered(to: viewer.personID, for: own.map(\.id), on: trip.id, in: tx)

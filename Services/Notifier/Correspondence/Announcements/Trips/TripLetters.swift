@@ -31,7 +31,7 @@ struct TripLetters: Sendable {
         let readers: [UUID: [UUID]] = try adults(with: .messages)
         let payers: [UUID: [UUID]] = try adults(with: .money)
         var families: [UUID: [Child]] = [:]
-        for card in try TripCard.all(of: [told.id], for: ids, at: now, in: tx) {
+        for card in try TripCard.all(of: [told.id], for: ids, on: today, at: now, in: tx) {
             for reader in readers[card.childID, default: []] {
                 let seesMoney: Bool = payers[card.childID, default: []].contains(reader)
                 families[reader, default: []].append(Child(name: names[card.childID] ?? "", card: card, seesMoney: seesMoney))
