@@ -100,6 +100,19 @@ import Testing
         }
     }
 
+    @Test("A run of changes holds an alert back for ten minutes at most") func runOfChanges() async throws {
+        try await open()
+        let job: SendFamilyChanges = try await SendFamilyChanges(school.parts)
+        for step in 0...5 {
+            let now: Date = school.at(11) + TimeInterval(step * 120)
+            let refusal: FamilyChange = FamilyChange(
+                about: .v7(), child: school.masha, by: father, deed: .tripAnswered(title: "Поход \(step)", agrees: false), path: "/")
+            try await school.database.transaction { try refusal.tell(at: now, in: $0) }
+            try await expectEqual(job.round(at: now), step / 5)
+        }
+        try await expectEqual(letters().map { $0.2.contains("Поход 0") && $0.2.contains("Поход 5") }, [true])
+    }
+
     @Test("Whoever changes a day, only the other legal guardians read it, and none after his last day", arguments: [9001, 9002])
     func readers(seed: UInt64) async throws {
         try await open()

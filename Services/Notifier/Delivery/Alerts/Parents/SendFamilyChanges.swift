@@ -8,6 +8,8 @@ import Web
 /// The scheduled job that alerts a parent to other adults' changes, on his channels for announcements, and deletes old changes.
 struct SendFamilyChanges: ScheduledJob {
     static let name: String = "changes in families"
+    /// For how long later changes may hold back an alert that is due.
+    private static let longestDelay: TimeInterval = 420
 
     let context: JobContext
     let copies: SendCopies
@@ -18,8 +20,10 @@ struct SendFamilyChanges: ScheduledJob {
         let readers: [UUID] = try await database.transaction { tx in
             try tx.execute("delete from family_change where changed_at < \(now - FamilyChange.lifetime)")
             return try tx.rows(
-                "select person_id from family_change where due_at is not null group by 1 having max(due_at) <= \(now) order by 1",
-                as: UUID.self)
+                """
+                select person_id from family_change where due_at is not null
+                group by 1 having max(due_at) <= \(now) or min(due_at) <= \(now - Self.longestDelay) order by 1
+                """, as: UUID.self)
         }
         return try await Round.each("parent", of: readers, in: database) { reader in
             try await database.transaction { try send(to: reader, at: now, in: $0) }
@@ -33,7 +37,7 @@ struct SendFamilyChanges: ScheduledJob {
         let awake: Date = try (QuietHours.of([reader], in: tx)[reader] ?? .usual).next(after: now, in: zone)
         let later: Date? = awake > now ? awake : nil
         let taken: [Int64] = try tx.rows(
-            "update family_change set due_at = \(later) where person_id = \(reader) and due_at <= \(now) returning id", as: Int64.self)
+            "update family_change set due_at = \(later) where person_id = \(reader) and due_at is not null returning id", as: Int64.self)
         guard later == nil, !taken.isEmpty else { return }
         let all: [FamilyChanges.Entry] = try FamilyChanges.of(reader, on: zone.day(of: now), where: "c.id = any(\(taken))", in: tx).entries
         let children: [UUID] = all.map(\.child).withoutRepeats
