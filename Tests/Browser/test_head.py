@@ -29,6 +29,9 @@ def test_one_warning_stands_above_the_answer_and_the_rest_join_the_decisions(vis
     expect(lines).to_have_count(4)
     page.set_viewport_size(PHONE)
     expect(lines).to_have_count(2)
+    answer, decisions = page.locator("#presence").bounding_box(), page.locator(".decisions").bounding_box()
+    assert answer["y"] < min(decisions["y"], PHONE["height"] * 0.4)
+    assert decisions["y"] + decisions["height"] < PHONE["height"]
     page.get_by_role("button", name="Весь список").click()
     expect(lines.filter(has_text="изменён.")).to_have_count(5)
 
