@@ -22,7 +22,7 @@ struct Awaited: Encodable, Sendable {
     /// Creates the list; nil when nothing waits.
     ///
     /// - Parameter rows: the maximum number of visible rows, including the row that expands the rest.
-    init?(waits: [WaitsForReader], missing: [MissingConsent], news: [HomeNews], offer: Line? = nil, rows: Int, _ visit: Visit) {
+    init?(waits: [WaitsForReader], missing: [MissingConsent], news: [HomeNews], rows: Int, _ visit: Visit) {
         func line(_ news: HomeNews) -> Line {
             let detail = news.isWaiting && !news.isQuestion ? visit.tr("confirm that you have read it") : news.note
             return Line(
@@ -47,14 +47,12 @@ struct Awaited: Encodable, Sendable {
             waits.map { Line(child: $0.child, text: $0.headline ?? $0.text, detail: $0.detail, action: $0.action, address: $0.address) }
             + news.filter(\.isWaiting).map(line) + consents
         var lines = asked + news.filter { !$0.isWaiting }.map(line) + ofParents
-        // An offer can wait, so it comes last and never has the main button.
-        if let offer { lines.append(offer) }
         guard !lines.isEmpty else { return nil }
         lines[0].isMain = !asked.isEmpty
         heading =
             asked.count == lines.count
             ? visit.tr("Waiting for your answer")
-            : asked.isEmpty && offer == nil ? visit.tr("Not read yet") : visit.tr("For your attention")
+            : asked.isEmpty ? visit.tr("Not read yet") : visit.tr("For your attention")
         count = lines.count
         shown = lines.count <= rows ? lines : Array(lines.prefix(rows - 1))
         folded = Array(lines.dropFirst(shown.count))

@@ -193,6 +193,8 @@ struct HomePage: Page {
     let isAwaited: Bool
     /// The three lists as the page shows them.
     let awaited: Awaited?
+    /// The offer to confirm the address from the school's list. It stands below the children and is never folded.
+    let addressOffer: Awaited.Line?
     /// Nil in the holidays.
     let term: String?
     /// Whether the diary of any child is open to the reader, whether there is homework in one, and figures of a term.
@@ -299,7 +301,8 @@ extension HomePage {
             missing: read.missing,
             waits: waits, diets: visit.sections.contains("diets") ? "/canteen/diets/waiting" : nil, news: read.news,
             isAwaited: !(read.missing.isEmpty && waits.isEmpty && read.news.isEmpty),
-            awaited: Awaited(waits: waits, missing: read.missing, news: read.news, offer: read.unreached.addressOffer(visit), rows: 4, visit),
+            awaited: Awaited(waits: waits, missing: read.missing, news: read.news, rows: 4, visit),
+            addressOffer: read.unreached.addressOffer(visit),
             term: days.first { $0.termWeek != nil || !$0.lessons.isEmpty }?.termName.map(words.format.term),
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),

@@ -38,6 +38,8 @@ import Web
                 try await contact(address, confirmed: state.isConfirmed, fromSchool: true, new: state.new, version: version)
                 let home: String = try await school.get(client, "/notifier/home", school.mother).1
                 #expect(home.contains(address) == state.isOffered && home.contains("/identity/profile/confirmation") == state.isOffered)
+                let firstChild: Range<String.Index> = try #require(home.range(of: "<article"))
+                #expect(!home[..<firstChild.lowerBound].contains(address))
                 try await expect(!school.get(client, "/notifier/home", school.masha).1.contains(address))
             }
         }
