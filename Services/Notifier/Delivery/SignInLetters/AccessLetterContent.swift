@@ -27,7 +27,7 @@ struct AccessLetterContent: Sendable {
                 )
             ]
             (fact, button) = (nil, words.tr("Confirm the address"))
-            closing = words.tr("If you did not enter it, ignore this e-mail. We will not write again.")
+            closing = words.tr("If this is not your account, do not confirm the address.")
         case .addressChanged:
             subject = words.tr("Another address was entered for your account")
             let new = letter.about.map {
