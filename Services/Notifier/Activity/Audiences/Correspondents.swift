@@ -56,7 +56,7 @@ struct Correspondents: Sendable {
 
     /// Returns a person's roles, class or children: «завуч», «7 «Б»», «Ким Маша, 7 «Б»»; nil if none is known.
     func what(_ id: UUID, _ visit: Visit) -> String? {
-        let own = children[id] ?? []
+        let own: [ChildRecord] = (children[id] ?? []).sorted { $0.precedes(sibling: $1) }
         let all: [String]
         if people[id]?.isPupil == true {
             all = own.compactMap(\.className?.text)
