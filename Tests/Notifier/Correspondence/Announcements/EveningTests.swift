@@ -188,6 +188,7 @@ import Testing
                 try await expectEqual(head.post(path, off).status, .conflict)
             }
             try await expectEqual(mother.post("\(page)/release", wish).status, .unprocessableContent)
+            try await expect(teacher.post("\(page)/offer", [("slot", "18:20")]).body.contains("Запись закончилась"))
         }
     }
 
