@@ -113,7 +113,8 @@ extension WhatComes {
             let set: String? = material.homework(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
             let last: String? = lessons.contains { $0.subject == subject } ? set : nil
             let texts: [String] = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
-            if !texts.isEmpty { next.homework.append((subject, texts.joined(separator: "; "))) }
+            let separated: [String] = texts.dropLast().map { $0 + ($0.last.map { ".!?;".contains($0) } == true ? " " : "; ") }
+            if let last = texts.last { next.homework.append((subject, separated.joined() + last)) }
             next.homeworkFiles += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
         }
         return next

@@ -27,10 +27,11 @@ extension Words {
         }
     }
 
-    /// «16–18 ноября» for days in a row, else «16 ноября и 19 ноября».
+    /// «16–18 ноября» for days in a row, else «16 и 19 ноября».
     func dates(_ days: [Day]) -> String {
         guard let first = days.first, let last = days.last, days.count > 1, first + (days.count - 1) == last else {
-            return list(days.map { format.date($0) })
+            let isOneMonth: Bool = Set(days.map(\.month)).count == 1
+            return list(days.map { isOneMonth && $0 != days.last ? "\($0.day)" : format.date($0) })
         }
         return format.days(first, last)
     }

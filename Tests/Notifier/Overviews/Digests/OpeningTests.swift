@@ -207,8 +207,9 @@ import Web
             LetterContent.Lead(asking: [question], since: week.at(day - 1, 19), now: week.at(day, 19), dueWithin: 2, words)?
                 .sentence.unbound
         }
-        let asked: String = "Школа ждёт вашего ответа не позднее 20 ноября: «Музей»"
+        let asked: String = "Школа ждёт вашего ответа не позже 20 ноября: «Музей»"
         #expect(leads == [asked, nil, asked])
+        #expect(words.dates([school.day - 2, school.day]).unbound == "18 и 20 ноября")
         let plans: [Matter] = [
             Matter(weight: .nextDay, headline: nil, line: "", day: school.day + 1),
             .work("", in: "Физика", on: school.day + 1, leads: true, words),

@@ -98,7 +98,7 @@ import Web
             for topic in ["Линейные уравнения", "Строение листа", "Измерение плотности", "Причастный оборот"] {
                 #expect(form.ranges(of: topic).count == 2, "\(topic)")
             }
-            #expect(form.contains("Сегодня: обед — 128 ₽, сок — 45 ₽, пополнения на 500 ₽."))
+            #expect(form.contains("Сегодня: обед — 128 ₽, сок — 45 ₽, счёт пополнен на 500 ₽."))
             #expect(!form.contains("Вошла") && !form.contains("Ждёт вашего ответа"))
         }
     }

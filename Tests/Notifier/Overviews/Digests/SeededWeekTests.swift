@@ -108,7 +108,7 @@ import Web
             Happening(
                 tier: nil, topic: .attendance, token: "бабушка", facts: .pickup(PickupNews(time: .midnight, collector: "Нина (бабушка)"))),
             Happening(
-                tier: nil, topic: .money, token: "пополнения на 70", facts: .topUp(amount: sum, method: .bankCard)),
+                tier: nil, topic: .money, token: "счёт пополнен на 70", facts: .topUp(amount: sum, method: .bankCard)),
             Happening(tier: nil, topic: .money, token: "Фехтование", facts: .service(.subscribed, title: "Фехтование")),
             Happening(tier: nil, topic: .money, token: "платежа онлайн", facts: .movement(.cardReturn, amount: -sum * 2)),
         ]
