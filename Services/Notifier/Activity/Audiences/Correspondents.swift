@@ -54,9 +54,12 @@ struct Correspondents: Sendable {
     /// Returns a person's full name, or a placeholder if the person was erased.
     func name(_ id: UUID, _ visit: Visit) -> String { people[id]?.name.full ?? visit.tr("a former member") }
 
+    /// Returns a guardian's children in the family's order; for a pupil, himself.
+    func childrenInOrder(of id: UUID) -> [ChildRecord] { (children[id] ?? []).sorted { $0.precedes(sibling: $1) } }
+
     /// Returns a person's roles, class or children: «завуч», «7 «Б»», «Ким Маша, 7 «Б»»; nil if none is known.
     func what(_ id: UUID, _ visit: Visit) -> String? {
-        let own: [ChildRecord] = (children[id] ?? []).sorted { $0.precedes(sibling: $1) }
+        let own: [ChildRecord] = childrenInOrder(of: id)
         let all: [String]
         if people[id]?.isPupil == true {
             all = own.compactMap(\.className?.text)

@@ -30,6 +30,19 @@ import Web
         }
     }
 
+    @Test("A request names its author's children in the family's order, whatever their surnames") func orderOfChildren() async throws {
+        let school: SchoolOfTests = SchoolOfTests()
+        try await school.open()
+        let renamed: PersonChanged = PersonChanged(
+            personID: school.masha, version: 2, name: PersonName(surname: "Агапова", given: "Маша"), gender: .female, accent: .sea,
+            isPupil: true)
+        try await school.database.transaction { try Directory.apply([Told(renamed)], in: $0) }
+        let people: Correspondents = try await school.database.transaction {
+            try Correspondents(of: [school.mother], at: [school.school], on: school.day, in: $0)
+        }
+        #expect(people.childrenInOrder(of: school.mother).map(\.id) == [school.egor, school.masha])
+    }
+
     @Test("MS-12, MS-13: a mother asks, the school takes it up and answers, she reads it at home; nobody else finds it")
     func answered() async throws {
         let school = TalkingSchool(seed: 21)
