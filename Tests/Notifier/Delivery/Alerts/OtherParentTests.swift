@@ -113,6 +113,22 @@ import Testing
         try await expectEqual(letters().map { $0.2.contains("Поход 0") && $0.2.contains("Поход 5") }, [true])
     }
 
+    @Test("A parent is not alerted to a meeting that she has cancelled herself") func replaced() async throws {
+        try await open()
+        let (evening, teacher): (UUID, UUID) = (.v7(), .v7())
+        func change(_ step: FamilyDeed.MeetingStep, with teacher: UUID, by adult: UUID) async throws {
+            let made: FamilyChange = FamilyChange(
+                about: evening, child: school.masha, by: adult, deed: .meeting(step: step, teacher: teacher, day: school.day), path: "/")
+            try await school.database.transaction { [school] in try made.tell(at: school.at(11), in: $0) }
+        }
+        try await change(.booked(time: "18:00"), with: teacher, by: father)
+        try await change(.booked(time: "18:30"), with: .v7(), by: father)
+        try await change(.cancelled(time: "18:00"), with: teacher, by: school.mother)
+        try await expectEqual(SendFamilyChanges(school.parts).round(at: school.at(12)), 2)
+        let text: String = try await letters().filter { $0.0 == school.mother }.map(\.2).joined()
+        #expect(text.contains("18:30") && !text.contains("18:00"))
+    }
+
     @Test("Whoever changes a day, only the other legal guardians read it, and none after his last day", arguments: [9001, 9002])
     func readers(seed: UInt64) async throws {
         try await open()

@@ -28,6 +28,7 @@ struct FamilyChange: Sendable {
         // A secret change stores no author, and takes no number from the sequence, whose gaps would count the voters' other parents.
         let author: UUID = deed.isSecret ? child : by
         let id: SQL = deed.isSecret ? "-1 - (random() * 1e15)::bigint" : "default"
+        try retireReplaced(in: tx)
         for reader in try TellOtherParents.parents(of: child, but: by, on: today, in: tx) where allowed.contains(reader) {
             guard try !takesBackUntold(for: reader, in: tx) else { continue }
             try tx.execute(
@@ -37,6 +38,21 @@ struct FamilyChange: Sendable {
                     coalesce(\(deed.day)::date, (select \(Invitation.day) from announcement a where a.id = \(about))), \(now), \(due))
                 """)
         }
+    }
+
+    /// Marks as read what the author has just replaced, so that neither an alert nor his home page presents it as news.
+    private func retireReplaced(in tx: borrowing Transaction) throws {
+        switch deed {
+        // Each parent has an answer of his own to a trip, and a secret change must leave no trace of its author.
+        case .tripAnswered, .tripPaper, .anonymousPollAnswered: return
+        case .pollAnswered, .meeting, .eveningDeclined, .meal, .standingMeal, .absenceNote: break
+        }
+        try tx.execute(
+            """
+            update family_change c set is_read = true, due_at = null from jsonb_each(\(JSON(deed))::jsonb) own
+            where c.person_id = \(by) and c.child_id = \(child) and c.about = \(about) and not c.is_read and c.deed -> own.key is not null
+                and c.deed -> own.key -> 'teacher' is not distinct from own.value -> 'teacher'
+            """)
     }
 
     /// Deletes the author's opposite change if the reader has not heard of it, because the two together are no news.
