@@ -49,6 +49,12 @@ struct FamilyChanges: Sendable {
         try FamilyChanges(json: tx.first("select \(json(of: reader, on: today, where: condition))", as: String.self) ?? "[]")
     }
 
+    /// Marks a reader's changes as read and withdraws their alerts. A change that came after `newest` stays unread.
+    static func markRead(by reader: UUID, upTo newest: Int64, _ database: Database) async throws {
+        try await database.execute(
+            "update family_change set is_read = true, due_at = null where person_id = \(reader) and id <= \(newest) and not is_read")
+    }
+
     private mutating func add(_ entry: Entry) {
         var joined: Entry = entry
         if case .meal(let name, let days, let isWanted) = entry.deed,

@@ -29,8 +29,7 @@ extension FamilyChangesPage {
             return (entries, try Directory.children(entries.map(\.child).withoutRepeats, in: tx))
         }
         if visit.method != .head, let newest = entries.filter({ !$0.isRead }).map(\.id).max() {
-            try await database.execute(
-                "update family_change set is_read = true, due_at = null where person_id = \(reader) and id <= \(newest) and not is_read")
+            try await FamilyChanges.markRead(by: reader, upTo: newest, database)
         }
         let words: Words = visit.words(catalogue)
         self.init(
