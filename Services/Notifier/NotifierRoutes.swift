@@ -24,6 +24,8 @@ struct NotifierRoutes {
         }
         book.page("/notifier/waiting", .readMessages, about: .oneself) { try await WaitingPage(for: $0, database, pages.catalogue) }
         book.page("/notifier/family-changes", .seeHome, about: .oneself) { try await FamilyChangesPage(for: $0, database, pages.catalogue) }
+        // The other parent opens this page after an anonymous answer, and its size depends on the child's name.
+        book.omitFromLog(pathsContaining: FamilyChanges.address)
         book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
             try await KidPage(for: $0, database, pages.catalogue)
         }

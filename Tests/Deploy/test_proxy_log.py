@@ -11,7 +11,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "deploy"))
 from stack import proxy, tls  # noqa: E402
 from stack.layout import SERVICES, Layout, Ports  # noqa: E402
 
-POLLS = ["/notifier/polls", "/notifier/polls/1?done=answered", "/notifier/polls/1/edit", "/notifier/children/2/polls/1/answer"]
+POLLS = ["/notifier/polls", "/notifier/polls/1?done=answered", "/notifier/polls/1/edit", "/notifier/children/2/polls/1/answer",
+         "/notifier/family-changes"]
 TRIP = "/notifier/children/2/trips/1/answer"
 
 
@@ -52,4 +53,5 @@ def test_no_request_of_a_poll_is_logged(tmp_path: Path) -> None:
                 service.shutdown()
     for name, count in (("access.log", 3), ("error.log", 2)):
         log = (tmp_path / "nginx" / "logs" / name).read_text()
-        assert "polls" not in log and len([line for line in log.splitlines() if TRIP in line]) >= count, log
+        assert "polls" not in log and "family-changes" not in log, log
+        assert len([line for line in log.splitlines() if TRIP in line]) >= count, log
