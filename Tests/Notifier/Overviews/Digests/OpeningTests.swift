@@ -120,6 +120,7 @@ import Web
     }
 
     /// With `ZVONOK_TEST_PAGES` set to a folder, it plays 30 letters and writes their openings and the truth there.
+    /// `ZVONOK_SEED` chooses other letters.
     @Test("JR-15: each child's facts stand in at most two sentences that quote no teacher") func generated() async throws {
         let folder: String? = ProcessInfo.processInfo.environment["ZVONOK_TEST_PAGES"]
         try await week.tell(only: [], balance: Money(roubles: 5000))
@@ -127,7 +128,8 @@ import Web
             "update child_average set averages = jsonb_set(jsonb_build_array(averages -> 0), '{0,steps}', '[]')")
         try await school.database.execute(
             "insert into child_average (child_id, averages, version) select \(school.egor), averages, version from child_average")
-        var dice: SeededGenerator = SeededGenerator(seed: 1)
+        let seed: UInt64 = ProcessInfo.processInfo.environment["ZVONOK_SEED"].flatMap { UInt64($0) } ?? 1
+        var dice: SeededGenerator = SeededGenerator(seed: seed)
         var openings: String = ""
         var english: String = ""
         var truths: String = ""
@@ -167,7 +169,8 @@ import Web
             "Тимофей is heading for a 2 in algebra for Quarter 2", "Your children have a class test in physics on 24 November.",
             "Маша missed the biology lesson with no reason given", "Пётр left school at 11:20, before lessons ended.",
         ]
-        #expect(samples.filter { !english.contains($0) } == [] && !english.contains("Тайна"))
+        if seed == 1 { #expect(samples.filter { !english.contains($0) } == []) }
+        #expect(!english.contains("Тайна"))
         guard let folder else { return }
         try english.write(toFile: "\(folder)/openings-english.txt", atomically: true, encoding: .utf8)
         try openings.write(toFile: "\(folder)/openings.txt", atomically: true, encoding: .utf8)
