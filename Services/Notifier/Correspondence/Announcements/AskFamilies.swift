@@ -77,6 +77,7 @@ struct AskFamilies: Sendable {
     ) throws {
         guard let before = try Question.locked(id, in: tx), !before.isCancelled else { return }
         try tx.execute("update question set is_cancelled = true where announcement_id = \(id)")
+        try FamilyChange.retire(about: id, in: tx)
         try tellOfChange(after: before, heading: { $0.tr("Called off: %@", $1) }, note: note, at: now, in: tx)
     }
 

@@ -106,6 +106,24 @@ import Testing
         }
     }
 
+    @Test("PO-3: new terms withdraw the alert of a consent, and a cancellation that of a refusal too") func outdated() async throws {
+        try await TalkingSchool(seed: 9005).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
+            let father: TripClass.Adult = try await trip.adult(of: mother.child)
+            func authors() async throws -> Set<UUID> {
+                Set(try await trip.school.database.rows("select changed_by from family_change where due_at is not null", as: UUID.self))
+            }
+            try await mother.say(true)
+            try await father.say(false)
+            try await expectEqual(authors(), [mother.id, father.id])
+            try await trip.teacher.post(trip.address, TripClass.form(["price": "700"]))
+            try await expectEqual(authors(), [father.id])
+            try await trip.teacher.post("\(trip.address)/end")
+            try await expectEqual(authors(), [])
+        }
+    }
+
     @Test("PO-3: a refusal comes back when a mistake is undone, and a trip that has returned takes no edit")
     func mistakes() async throws {
         try await TalkingSchool(seed: 9002).story { browsers in

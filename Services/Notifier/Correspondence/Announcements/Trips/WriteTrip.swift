@@ -76,6 +76,7 @@ struct WriteTrip: Sendable {
         let asksAgain: Bool = draft.revision?.asksAgain == true
         // A place that an order has just ended gets its own letter first.
         try places.settle(before, at: visit.now, in: tx)
+        if asksAgain { try FamilyChange.retire(about: id, onlyConsents: true, in: tx) }
         // The trigger `trip_terms_changed` carries the refusals over to new terms.
         try plan.store(id, terms: before.terms + (asksAgain ? 1 : 0), zone: before.zone, in: tx)
         try draft.revision?.add(to: id, in: tx)

@@ -66,6 +66,16 @@ struct FamilyChange: Sendable {
             """) > 0
     }
 
+    /// Marks as read the answers that a cancellation has outdated, or only the consents, which a trip's new terms void.
+    static func retire(about announcement: UUID, onlyConsents: Bool = false, in tx: borrowing Transaction) throws {
+        try tx.execute(
+            """
+            update family_change set is_read = true, due_at = null
+            where about = \(announcement) and not is_read
+                and (\(!onlyConsents) or 'true' in (deed #>> '{tripAnswered,agrees}', deed #>> '{tripPaper,agrees}'))
+            """)
+    }
+
     /// Deletes all that was told about these announcements.
     static func forget(about announcements: [UUID], in tx: borrowing Transaction) throws {
         guard !announcements.isEmpty else { return }
