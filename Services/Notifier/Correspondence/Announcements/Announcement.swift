@@ -37,6 +37,8 @@ struct Announcement: Sendable, Equatable {
     var newcomers: [UUID: UUID] = [:]
     /// Whether it is an anonymous poll, of which no reading is kept and no letter depends on who has answered.
     var isAnonymous: Bool = false
+    /// Whether it is a trip that has returned, where it was read with an `AskedFamily`.
+    var isOver: Bool = false
 
     /// Who leads a trip or a parents' evening; the author of anything else.
     var leaderID: UUID { question?.ledBy ?? writtenBy }
@@ -62,13 +64,22 @@ extension Announcement: Record {
             day: row["day"], tripTimes: row["trip_times", as: JSON<TripTimes>?.self]?.value,
             absentees: Set(row["absentees", as: [UUID].self]),
             newcomers: Dictionary(zip(row["newcomers", as: [UUID].self], row["newcomer_classes", as: [UUID].self])) { $1 },
-            isAnonymous: row["is_anonymous"])
+            isAnonymous: row["is_anonymous"], isOver: row["is_over"])
     }
 }
 
 extension Announcement {
     /// The condition that `announcement a` is an anonymous poll.
     static let isAnonymousPoll: SQL = "coalesce((select p.is_anonymous from poll p where p.announcement_id = a.id), false)"
+
+    /// Returns the condition that `announcement a`, joined with `question q`, is a trip that has returned and so is no news.
+    private static func isFinishedTrip(at now: Date) -> SQL {
+        """
+        (a.kind = 'trip' and coalesce((
+            select not q.is_cancelled and t.begins_at + ((t.until_on + t.returns_at) - (t.from_on + t.leaves_at)) <= \(now)
+            from trip t where t.announcement_id = a.id), false))
+        """
+    }
 
     private static func found(
         _ condition: SQL, by reader: UUID, of family: AskedFamily = .nobody, withAbsentees: Bool = false, in tx: borrowing Transaction
@@ -84,7 +95,7 @@ extension Announcement {
                 \(Question.columns), \(family.silent) as silent, event.day, \(absentees) as absentees,
                 \(TripTimes.ofAnnouncement) as trip_times,
                 \(newcomers("person_id")) as newcomers, \(newcomers("class_id")) as newcomer_classes,
-                \(isAnonymousPoll) as is_anonymous
+                \(isAnonymousPoll) as is_anonymous, \(isFinishedTrip(at: family.now)) as is_over
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
             where \(condition) order by a.published_at desc, a.id limit 200
@@ -116,7 +127,7 @@ extension Announcement {
     ) -> SQL {
         """
         \(family.isReached(through: audiences)) and a.withdrawn_at is null and (a.written_by <> \(reader)
-            and a.last_on >= \(today) and not \(isAnonymousPoll)
+            and a.last_on >= \(today) and not \(isAnonymousPoll) and not \(isFinishedTrip(at: family.now))
             and case when a.asks_confirmation then r.confirmed_at is null else r.read_at is null and not \(family.hasAnswered) end
             or cardinality(\(family.silent)) > 0)
         """
@@ -159,7 +170,7 @@ extension Announcement {
         return try found(
             """
             a.school_id = any(\(schools)) and a.published_at <= \(until) and a.last_on >= \(today)
-                and a.withdrawn_at is null
+                and a.withdrawn_at is null and not \(isFinishedTrip(at: until))
                 and (\(isWanted) or q.changed_at > \(since) or q.closes_at > \(until) and not q.is_cancelled)
             """, by: UUID(), withAbsentees: true, in: tx)
     }

@@ -60,7 +60,7 @@ extension AnnouncementsPage {
             Row(
                 id: one.id, title: words.title(of: one),
                 note: [visit.posted(one.publishedAt), read.authors.line(one, visit)].joined(separator: " · "),
-                address: one.address, isNew: (one.isAnonymous ? !one.silent.isEmpty : one.readAt == nil) && readers == nil,
+                address: one.address, isNew: (one.isAnonymous ? !one.silent.isEmpty : one.readAt == nil && !one.isOver) && readers == nil,
                 isWaiting: one.asksConfirmation && one.confirmedAt == nil && readers == nil,
                 readers: one.isWithdrawn
                     ? visit.tr("taken back")

@@ -79,6 +79,38 @@ import Testing
         }
     }
 
+    @Test("PO-3: a card sums up the edits, rewritten texts keep a consent, and a finished trip is no news") func summary() async throws {
+        try await TalkingSchool(seed: 9006).story { browsers in
+            let trip: TripClass = try await TripClass(browsers)
+            let mother: TripClass.Adult = try await trip.adult(of: trip.school.pupil(0).id)
+            let classmate: UUID = try #require(
+                trip.school.people.first { $0.home?.schoolClass == trip.school.classes[0].id && $0.id != mother.child }?.id)
+            let silent: TripClass.Adult = try await trip.adult(of: classmate)
+            try await mother.say(true)
+            var fields: [String: String] = [:]
+            for (field, value, news) in [
+                ("notes", "Взять воду", "Изменились пояснения"), ("consent", "Вернётся сам", "Изменился текст согласия"),
+                ("price", "400", "с 450 ₽ до 400 ₽"), ("price", "300", "с 450 ₽ до 300 ₽"), ("price", "", "стоило 450 ₽"),
+                ("returns", "18:00", "–18:00"), ("returns", "14:00", "–18:00"),
+                ("deadline", (trip.school.today + 1).iso, "перенесён"),
+                ("deadline", (trip.school.today + 3).iso, "на \((trip.school.today + 3).day) "),
+            ] {
+                fields[field] = value
+                try await trip.teacher.post(trip.address, TripClass.form(fields))
+                try await check(mother.browser.get("/notifier/home").body, has: [news])
+            }
+            try await check(mother.browser.get(trip.address).body, has: ["Вернётся сам", "с 400 ₽ до 300 ₽"])
+            try await expectEqual(trip.counts(), [1, 0, 2])
+
+            try await trip.school.database.execute("update question set closes_at = now() - interval '6 hours'")
+            for (hours, isNews) in [(4.0, true), (6.0, false)] {
+                try await trip.school.database.execute("update trip set begins_at = \(Date() - hours * 3_600)")
+                let news: [[String: Any]] = try await silent.browser.json("/notifier/home")["news"] as? [[String: Any]] ?? []
+                #expect(news.isEmpty != isNews)
+            }
+        }
+    }
+
     @Test("PO-2: a top-up is offered where the trip takes the money for lunches or for another due") func reserve() async throws {
         try await TalkingSchool(seed: 9004).story { browsers in
             let trip: TripClass = try await TripClass(browsers)

@@ -39,7 +39,7 @@ struct TripCard: Sendable {
     var offersConsent: Bool
     private let plan: TripPlan
     /// The edits since the family last answered, and at least the latest one.
-    private let revisions: [TripRevision]
+    let revision: TripRevision?
     private let paid: Money
     private let unpaid: Money
     private let returned: Money
@@ -103,7 +103,7 @@ struct TripCard: Sendable {
         let money: [String] = seesMoney ? [payment(words), balance(words)].compactMap(\.self) : []
         return Text(
             facts: plan.times.text(words.format) + (showsPrice ? " · \(sum)" : ""),
-            changes: isCancelled ? [] : revisions.flatMap { $0.sentences(words, showsPrice: showsPrice) },
+            changes: isCancelled ? [] : revision?.sentences(words, showsPrice: showsPrice) ?? [],
             money: money.isEmpty ? nil : money.joined(separator: " "),
             topUp: shortBalance.map { TopUpOffer(child: childID, free: $0, forecast: forecast).path })
     }
@@ -114,7 +114,7 @@ struct TripCard: Sendable {
         if paid > owed { return words.tr("%@ will be refunded.", format.money(paid - owed)) }
         if paid < owed {
             return unpaid > .zero
-                ? words.tr("The balance was too low: %@ will be charged within five minutes of a top-up.", format.money(owed - paid))
+                ? words.tr("%@ will be charged within five minutes of a top-up.", format.money(owed - paid))
                 : words.tr("%@ will be charged to the account.", format.money(owed - paid))
         }
         let sentences: [String] = [
@@ -158,7 +158,8 @@ extension TripCard {
         try self.init(
             tripID: row["announcement_id"], childID: row["child_id"], isCancelled: row["is_cancelled"], isAnswered: isAnswered,
             goes: row["goes"], owed: row["owed"], offersConsent: row["is_open", as: Bool.self] && !isAnswered, plan: TripPlan(row: row),
-            revisions: Array(all.suffix(max(1, all.count { $0.madeAt >= answeredAt }))), paid: row["paid"], unpaid: row["unpaid"],
+            revision: TripRevision.summary(of: Array(all.suffix(max(1, all.count { $0.madeAt >= answeredAt })))),
+            paid: row["paid"], unpaid: row["unpaid"],
             returned: row["returned"], free: row["free"], otherDues: others.map(\.amount).total)
     }
 }

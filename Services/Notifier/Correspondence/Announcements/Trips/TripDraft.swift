@@ -39,7 +39,7 @@ struct TripDraft: Sendable {
         let isUndecided: Bool = rewording == nil && reader.has(inputs.allowsSecondStep)
         let revision: TripRevision? = before.flatMap {
             TripRevision(
-                from: $0.plan, to: plan, deadlines: TripRevision.Deadlines(old: $0.deadline, new: deadline),
+                from: $0, to: plan, deadlines: TripRevision.Deadlines(old: $0.deadline, new: deadline),
                 isCorrection: isUndecided || rewording == .correction, at: visit.now)
         }
         let isAsked: Bool = before == nil || revision?.asksAgain == true

@@ -64,7 +64,10 @@ struct TripLetters: Sendable {
             if let path = text.topUp { links.append(SendCopies.Link(label: "\(words.tr("Top up")) (\(child.name))", path: path)) }
         }
         paragraphs.append(["\(words.tr("Place")): \(trip.plan.destination)"])
-        if !trip.isCancelled { paragraphs.append([trip.plan.notes]) }
+        if !trip.isCancelled {
+            paragraphs.append([trip.plan.notes])
+            paragraphs.append(children.flatMap { $0.card.revision?.consentQuotation(words) ?? [] }.withoutRepeats)
+        }
         return SendCopies.Body(text: Self.joined(paragraphs), links: links)
     }
 

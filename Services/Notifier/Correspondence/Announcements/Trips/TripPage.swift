@@ -92,7 +92,8 @@ extension TripPage {
         let price: Money = trip.plan.price
         let words: Words = visit.words(catalogue, zone: trip.zone)
         let changes: [String] = trip.revisions.map {
-            "\(words.format.date(trip.zone.day(of: $0.madeAt))). " + $0.sentences(words, showsPrice: seesPrice).joined(separator: " ")
+            "\(words.format.date(trip.zone.day(of: $0.madeAt))). "
+                + ($0.sentences(words, showsPrice: seesPrice) + $0.consentQuotation(words)).joined(separator: " ")
         }
         self.init(
             title: trip.announcement.title,

@@ -3,18 +3,17 @@ import Kernel
 import Postgres
 import Web
 
-/// One edit of a trip's times, place, price or deadline, with the old beside the new (PO-3).
+/// One edit of a trip's times, place, price, texts or deadline, with the old beside the new (PO-3).
 struct TripRevision: Sendable, Equatable, Codable {
     /// What the teacher means by a new text of the place.
     enum Rewording: String, Sendable, CaseIterable { case correction, move }
 
     private struct Facts: Sendable, Equatable, Codable {
-        let times: TripTimes
-        let destination: String
-        let price: Money
+        var times: TripTimes
+        var destination: String
+        var price: Money
 
-        /// The words and numbers of the place, so that «1/2» differs from «12» but punctuation and case make no difference.
-        var placeWords: [Substring] { destination.lowercased().split { !$0.isLetter && !$0.isNumber } }
+        var placeWords: [Substring] { TripRevision.words(in: destination) }
 
         init(_ plan: TripPlan) {
             times = plan.times
@@ -29,23 +28,53 @@ struct TripRevision: Sendable, Equatable, Codable {
         let new: Day
     }
 
-    private let old: Facts
+    private var old: Facts
     private let new: Facts
-    private let isCorrection: Bool
-    /// Nil unless the deadline was brought forward.
-    private let shortened: Deadlines?
+    private var isCorrection: Bool
+    /// Nil unless the deadline was brought forward, or has moved again after that.
+    private(set) var movedDeadline: Deadlines?
+    /// Nil unless the notes were rewritten.
+    private var newNotes: String?
+    /// Nil unless the text of the consent was rewritten.
+    private var newConsent: String?
     /// In seconds since 1970.
     private let moment: TimeInterval
 
     /// Nil where nothing has changed that the families are told of.
-    init?(from before: TripPlan, to after: TripPlan, deadlines: Deadlines, isCorrection: Bool, at now: Date) {
+    init?(from trip: Trip, to after: TripPlan, deadlines: Deadlines, isCorrection: Bool, at now: Date) {
+        let before: TripPlan = trip.plan
         old = Facts(before)
         new = Facts(after)
         self.isCorrection = isCorrection
-        shortened = deadlines.new < deadlines.old ? deadlines : nil
+        let movesAgain: Bool = deadlines.new != deadlines.old && trip.revisions.contains { $0.movedDeadline != nil }
+        movedDeadline = deadlines.new < deadlines.old || movesAgain ? deadlines : nil
+        newNotes = Self.words(in: before.notes) == Self.words(in: after.notes) ? nil : after.notes
+        newConsent = Self.words(in: before.consent) == Self.words(in: after.consent) ? nil : after.consent
         moment = now.timeIntervalSince1970
-        guard old.times != new.times || old.price != new.price || rewordsPlace || shortened != nil else { return nil }
+        let rewords: Bool = rewordsPlace || newNotes != nil || newConsent != nil
+        guard old.times != new.times || old.price != new.price || rewords || movedDeadline != nil else { return nil }
     }
+
+    /// Joins consecutive edits for display. Each old value is the first that differs from the present one, so an undone edit shows too.
+    static func summary(of edits: [TripRevision]) -> TripRevision? {
+        guard var summary = edits.last else { return nil }
+        let present: Facts = summary.new
+        for edit in edits.reversed() {
+            if edit.old.times != present.times { summary.old.times = edit.old.times }
+            if edit.old.placeWords != present.placeWords { summary.old.destination = edit.old.destination }
+            if edit.old.price != present.price { summary.old.price = edit.old.price }
+            if let moved = edit.movedDeadline, moved.old != summary.movedDeadline?.new {
+                summary.movedDeadline = Deadlines(old: moved.old, new: summary.movedDeadline?.new ?? moved.new)
+            }
+            summary.newNotes = summary.newNotes ?? edit.newNotes
+            summary.newConsent = summary.newConsent ?? edit.newConsent
+        }
+        summary.isCorrection = !edits.contains { $0.rewordsPlace && $0.asksAgain }
+        return summary
+    }
+
+    /// Returns the words and numbers of a text, so that «1/2» differs from «12» but punctuation and case make no difference.
+    private static func words(in text: String) -> [Substring] { text.lowercased().split { !$0.isLetter && !$0.isNumber } }
 
     var madeAt: Date { Date(timeIntervalSince1970: moment) }
     var rewordsPlace: Bool { old.placeWords != new.placeWords }
@@ -71,16 +100,26 @@ struct TripRevision: Sendable, Equatable, Codable {
             all.append("\(lead): \(words.tr("it was «%@»", old.destination)), \(words.tr("and is now «%@»", new.destination)).")
         }
         if old.price != new.price { all.append(showsPrice ? priceSentence(words) : words.tr("The price has changed.")) }
-        if let shortened, !movesDays {
-            let before: String = words.format.date(shortened.old)
-            all.append(words.tr("The last day to answer or withdraw has moved from %@ to %@.", before, words.format.date(shortened.new)))
+        if let moved = movedDeadline, !movesDays {
+            let before: String = words.format.date(moved.old)
+            all.append(words.tr("The last day to answer or withdraw has moved from %@ to %@.", before, words.format.date(moved.new)))
+        }
+        if let newNotes { all.append(newNotes.isEmpty ? words.tr("The notes are removed.") : words.tr("The notes have changed.")) }
+        if newConsent != nil {
+            all.append(words.tr("The text of the consent has changed."))
+            if !asksAgain { all.append(words.tr("Earlier consents keep their text.")) }
         }
         return all
     }
 
+    /// Quotes a rewritten consent, which is too long for a card.
+    func consentQuotation(_ words: Words) -> [String] { newConsent.map { [words.tr("The new text of the consent: «%@»", $0)] } ?? [] }
+
     private func priceSentence(_ words: Words) -> String {
         let before: String = words.format.money(old.price)
         let after: String = words.format.money(new.price)
+        if new.price == .zero { return words.tr("It cost %@, and is now free.", before) }
+        if old.price == .zero { return words.tr("It was free, and now costs %@.", after) }
         return new.price > old.price
             ? words.tr("The price has risen from %@ to %@.", before, after) : words.tr("The price has fallen from %@ to %@.", before, after)
     }
