@@ -133,6 +133,10 @@ struct AskFamilies: Sendable {
     }
 
     private func send(_ said: SendCopies.Said, of letter: Letter, to people: [UUID], in tx: borrowing Transaction) throws {
+        var said: SendCopies.Said = said
+        if letter.announcement.kind == .poll, let poll = try Poll.one(letter.announcement.id, in: tx), !poll.addendum.isEmpty {
+            said.body = { _, words in SendCopies.Body(text: poll.text(endingWith: "\n\(words.tr("Added note")): \(poll.addendum)")) }
+        }
         guard let cards = try TripLetters(about: letter.announcement, at: letter.now, in: tx) else {
             return try copies.send(said, to: people, at: letter.now, in: tx)
         }

@@ -15,6 +15,8 @@ struct SendCopies: Sendable {
     struct Body: Sendable {
         let text: String
         var links: [Link] = []
+        /// The heading above the text, where the subject would repeat the text.
+        var title: String?
     }
 
     /// A link below an e-mail's button.
@@ -176,8 +178,8 @@ private struct SaidLetter: Sendable {
         text = body?.text ?? said.text
         lines = text.textLines
         links = (body?.links ?? []).map { SendCopies.Link(label: $0.label, path: site + $0.path) }
-        title = said.subject(words)
-        subject = title
+        subject = said.subject(words)
+        title = body?.title ?? subject
         from = said.from
         note = said.note(words)
         let answer: String = said.kind == .message && text.isEmpty ? words.tr("Read and reply") : words.tr("Answer in your account")

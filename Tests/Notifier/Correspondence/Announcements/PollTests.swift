@@ -188,6 +188,7 @@ import Testing
             try await expect(teacher.post(edit, later).location.hasSuffix("done=changed"))
             try await expectEqual(number("count(*) from question where closes_at = \(SchoolZone.moscow.start(of: school.today + 10))"), [1])
             try await expect(other.get(path(poll)).body.contains("Автобус бесплатный"))
+            try await expect(number("count(*) from letter l where l::text like '%Дополнение: Автобус%'") != [0])
             try await expectEqual(waiting(other), [])
             try await expectEqual(isAnonymous ? number("unnest(totals) from poll") : counts(poll, teacher), [0, 0, 0, 1])
             let asked: SQL = "count(*) from letter where person_id = \(people.other.id) and body_text like '%Ответить%'"

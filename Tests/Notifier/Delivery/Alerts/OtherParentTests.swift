@@ -127,6 +127,7 @@ import Testing
         try await expectEqual(SendFamilyChanges(school.parts).round(at: school.at(12)), 2)
         let text: String = try await letters().filter { $0.0 == school.mother }.map(\.2).joined()
         #expect(text.contains("18:30") && !text.contains("18:00"))
+        #expect(text.contains("Что изменили близкие"))
     }
 
     @Test("Whoever changes a day, only the other legal guardians read it, and none after his last day", arguments: [9001, 9002])

@@ -25,7 +25,12 @@ struct Poll: Sendable {
     var wording: Int = 1
 
     /// The text of its announcement, which is all that letters show.
-    var text: String { ([details] + options.map { "— \($0)" } + [addendum]).filter { !$0.isEmpty }.joined(separator: "\n") }
+    var text: String { text(endingWith: addendum) }
+
+    /// Returns the explanation and the options, followed by the note as the caller has worded it.
+    func text(endingWith note: String) -> String {
+        ([details] + options.map { "— \($0)" } + [note]).filter { !$0.isEmpty }.joined(separator: "\n")
+    }
 
     /// With fewer answers than these an anonymous poll shows no totals.
     static let fewestAnswers = 5

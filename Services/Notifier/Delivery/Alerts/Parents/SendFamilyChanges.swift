@@ -46,10 +46,11 @@ struct SendFamilyChanges: ScheduledJob {
         let words: Words = Words(catalogue: copies.pages.catalogue, language: language, zone: zone)
         for child in try Directory.children(children, in: tx) where !consents.stop(lettersAbout: child.id, to: reader) {
             let own: [FamilyChanges.Entry] = all.filter { $0.child == child.id }
-            let said: SendCopies.Said = SendCopies.Said(
+            var said: SendCopies.Said = SendCopies.Said(
                 id: .v7(at: now), kind: .announcement, title: words.headline(of: own),
                 text: own.map { "\($0.authorName(words)): \($0.phrase(words))." }.joined(separator: "\n"),
                 from: child.name?.given ?? words.tr("Zvonok"), school: child.schoolID, place: FamilyChanges.address)
+            said.body = { [text = said.text] _, words in SendCopies.Body(text: text, title: words.tr("What the family has changed")) }
             try copies.send(said, to: [reader], at: now, in: tx)
         }
     }
