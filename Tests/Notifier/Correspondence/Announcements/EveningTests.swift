@@ -213,6 +213,7 @@ import Testing
                 try await school.database.rows(
                     "select split_part(subject, ': ', 2) from letter where state = 'waiting' order by 1", as: String.self)
             }
+            try await school.database.execute("update question set led_by = \(leader.id)")
             let missed: String = "Учителя не будет на встречах с родителями"
             let restored: String = "Ваша встреча с учителем снова в силе"
             try await head.post("\(page)/teachers", [("teacher", leader.id.text), ("removed", "yes")])
@@ -223,6 +224,9 @@ import Testing
             try await expectEqual(unsent(), [restored, "Вы снова в листе ожидания"])
             let home: String = try await booked.get("/notifier/home").body
             #expect(home.contains(restored) && !home.contains("приостановлена"))
+            try await expectEqual(
+                school.database.rows("select distinct written_by from message", as: UUID.self), [school.person(.director).id])
+            try await school.database.execute("update question set led_by = null")
             try await browsers.of(leader).post("\(page)/offer", [("away", "yes")])
             try await expectEqual(unsent(), ["Ваша встреча с учителем отменена", missed])
             try await head.post("\(page)/end")

@@ -7,6 +7,14 @@ import Web
 /// Tells what has changed in a booking, by a message: it reaches those who get no letters too, and can be answered.
 struct EveningMessages: Sendable {
     let copies: SendCopies
+    /// Who has just taken a teacher off an evening, or put him back.
+    var removal: (evening: UUID, teacher: UUID, by: UUID)?
+
+    /// Returns in whose name a family hears that a teacher is away or back.
+    func writer(about teacher: UUID, at evening: Evening) -> UUID {
+        guard let removal, removal.evening == evening.id, removal.teacher == teacher else { return evening.leaderID }
+        return removal.by
+    }
 
     /// Tells a family, in the teacher's name, that a slot has come to it from the waiting list.
     func tell(given meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
@@ -47,7 +55,8 @@ struct EveningMessages: Sendable {
     /// Tells a family that a meeting of whose suspension it was told takes place after all.
     func tell(restored meeting: EveningMeeting, at evening: Evening, now: Date, in tx: borrowing Transaction) throws {
         let details = try Details(of: meeting, at: evening, now: now, in: tx)
-        try send(evening, about: meeting.pair.key, from: evening.leaderID, to: details.parents, at: now, in: tx) { words in
+        let author: UUID = writer(about: meeting.pair.teacher, at: evening)
+        try send(evening, about: meeting.pair.key, from: author, to: details.parents, at: now, in: tx) { words in
             let news: String = words.tr("The meeting will take place. You need not book again.")
             return (words.tr("Your meeting with the teacher is back on"), details.line(words) + "\n" + news + link(to: evening))
         }

@@ -190,7 +190,8 @@ struct OrganiseEvening: Sendable {
             try offer.save(in: tx)
             try tx.execute("update evening_offer set removed_at = \(moment) where evening_id = \(id) and teacher_person_id = \(teacher)")
             try messages.tell(teacher, isRemoved: isRemoved, at: evening, by: visit.viewer.personID, now: visit.now, in: tx)
-            try SettleEvenings.settle(evening.schoolID, messages, at: visit.now, in: tx)
+            let signed: EveningMessages = EveningMessages(copies: messages.copies, removal: (id, teacher, visit.viewer.personID))
+            try SettleEvenings.settle(evening.schoolID, signed, at: visit.now, in: tx)
         }
         return .seeOther(Routes.address("/notifier/evenings/{evening}/families", id, fragment: "teachers"))
     }

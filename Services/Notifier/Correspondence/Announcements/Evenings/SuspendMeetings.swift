@@ -59,7 +59,8 @@ struct SuspendMeetings: Sendable {
         let child: ChildRecord? = try Directory.children([meeting.pair.child], on: evening.day, in: tx).first
         let isTold: Bool = meeting.slot.lowerBound > now && child?.hasLeft == false && child?.schoolID == evening.schoolID
         try tx.execute("update evening_meeting set suspended_at = \(now), is_suspension_told = \(isTold) where id = \(meeting.id)")
-        if isTold { try messages.tell(lost: meeting, at: evening, from: evening.leaderID, now: now, in: tx) }
+        let writer: UUID = messages.writer(about: meeting.pair.teacher, at: evening)
+        if isTold { try messages.tell(lost: meeting, at: evening, from: writer, now: now, in: tx) }
     }
 
     private func restore(_ meeting: EveningMeeting, in tx: borrowing Transaction) throws {
@@ -81,7 +82,8 @@ struct SuspendMeetings: Sendable {
             """
         ) { try (pair: MeetingPair(child: $0["child_id"], teacher: $0["teacher_person_id"]), isAway: $0["is_suspension_told"]) }
         for (pair, isAway) in changed {
-            try messages.tell(waiting: pair, isAway: isAway, at: evening, from: evening.leaderID, now: now, in: tx)
+            let writer: UUID = messages.writer(about: pair.teacher, at: evening)
+            try messages.tell(waiting: pair, isAway: isAway, at: evening, from: writer, now: now, in: tx)
         }
     }
 
