@@ -129,6 +129,7 @@ import Testing
         try await story { [self] browsers in
             let page = try await browsers.of(mother).get("/notifier/messages/new").body
             for number in 1...2 { #expect(page.contains("Администрация · Школа \(number)")) }
+            #expect(page.components(separatedBy: "Администрация · ")[0].ranges(of: "Учителя").count == 2)
             let other = try await browsers.of(school.mother(1)).get("/notifier/messages/new").body
             #expect(other.contains("Администрация") && !other.contains("Администрация · "))
         }

@@ -39,7 +39,9 @@ struct AddressBook: Sendable {
         pupil = writer.isPupil ? writer.personID : nil
         let present = children.filter { !$0.hasLeft }
         let further = try Self.furtherGroups(of: present, at: now, in: tx)
-        for child in present.filter({ $0.id == chosen }) + present.filter({ $0.id != chosen }) {
+        let ordered: [ChildRecord] = present.filter { $0.id == chosen } + present.filter { $0.id != chosen }
+        for schoolClass in ordered.compactMap(\.classID) { add([.teachers], schoolClass, isWhole: false) }
+        for child in ordered {
             add(familyOf: child, further[child.id] ?? [], isPupil: writer.isPupil)
         }
         let roles = try Self.roles(of: writer, in: tx)
@@ -109,7 +111,6 @@ struct AddressBook: Sendable {
 
     private mutating func add(familyOf child: ChildRecord, _ further: [UUID], isPupil: Bool) {
         let others: [Audience.People] = isPupil ? [.pupils] : [.guardians, .pupils]
-        if let schoolClass = child.classID { add([.teachers], schoolClass, isWhole: false) }
         add([.administration, .specialists], child.schoolID, isWhole: false)
         if isPupil { add([.guardians], child.id, isWhole: false) }
         if let schoolClass = child.classID { add(others, schoolClass, isWhole: false) }
