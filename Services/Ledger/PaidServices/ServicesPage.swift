@@ -50,7 +50,8 @@ extension ServiceChargeShown {
             case .lapsed: visit.tr("was not paid, nothing is owed")
             }
         self.init(
-            id: due.id, when: visit.format.moment(due.endedAt ?? due.madeAt, now: visit.now), what: due.what, amount: due.amount,
+            id: due.id, when: visit.format.moment(due.endedAt ?? due.madeAt, now: visit.now), what: visit.format.dueTitle(due.what),
+            amount: due.amount,
             amountText: visit.money(due.amount), state: state, isPaid: due.state == .paid, isWaiting: due.state == .due,
             refundPath: mayAskRefund && due.state == .paid && due.refunded < due.amount
                 && reading.service(due.serviceID)?.isInCatalogue != false

@@ -8,6 +8,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Ledger
 
@@ -55,6 +56,14 @@ import Testing
             "select body from outbox where type = \(TripPaymentChanged.name) order by seq", as: Data.self)
         let told: [TripPaymentChanged] = try bodies.map { try EventCoding.decoder.decode(Letter.self, from: $0).data }
         return told.last { $0.placeID == id }.map { [$0.paid, $0.unpaid] } ?? [.zero, .zero]
+    }
+
+    @Test("An English reader gets a due's day in English, and its title as it was typed") func englishDay() {
+        for day in (0..<366).map({ school.today + $0 }) {
+            let stored: String = PaidService.words("Парад, 9 мая", on: day)
+            for format in [Format(.english), Format(.russian)] { #expect(format.dueTitle(stored) == "Парад, 9 мая, \(format.date(day))") }
+        }
+        #expect(Format(.english).dueTitle("Парад, 9 мая") == "Парад, 9 мая")
     }
 
     @Test("Shuffled and repeated versions cost what the last one owes", arguments: Seeds.of(UInt64(1)...6))

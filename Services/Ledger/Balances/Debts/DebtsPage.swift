@@ -85,6 +85,6 @@ extension DebtsPage {
             path: account.isOpen ? account.statementAddress : Routes.address("/ledger/leavers", query: ["code": account.number]),
             balance: account.balance, debt: debt.total, debtText: visit.money(debt.total),
             parts: [visit.tr("The account has %@", visit.money(account.balance))]
-                + debt.dues.map { "\($0.what) — \(visit.money($0.amount))" })
+                + debt.dues.map { "\(visit.format.dueTitle($0.what)) — \(visit.money($0.amount))" })
     }
 }

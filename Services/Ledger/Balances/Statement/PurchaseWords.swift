@@ -6,7 +6,7 @@ extension Visit {
         switch seesPurchases ? nil : purchase {
         case .personal?: tr("Purchase in the canteen")
         case .collective?: tr("Meals ordered for the class")
-        case .service?, nil: what
+        case .service?, nil: format.dueTitle(what)
         }
     }
 }

@@ -26,7 +26,9 @@ struct OwedView: Encodable, Sendable, Equatable {
         total = unpaid.map(\.amount).total
         heading = visit.tr("Waiting to be paid: %@", visit.money(total))
         dues = unpaid.map {
-            Due(id: $0.dueID, what: $0.what, amount: $0.amount, amountText: visit.money($0.amount), isAutomatic: $0.isAutomatic)
+            Due(
+                id: $0.dueID, what: visit.format.dueTitle($0.what), amount: $0.amount, amountText: visit.money($0.amount),
+                isAutomatic: $0.isAutomatic)
         }
         lacking = max(.zero, total - account.available)
         var sentences: [String] = lacking > .zero ? [visit.tr("The account lacks %@.", visit.money(lacking))] : []

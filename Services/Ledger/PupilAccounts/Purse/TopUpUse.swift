@@ -31,16 +31,16 @@ struct TopUpUse: Equatable, Sendable {
     func sentences(_ visit: Visit) -> [String] {
         guard overdraft > .zero || !paid.isEmpty || !unpaid.isEmpty || !lessons.isEmpty else { return [] }
         var sentences: [String] = overdraft > .zero ? [visit.tr("%@ will cover the debt of the account.", visit.money(overdraft))] : []
-        sentences += paid.map { visit.tr("%@ will be charged for «%@».", visit.money($0.amount), $0.what) }
-        sentences += unpaid.map { visit.tr("It will not yet cover «%@» (%@).", $0.what, visit.money($0.amount)) }
+        sentences += paid.map { visit.tr("%@ will be charged for «%@».", visit.money($0.amount), visit.format.dueTitle($0.what)) }
+        sentences += unpaid.map { visit.tr("It will not yet cover «%@» (%@).", visit.format.dueTitle($0.what), visit.money($0.amount)) }
         var spendable: Money = left
         for lesson in lessons {
             let price: String = visit.money(lesson.amount)
             if lesson.amount <= spendable {
                 spendable -= lesson.amount
-                sentences.append(visit.tr("Later the teacher will charge %@ for «%@».", price, lesson.what))
+                sentences.append(visit.tr("Later the teacher will charge %@ for «%@».", price, visit.format.dueTitle(lesson.what)))
             } else {
-                sentences.append(visit.tr("It will not yet cover «%@» (%@).", lesson.what, price))
+                sentences.append(visit.tr("It will not yet cover «%@» (%@).", visit.format.dueTitle(lesson.what), price))
             }
         }
         let rest: String = visit.money(spendable.absolute)

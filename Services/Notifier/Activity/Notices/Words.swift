@@ -66,7 +66,7 @@ struct Words: Sendable {
                 ? tr(isWoman ? "She ordered %@: %@" : "He ordered %@: %@", meal(name), days)
                 : tr(isWoman ? "She cancelled %@: %@" : "He cancelled %@: %@", meal(name), days)
         case .topUp(_, let way): return method(way)
-        case .refund(_, let goods, _): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", goods)
+        case .refund(_, let goods, _): return goods.isEmpty ? tr("Refund") : tr("Refund: %@", format.dueTitle(goods))
         case .movement(_, let amount, _, true): return tr("A payment was disputed at the bank: %@ was deducted", format.money(-amount))
         case .movement(let kind, let amount, let isMisdirected, _): return movement(kind, amount, isMisdirected: isMisdirected)
         case .recount(let amount, let causes, let first, let last): return recount(amount, causes, from: first, to: last)
@@ -74,7 +74,7 @@ struct Words: Sendable {
             let left: String = tr(
                 "Less than %@ is left on the account: %@", format.money(threshold), format.money(available))
             return joined(left, notice.forecast.map(lasts))
-        case .service(let news, let title): return service(news, title)
+        case .service(let news, let title): return service(news, format.dueTitle(title))
         case .documentEnds(_, let lastDay):
             return tr("The document for free meals is valid until %@: bring a new one to the school", format.date(lastDay))
                 + ". " + tr("Without it, orders for these meals end")

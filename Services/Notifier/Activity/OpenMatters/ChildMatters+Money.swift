@@ -50,7 +50,7 @@ extension ChildMatters {
 
     private func lackForDues(_ account: ChildAccount) -> Lack? {
         guard !account.dues.isEmpty, account.owed > account.free else { return nil }
-        let titles: String = account.dues.map(\.title).joined(separator: "; ")
+        let titles: String = account.dues.map { words.format.dueTitle($0.title) }.joined(separator: "; ")
         return (
             account.dues.allSatisfy(\.isTrip) ? words.tr("the trip is not paid") : words.tr("a service is not paid"),
             "\(titles): " + words.tr("%@ short", words.format.money(account.owed - account.free))

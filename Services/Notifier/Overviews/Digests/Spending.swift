@@ -46,7 +46,7 @@ struct Spending {
             parts.append(goods.isEmpty ? words.tr("the buffet for %@", sum) : "\(words.list(goods)) — \(sum)")
         }
         if !services.isEmpty {
-            let titles: String = services.compactMap(\.title).withoutRepeats.joined(separator: "; ")
+            let titles: String = services.compactMap(\.title).map(format.dueTitle).withoutRepeats.joined(separator: "; ")
             let sum: String = words.tr("paid services for %@", format.money(services.map(\.amount).total))
             parts.append(titles.isEmpty ? sum : "\(sum) (\(titles))")
         }
