@@ -230,9 +230,10 @@ struct StatementRows {
             return links.compactMap(\.self)
         case .refusal(.service, _): return [service(line)].compactMap(\.self)
         case .refusal: return [purchase(line)].compactMap(\.self)
-        case .returned: return line.chargeID.map { [.init(title: visit.tr("the top-up"), path: "#line-\($0.text)")] } ?? []
+        case .returned:
+            return line.chargeID.map { [.init(title: visit.tr("Show the original top-up"), path: "#line-\($0.text)")] } ?? []
         case .reversal, .refund:
-            return line.chargeID.map { [.init(title: visit.tr("the charge"), path: "#line-\($0.text)")] } ?? []
+            return line.chargeID.map { [.init(title: visit.tr("Show the original charge"), path: "#line-\($0.text)")] } ?? []
         case .transfer(let other):
             return read.others[other].map { account in
                 let month = Month(of: account.zone.day(of: line.at)).iso
