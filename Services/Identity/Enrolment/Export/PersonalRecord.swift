@@ -1,3 +1,5 @@
+import Postgres
+
 /// A table in which something is kept about a person: what of it he is shown, and what becomes of it when he is forgotten.
 ///
 /// The list is complete: a test compares it with the schema, so that a new table that speaks of people says both. What is shown is
@@ -34,7 +36,7 @@ struct PersonalRecord: Sendable {
     let columns: [Column]
     /// Tables that the expressions need beside `t`.
     var joined = ""
-    var order = "1"
+    var order: SQL = "1"
     let end: End
 
     /// How somebody is reached and how he comes in: not in the file that his parents get (ID-11).
@@ -105,7 +107,7 @@ struct PersonalRecord: Sendable {
                 .init(guardianName, "Adult"), .init(childName, "Child"), .init("t.relation", "Relation"),
                 .init("array_to_string(t.topics, ', ')", "Topics"), .init("t.is_primary", "First parent"), .init("t.until_on", "Until"),
                 .init("t.granted_at", "Since"), .init("t.ended", "Ended"), .init("t.last_on", "Last day"),
-            ], end: .blanked),
+            ], joined: "join person c on c.id = t.child_id", order: "\(SQL.familyOrder(of: "c")), 1", end: .blanked),
         PersonalRecord(
             table: "rights_ending", about: ["guardian_id", "child_id"], merely: ["entered_by", "cancelled_by"],
             title: "Ended rights of a parent",
