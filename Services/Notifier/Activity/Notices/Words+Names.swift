@@ -11,6 +11,12 @@ extension Words {
         return isCommon ? subject.prefix(1).lowercased() + subject.dropFirst() : subject
     }
 
+    /// Returns a line as it follows a child's name and a colon. An abbreviation keeps its capitals.
+    func afterName(_ line: String) -> String {
+        guard language == .english, line.first?.isASCII == true else { return subjectInSentence(line) }
+        return line.dropFirst().first?.isUppercase == true ? line : line.prefix(1).lowercased() + line.dropFirst()
+    }
+
     /// « (главный вход)»; nothing for an empty name.
     func inBrackets(_ name: String?) -> String {
         name.flatMap { $0.isEmpty ? nil : " (\(subjectInSentence($0)))" } ?? ""

@@ -25,7 +25,7 @@ extension ChildMatters {
         let lessons: String =
             days.count > 1 || subjects.count > 3 ? words.trn(entries.count, "%d lesson", "%d lessons") : subjects.joined(separator: ", ")
         var open: OpenMatter = matter(
-            .absence, entries.isEmpty ? dates : "\(dates): \(lessons)", words.tr("the school has had no note or explanation"),
+            .absence, entries.isEmpty ? dates : "\(dates) — \(lessons)", words.tr("the school has had no note or explanation"),
             link: link, from: missed)
         open.summary = summary
         return open

@@ -14,7 +14,7 @@ struct AlertLetter: Sendable {
     struct Kid: Sendable {
         let name: String
         let lines: [Line]
-        let topUp: Button?
+        let buttons: [Button]
     }
 
     struct Button: Sendable {
@@ -38,7 +38,12 @@ struct AlertLetter: Sendable {
             let topUp: Button? = due.topUp(after: told.filter { $0.childID == id }, for: person).map {
                 Button(title: words.tr("Top up by %@", words.format.money($0.sum)), address: site + $0.path)
             }
-            return Kid(name: name, lines: report.matters.compactMap { Line($0, words) }, topUp: topUp)
+            let note: Button? = due.dayToExplain(after: told.filter { $0.childID == id }, for: person).map { day in
+                Button(
+                    title: words.tr("Explain the absence on %@", words.format.date(day)),
+                    address: site + Routes.address("/journal/children/{child}/absence", id, query: ["day": day]))
+            }
+            return Kid(name: name, lines: report.matters.compactMap { Line($0, words) }, buttons: [note, topUp].compactMap(\.self))
         }
         // BY-11: whom it is about stands first.
         subject = reports.map { _, name, report in

@@ -23,6 +23,8 @@ struct DueAlerts: Sendable {
     private let reach: AlertChannel.Reach
     private let consents: LetterConsents
     private let standings: [UUID: ChildStanding]
+    /// By person, the children for whom he may write a note; empty unless an absence is to be e-mailed.
+    private let represented: [UUID: Set<UUID>]
     /// By notice, the school at which its child began that day, where an order has moved him to another since.
     private let formerSchools: [UUID: UUID]
 
@@ -49,6 +51,8 @@ struct DueAlerts: Sendable {
         consents = try LetterConsents(of: people + ids, in: tx)
         reach = try channel.reach(people, in: tx)
         languages = try Language.ofReaders(people, in: tx)
+        let hasAbsence: Bool = channel == .email && stored.contains { $0.isUnexplainedAbsence(despite: []) }
+        represented = hasAbsence ? try Self.represented(by: people, in: tx) : [:]
         guard channel == .email else {
             (readers, lastTold) = ([:], [:])
             return
@@ -59,6 +63,12 @@ struct DueAlerts: Sendable {
                 """
                 select person_id, max(ended_at) from alert where person_id = any(\(people)) and state = 'told' and channel = 'email' group by 1
                 """, as: UUID.self, Date.self), uniquingKeysWith: { $1 })
+    }
+
+    private static func represented(by people: [UUID], in tx: borrowing Transaction) throws -> [UUID: Set<UUID>] {
+        try tx.rows(
+            "select guardian_id, child_id from \(Directory.representatives) r where guardian_id = any(\(people))", as: UUID.self, UUID.self
+        ).reduce(into: [:]) { $0[$1.0, default: []].insert($1.1) }
     }
 
     private static func formerSchools(
@@ -119,6 +129,14 @@ struct DueAlerts: Sendable {
             told.contains(where: standing.needsMoney)
         else { return nil }
         return standing.account?.topUp(for: child) ?? TopUpOffer(child: child, free: .zero, forecast: nil)
+    }
+
+    /// Returns the latest day among these notices of one child that lacks a note; nil if the person may not write one.
+    func dayToExplain(after told: [Notice], for person: UUID) -> Day? {
+        guard let child = told.first?.childID, represented[person]?.contains(child) == true, let standing = standings[child] else {
+            return nil
+        }
+        return told.filter { $0.isUnexplainedAbsence(despite: standing.notes) }.map(\.day).max()
     }
 
     enum Fate: Sendable, Equatable {

@@ -21,6 +21,8 @@ struct DueGuardian: Sendable {
     /// Of which schools the letter tells, where its address is from applications; nil for all.
     var schools: Set<UUID>?
     var unreadMessages: Int = 0
+    /// Who wrote them, each with the first unread message, the newest first.
+    var unreadFrom: [(sender: String, message: UUID)] = []
 
     /// The days of which a weekly letter tells; nil for a daily one.
     var week: ClosedRange<Day>? { kind == .weekly ? choice.week(sentOn: day) : nil }
@@ -59,10 +61,13 @@ extension Digests {
     ) throws -> Built {
         var due = try DueLetters.take(for: readers, at: now, limit: limit, in: tx)
         guard !due.isEmpty else { return Built(letters: [], looked: 0) }
-        due = try takingOver(due, at: now, in: tx)
-        let tokens = try tokens(of: due, in: tx)
         // Whoever sends for a later hour tells what there is by now; the rest is the next letter's.
         let until = max(min(now, Date()).addingTimeInterval(-lag), min(now, settled))
+        let looked: Int = due.count
+        due = try postponingBusy(due, after: until, at: now, in: tx)
+        guard !due.isEmpty else { return Built(letters: [], looked: looked) }
+        due = try takingOver(due, at: now, in: tx)
+        let tokens = try tokens(of: due, in: tx)
         let styles = try LetterStyles.shared.get()
         var letters: [Written] = []
         var empty: [DueGuardian] = []
@@ -91,7 +96,7 @@ extension Digests {
         new.subtract(try Self.settleShared(mails.filter { new.contains($0.key) }, at: now, in: tx))
         let queued = letters.filter { new.contains($0.letter.id) }.flatMap { [$0.letter] + $0.further }
         try LetterQueue.add(queued, at: now, by: worker, in: tx)
-        return Built(letters: queued, looked: due.count)
+        return Built(letters: queued, looked: looked)
     }
 
     /// A letter with what it tells.
@@ -142,13 +147,15 @@ extension Digests {
     /// Nil when there is nothing to tell.
     private func write(_ guardian: DueGuardian, _ token: UUID, _ material: LetterMaterial, _ styles: LetterStyles, at now: Date) -> Written? {
         let words = Words(catalogue: pages.catalogue, language: guardian.language, zone: guardian.zone)
-        guard let content = LetterContent(for: guardian, from: material, now: now, words) else { return nil }
+        guard var content = LetterContent(for: guardian, from: material, now: now, words) else { return nil }
         let sheet = LetterSheet(
             content: content, language: words.language, site: publicAddress,
             unsubscribe: publicAddress + Unsubscribing.path(token, .digest))
         guard let html = pages.render(sheet, template: "letter/html", language: words.language),
             let text = pages.render(sheet, template: "letter/text", language: words.language)
         else { return nil }
+        // The stored copy names nobody outside the children's parts, where an erasure would miss the name.
+        content.actions = LetterContent.familyActions(among: material.openMatters(of: guardian, words))
         let name = [Self.name(guardian.personID, guardian.kind.rawValue, guardian.day), guardian.schools?.min()?.text]
         return Written(
             guardian: guardian, content: content,

@@ -19,6 +19,7 @@ struct DigestReader: Sendable {
     let lacksConsent: Bool
     let hasRoles: Bool
     let unreadMessages: Int
+    let unreadFrom: [(sender: String, message: UUID)]
     /// The end of the period that the last digest covered: of either kind, daily, and weekly.
     private let told: (any: Date?, daily: Date?, weekly: Date?)
     /// The digests already written from yesterday to tomorrow, each as `daily 2026-11-20`.
@@ -46,6 +47,7 @@ struct DigestReader: Sendable {
                 exists (select from \(Directory.rolesHeld) held where held.person_id = p.person_id) as has_roles,
                 (select count(*) from message_copy
                     where person_id = p.person_id and read_at is null and deleted_at is null and not is_sent) as unread_messages,
+                coalesce(unread.senders, '{}') as senders, coalesce(unread.ids, '{}') as first_unread,
                 coalesce((
                     select g.time_zone from \(Directory.childrenOfGuardians) g
                     where g.guardian_id = p.person_id and (g.until_on is null or g.until_on >= \(day))
@@ -56,6 +58,9 @@ struct DigestReader: Sendable {
                     where held.person_id = p.person_id and n.changed_at > \(oldest)
                     order by held.school_id limit 1)) as time_zone
             from unnest(\(people)) as p (person_id)
+            left join (
+                select person_id, array_agg(sender order by since desc, id) as senders, array_agg(id order by since desc, id) as ids
+                from (\(UnreadThread.query(people))) thread group by person_id) unread on unread.person_id = p.person_id
             left join lateral (select * from contact where person_id = p.person_id offset 0) c on true
             left join lateral (select * from letter_choice where person_id = p.person_id offset 0) l on true
             cross join lateral (
@@ -69,6 +74,7 @@ struct DigestReader: Sendable {
                 language: row["language", as: String?.self].flatMap(Language.init(rawValue:)) ?? .russian, choice: LetterChoice(row: row),
                 token: row["unsubscribe_token"], zone: row["time_zone", as: String?.self].flatMap { SchoolZone($0) },
                 lacksConsent: row["lacks_consent"], hasRoles: row["has_roles"], unreadMessages: row["unread_messages"],
+                unreadFrom: zip(row["senders", as: [String].self], row["first_unread", as: [UUID].self]).map { ($0, $1) },
                 told: (row["told_until"], row["told_daily"], row["told_weekly"]),
                 written: row["written"])
         }
@@ -89,7 +95,7 @@ struct DigestReader: Sendable {
         return DueGuardian(
             personID: personID, email: email ?? "", language: language, choice: choice, kind: kind, day: day, zone: zone,
             since: max(told(by: kind) ?? first, now.addingTimeInterval(-Digests.remembered)), token: token, hasRoles: hasRoles,
-            unreadMessages: unreadMessages)
+            unreadMessages: unreadMessages, unreadFrom: unreadFrom)
     }
 
     /// Returns the moment up to which digests of a kind have reported; with both kinds chosen, each is tracked apart.

@@ -47,6 +47,11 @@ extension LetterContent {
     /// The letter's first lines in one, which a list of letters shows beside the subject.
     var firstLines: [String] { leads.map { kid, lead in lead.prefix(for: kid) + lead.sentence } }
 
+    /// Returns the actions that belong to no child's part.
+    static func familyActions(among open: [OpenMatter]) -> [LetterWeek.Action] {
+        open.filter { $0.childID == nil }.map { LetterWeek.Action(text: $0.headline, note: $0.detail, link: LetterWeek.Link($0.link)) }
+    }
+
     /// Gives each child its sentences, and says once what holds for all.
     ///
     /// - Parameter familySize: the reader's children, those without news included.
@@ -122,7 +127,7 @@ extension ChildReport {
     func actions(_ words: Words) -> [LetterWeek.Action] {
         matters(of: .asked).map { matter in
             LetterWeek.Action(
-                text: words.subjectInSentence(matter.text), note: matter.note, link: matter.link.map(LetterWeek.Link.init),
+                text: words.afterName(matter.text), note: matter.note, link: matter.link.map(LetterWeek.Link.init),
                 topUpPath: matter.topUp?.path)
         }
     }

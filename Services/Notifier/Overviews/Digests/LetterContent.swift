@@ -124,7 +124,7 @@ struct LetterContent: Sendable, Codable {
         var drafts: [Draft] = []
         var count = 0
         var schoolDays: Set<Day> = []
-        let open: [OpenMatter] = material.openMatters(of: guardian, words)
+        let open: [OpenMatter] = material.openMatters(of: guardian, withNames: true, words)
         var hasNews: Bool = false
         for child in children {
             let asked: [OpenMatter] = open.filter { $0.childID == child.record.id }
@@ -163,9 +163,7 @@ struct LetterContent: Sendable, Codable {
                 path: $0.address,
                 asksConfirmation: $0.asksConfirmation)
         }
-        actions = open.filter { $0.childID == nil }.map {
-            LetterWeek.Action(text: $0.headline, note: $0.detail, link: LetterWeek.Link($0.link))
-        }
+        actions = Self.familyActions(among: open)
         self.kids = kids.map { $0.positioned(among: open) }
         staff = comings.map {
             Line(

@@ -104,18 +104,24 @@ struct LetterMaterial: Sendable {
     func announced(to person: UUID, since: Date) -> [Announcement] { announcements.told(person).filter { $0.toldAt > since } }
 
     /// Returns what is open for a reader, the most urgent first. An announcement that is only to be read is told once, by `announced`.
-    func openMatters(of guardian: DueGuardian, _ words: Words) -> [OpenMatter] {
+    ///
+    /// - Parameter withNames: whether a question names its children, and messages their senders.
+    func openMatters(of guardian: DueGuardian, withNames: Bool = false, _ words: Words) -> [OpenMatter] {
         let reader: UUID = guardian.personID
         let children: [Child] = children(of: reader).filter { guardian.hears(of: $0.record.schoolID) }
         let asking: [Announcement] = announcements.asking(reader)
         let unread: [Announcement] = announced(to: reader, since: guardian.since).filter { one in !asking.contains { $0.id == one.id } }
         let ofFamily: [OpenMatter] = FamilyMatters(
-            announcements: (asking + unread).filter { guardian.hears(of: $0.schoolID) }, namedChildren: [],
+            announcements: (asking + unread).filter { guardian.hears(of: $0.schoolID) },
+            namedChildren: withNames && children.count > 1 ? children.map(\.record) : [],
             cards: announcements.cards(for: reader), accounts: Set(children.filter(\.sharing.money).map(\.record.id)),
             zones: schools.mapValues(\.zone), words: words
         ).all.filter { $0.isAsked || $0.childID != nil }
         let ofChildren: [OpenMatter] = children.flatMap { openMatters(about: $0, for: reader, words) }.sorted { $0.kind < $1.kind }
-        return ofChildren + ofFamily + OpenMatter.messages(count: guardian.unreadMessages, words)
+        // An address that only some of the family's schools have must not learn who writes from the others.
+        let namesSenders: Bool = withNames && children.count == self.children(of: reader).count
+        return ofChildren + ofFamily
+            + OpenMatter.messages(count: guardian.unreadMessages, from: namesSenders ? guardian.unreadFrom : [], words)
     }
 
     private func openMatters(about child: Child, for reader: UUID, _ words: Words) -> [OpenMatter] {

@@ -75,6 +75,8 @@ struct LetterSheet: Encodable, Sendable {
         var topUpPath: String?
         /// A summary as it is shown.
         var sentence: Sentence?
+        /// The text of the announcement that an action asks about, if this digest is the first to tell it.
+        var announcement: [String]?
     }
 
     /// A sentence split around the child's name, which is drawn in the child's colour.
@@ -115,6 +117,8 @@ struct LetterSheet: Encodable, Sendable {
     let staff: [Line]
     /// The announcements, shown above the children's parts because they concern the whole family.
     let announced: [Announced]
+    /// `announced` without those whose text stands in an action.
+    let shownAnnounced: [Announced]
     /// The site's URL, prefixed to every path in the e-mail; empty in the portal.
     let site: String
     /// The unsubscribe URL; nil in the portal.
@@ -150,6 +154,7 @@ struct LetterSheet: Encodable, Sendable {
         announced = (content.announced ?? []).map {
             Announced(title: $0.title, time: $0.time, lines: $0.text.textLines, path: $0.path, asksConfirmation: $0.asksConfirmation)
         }
+        shownAnnounced = announced.filter { one in content.actions?.contains { $0.link?.path == one.path } != true }
         (self.site, self.unsubscribe) = (site, unsubscribe)
         (school, lang, occasion) = (content.school, language.rawValue, content.occasion)
     }
@@ -165,7 +170,10 @@ struct LetterSheet: Encodable, Sendable {
                 ofChildren.append((kid.actionPositions?.dropFirst(index).first ?? ofChildren.count, shown))
             }
         }
-        var actions: [Lead] = (content.actions ?? []).map { Lead(childName: nil, accent: "", text: $0.text, note: $0.note, link: $0.link) }
+        var actions: [Lead] = (content.actions ?? []).map { action in
+            let lines: [String]? = content.announced?.first { $0.path == action.link?.path }.map { $0.text.textLines + ["(\($0.time))"] }
+            return Lead(childName: nil, accent: "", text: action.text, note: action.note, link: action.link, announcement: lines)
+        }
         for (inserted, next) in ofChildren.sorted(by: { $0.position < $1.position }).enumerated() {
             actions.insert(next.action, at: min(max(next.position, inserted), actions.count))
         }

@@ -8,7 +8,7 @@ import Web
 struct FamilyMatters: Sendable {
     /// What he has yet to answer, confirm or read, each with the children for whom he owes an answer.
     let announcements: [Announcement]
-    /// The children whom a question may name. A digest names none outside their own parts, where an erasure would miss them.
+    /// The children whom a question may name. A stored digest names none, because an erasure would miss them.
     let namedChildren: [ChildRecord]
     /// The cards of the trips that concern his children.
     let cards: [TripCard]
@@ -35,6 +35,9 @@ struct FamilyMatters: Sendable {
             since: announcement.toldAt, due: question?.closesAt)
         let shown: [TripCard] = cards.filter { card in
             card.tripID == announcement.id && (question == nil ? card.isAnswered : announcement.silent.contains(card.childID))
+        }
+        if !shown.isEmpty, announcement.question?.isCancelled == true {
+            common.headline = own.tr("the trip «%@» is called off", announcement.title.replacing("«", with: "„").replacing("»", with: "“"))
         }
         guard shown.isEmpty else { return shown.map { matter(common, with: $0, question: question, own) } }
         if let question {

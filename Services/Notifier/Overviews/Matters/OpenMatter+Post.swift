@@ -19,9 +19,14 @@ extension OpenMatter {
     }
 
     /// Returns one matter that counts unread messages and quotes nothing of them; none for a count of zero.
-    static func messages(count: Int, _ words: Words) -> [OpenMatter] {
+    static func messages(count: Int, from threads: [(sender: String, message: UUID)] = [], _ words: Words) -> [OpenMatter] {
         guard count > 0 else { return [] }
-        let link: Matter.Link = Matter.Link(title: words.tr("Read it"), path: "/notifier/messages")
-        return [OpenMatter(kind: .message, headline: words.trn(count, "%d new message", "%d new messages"), link: link)]
+        let path: String = threads.count == 1 ? Routes.address("/notifier/messages/{message}", threads[0].message) : "/notifier/messages"
+        let link: Matter.Link = Matter.Link(title: words.tr("Read it"), path: path)
+        let senders: [String] = threads.map(\.sender).filter { !$0.isEmpty }
+        let names: String = senders.prefix(3).joined(separator: ", ") + (senders.count > 3 ? "…" : "")
+        let detail: String? =
+            senders.count > 1 ? words.tr("messages from: %@", names) : senders.first.map { words.tr("message from: %@", $0) }
+        return [OpenMatter(kind: .message, headline: words.trn(count, "%d new message", "%d new messages"), detail: detail, link: link)]
     }
 }

@@ -43,6 +43,21 @@ import Web
         #expect(built.letters.count == 1 && built.letters.allSatisfy { $0.subject.contains("Егор") })
     }
 
+    @Test("a daily letter waits for events that it would omit, but not for ever", arguments: [true, false])
+    func postponed(calmsDown: Bool) async throws {
+        try await school.open()
+        try await school.tell(school.mark("5", of: school.egor))
+        let digests: Digests = Digests(pages: try await school.parts.pages, publicAddress: "https://school.test")
+        let hour: Date = SchoolZone.moscow.date(SchoolZone.moscow.day(of: evening), LetterChoice.unchosen.sendAt)
+        try await school.database.execute("update notice set changed_at = \(hour + 3600)")
+        try await expect(school.database.transaction { try digests.build(at: hour, in: $0).looked > 0 })
+        try await expectEqual(school.database.transaction { try digests.build(at: hour + 1, in: $0).looked }, 0)
+        try await expectEqual(state(), [])
+        if calmsDown { try await school.database.execute("update notice set changed_at = \(min(hour, Date()) - 36)") }
+        try await school.database.transaction { _ = try digests.build(at: hour + (calmsDown ? 36 : 3001), in: $0) }
+        try await expect(!state().isEmpty)
+    }
+
     @Test("NT-01, BY-11, BY-14: one letter for all children, with names, corrections, remarks and one-click end") func letter() async throws {
         try await school.open()
         try await school.tell(school.mark("4", version: 2, previous: "3"))

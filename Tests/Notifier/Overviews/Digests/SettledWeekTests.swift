@@ -189,6 +189,61 @@ import Web
         }
     }
 
+    @Test("an absence alert offers the note to a parent, and only until there is one") func noteInAlert() async throws {
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        let story: Story = absence(on: 4)
+        let grant: Guardianship = Guardianship(childID: school.masha, topics: [.attendance], isPrimary: false, until: nil, isLegal: false)
+        let rights: RightsChanged = RightsChanged(personID: school.aunt, version: 2, roles: [], children: [grant])
+        try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+        for (step, expected) in [(story.begin, school.day), (story.endings[0], nil)] {
+            let days: [Day?] = try await school.database.transaction { tx in
+                try step(tx)
+                let told: [Notice] = try Notice.of([school.masha], on: school.day, in: tx)
+                return try [school.mother, school.aunt].map { person in
+                    try DueAlerts(told.map { (person, $0.id, "") }, by: .email, at: school.at(14), in: tx)
+                        .dayToExplain(after: told, for: person)
+                }
+            }
+            #expect(days == [expected, nil])
+        }
+    }
+
+    @Test("a mailed letter names a poll's children and a message's sender, and its stored copy does not") func names() async throws {
+        let message: UUID = .v7()
+        try await week.tell(only: [], balance: Money(roubles: 5000))
+        try await school.database.transaction { tx in
+            try poll(on: 4).begin(tx)
+            try tx.execute(
+                """
+                with sent as (
+                    insert into message (id, written_by, subject, body, school_ids, audiences, files, sent_at, words)
+                    values (\(message), \(school.egor), 'Тайна', 'Тайна', '{}', '{}', 0, now(), '') returning id, sent_at)
+                insert into message_copy (message_id, person_id, is_sent, is_named, sent_at)
+                select id, \(school.mother), false, true, sent_at from sent
+                """)
+        }
+        let text: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        #expect(text.contains(/Форма \(.*Маша/) && text.ranges(of: "/polls/").count == 1, "\(text)")
+        #expect(text.contains(/пишет .*Егор/) && text.contains("/messages/\(message.text)") && !text.contains("Тайна"), "\(text)")
+        let stored: String = try await school.database.rows(
+            "select content->>'actions' from digest where person_id = \(school.mother)", as: String.self
+        ).joined()
+        #expect(stored.contains("Форма") && !stored.contains("Егор"), "\(stored)")
+    }
+
+    @Test("marks in one subject name it once, and English has no «For Маша»") func wording() async throws {
+        let facts: [Notice.Facts] = [
+            .mark(.init(subject: "Физика", lessonNumber: 3, value: "2", work: "Контрольная работа")),
+            .mark(.init(subject: "Физика", lessonNumber: 1, value: "5")),
+        ]
+        try await week.tell(only: facts.map { notice($0, .diary) }, balance: Money(roubles: 5000))
+        try await school.database.transaction { try trip(on: 4).begin($0) }
+        let russian: String = try #require(try await week.letter(.daily, to: school.mother)).text.unbound
+        #expect(russian.contains("получила по физике 2 за контрольную и 5 за урок"), "\(russian)")
+        let english: String = try #require(try await week.letter(.daily, to: school.mother, language: "en")).text.unbound
+        #expect(english.contains("Маша's trip is not paid") && english.contains("Маша: the trip"), "\(english)")
+    }
+
     @Test("sums are net of what came back in the same period, and a chargeback is called one") func netSums() async throws {
         let items: [SoldItem] = [("Булочка", 30), ("Обед", 90)].map {
             SoldItem(name: $0, quantity: 1, price: Money(roubles: $1), parts: [])

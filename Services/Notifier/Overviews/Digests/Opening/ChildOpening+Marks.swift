@@ -6,13 +6,17 @@ import Web
 /// Marks of lessons and periods, and what teachers have written.
 extension ChildOpening {
     /// Returns the failing marks, the corrections and the other marks. Beside a period's marks the others would only confuse.
-    func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool) -> [Clause] {
+    func marks(_ notices: [Notice], week: ClosedRange<Day>?, besideResults: Bool, besideRemarks: Bool) -> [Clause] {
         func isCorrection(_ notice: Notice) -> Bool { notice.mark?.previousValue != nil && week?.contains(notice.day) != true }
         let new: [Notice.Mark] = notices.filter { !isCorrection($0) }.compactMap(\.mark)
         let failing: [Notice.Mark] = new.filter { MarkValue.hasFailing($0.value) }
         let others: [Notice.Mark] = besideResults ? [] : new.filter { !MarkValue.hasFailing($0.value) }
+        // A few marks in one subject share a clause, which names the subject once.
+        let isJoint: Bool = !failing.isEmpty && !others.isEmpty && !besideRemarks && new.count <= 3 && Set(new.map(\.subject)).count == 1
         var clauses: [Clause] = []
-        if !failing.isEmpty {
+        if isJoint {
+            clauses.append(got(.remark) { named(failing + others, isObject: $0) })
+        } else if !failing.isEmpty {
             clauses.append(
                 got(.remark) { isObject in
                     let subjects: String = failing.count > 3 ? " " + words.inSubjects(failing.map(\.subject)) : ""
@@ -20,7 +24,7 @@ extension ChildOpening {
                     return !besideResults ? text : failing.count == 1 ? words.tr("%@ in a lesson", text) : words.tr("%@ in class", text)
                 })
         }
-        if !others.isEmpty { clauses.append(got(.mark) { named(others, isObject: $0) }) }
+        if !others.isEmpty, !isJoint { clauses.append(got(.mark) { named(others, isObject: $0) }) }
         let corrected: [Notice.Mark] = notices.filter(isCorrection).compactMap(\.mark)
         guard !corrected.isEmpty else { return clauses }
         return clauses + [correction(corrected, corrected.contains { MarkValue.hasFailing($0.value) } ? .remark : .mark)]
@@ -119,10 +123,13 @@ extension ChildOpening {
 
     private func named(_ marks: [Notice.Mark], isObject: Bool) -> String {
         guard marks.count <= 3 else { return words.counted(marks: marks.map(\.value), isObject: isObject) }
+        // «по алгебре 2 за контрольную и 5 за урок» names the subject once.
+        let sharesSubject: Bool = Set(marks.map(\.subject)).count == 1 && Set(marks.map { words.forWork($0.work) }).count > 1
         let places: [String] = marks.map { mark in
-            [words.forWork(mark.work), words.inSubjects([mark.subject])].compactMap(\.self).joined(separator: " ")
+            if sharesSubject { return words.forWork(mark.work) ?? words.tr("for a lesson") }
+            return [words.forWork(mark.work), words.inSubjects([mark.subject])].compactMap(\.self).joined(separator: " ")
         }
-        return words.list(
+        let text: String = words.list(
             places.withoutRepeats.map { place in
                 let values: [String] = zip(places, marks).filter { $0.0 == place }.map(\.1.value)
                 // Without a verb, «у Саши 5» needs the word: «у Саши пятёрка».
@@ -131,6 +138,9 @@ extension ChildOpening {
                 let what: String = areAlike ? words.counted(marks: values, isObject: isObject) : words.list(values.map(words.spoken))
                 return "\(what) \(place)"
             })
+        guard sharesSubject else { return text }
+        let subject: String = words.inSubjects([marks[0].subject])
+        return words.language == .russian ? "\(subject) \(text)" : "\(text) \(subject)"
     }
 
     /// Returns «5 по алгебре и физике, 4 по истории».
@@ -148,6 +158,7 @@ extension ChildOpening {
         guard marks.count == 1, let mark = marks.first, let previous = mark.previousValue else {
             return maker.circumstance(weight, words.tr("marks %@ were corrected", place))
         }
-        return maker.circumstance(weight, words.tr("a mark %@ was corrected from %@ to %@", place, previous, mark.value))
+        let which: String = [weight == .result ? nil : words.forWork(mark.work), place].compactMap(\.self).joined(separator: " ")
+        return maker.circumstance(weight, words.tr("a mark %@ was corrected from %@ to %@", which, previous, mark.value))
     }
 }

@@ -35,7 +35,7 @@ struct ChildOpening: Sendable {
             return result(matter, card, followsFailing: failed.map { $0.work == matter.notices.first?.mark?.work } == true)
         }
         let all: [[Clause]] = [
-            results, marks(notices(.mark), week: week, besideResults: !results.isEmpty),
+            results, marks(notices(.mark), week: week, besideResults: !results.isEmpty, besideRemarks: !notices(.remark).isEmpty),
             [risk(notices(.failingTerm), isLow: true), risk(notices(.failingTerm), isLow: false)].compactMap(\.self),
             [writings(notices(.remark), beside: notices(.mark)), writings(notices(.praise), beside: [])].compactMap(\.self),
             [lateness(notices(.lateness))].compactMap(\.self), told.compactMap { clause(of: $0, today: week == nil ? today : nil) },

@@ -70,6 +70,10 @@ struct ClauseMaker: Sendable {
 
     /// Says something that can follow «у Маши» as well as stand alone.
     func circumstance(_ weight: Matter.Weight, _ text: String) -> Clause {
-        event(weight, text) { words.tr("for %@, %@", $0, text) }
+        event(weight, text) { owner in
+            guard words.language == .english else { return words.tr("for %@, %@", owner, text) }
+            let isOwned: Bool = ["the trip ", "the account ", "the average ", "a mark ", "a meal "].contains(where: text.hasPrefix)
+            return isOwned ? "\(owner)'s\(text.drop { $0 != " " })" : words.tr("for %@, %@", owner, text)
+        }
     }
 }
