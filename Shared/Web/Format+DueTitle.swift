@@ -1,9 +1,8 @@
 import Kernel
-import Web
 
 extension Format {
-    /// Translates the day that ends a stored description such as «В музей, 31 января». Ledger's events are in Russian.
-    func dueTitle(_ stored: String) -> String {
+    /// Translates the day that ends a stored description such as «В музей, 31 января». Ledger keeps its books in Russian.
+    public func dueTitle(_ stored: String) -> String {
         guard language != .russian, let ending = stored.firstMatch(of: /, ([0-9]{1,2}\x{A0})(\w+)$/) else { return stored }
         let names: [String] = Format(.russian).monthsInDates
         guard let month = names.firstIndex(of: String(ending.2)) else { return stored }
