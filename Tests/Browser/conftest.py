@@ -324,6 +324,11 @@ def wait_for(find, what, seconds=90):
         time.sleep(0.1)
 
 
+def mentions(text: str, given: str) -> bool:
+    """Whether a Russian text has a given name in any grammatical case."""
+    return given in text or {"Павел": "Павл", "Лев": "Льв", "Пётр": "Петр"}.get(given, given.rstrip("аяйь")) in text
+
+
 def letters_to(demo, address):
     """The letters to an address, the newest first."""
     for message in reversed(json.loads(inbox(demo))["messages"]):

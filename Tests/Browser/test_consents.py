@@ -5,7 +5,7 @@ import types
 import uuid
 
 import pytest
-from conftest import PASSWORD, PHONE, give_login, letter_to, open_part, sign_in, submit, unfold, wait_for
+from conftest import PASSWORD, PHONE, give_login, letter_to, mentions, open_part, sign_in, submit, unfold, wait_for
 from letters import inbox, send
 from playwright.sync_api import expect
 
@@ -165,7 +165,7 @@ def test_a_consent_that_was_taken_back_ends_the_letters(visitor, demo, guardian)
     agrees("profile", mother.id)
     told, again = evening()
     assert told == ["sent"] and again == letters + 2
-    assert mother.children[0].given in letter_to(demo, address)["Subject"]
+    assert mentions(letter_to(demo, address)["Subject"], mother.children[0].given)
     page.goto(f"/identity/children/{mother.children[0].id}/consents")
     decides(page, "Обработка персональных данных", "Отозвать")
     stands(mother.children[0].id, "f")

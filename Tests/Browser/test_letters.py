@@ -12,7 +12,7 @@ import urllib.error
 import urllib.request
 from pathlib import Path
 
-from conftest import PHONE, body, letters_to, wait_for
+from conftest import PHONE, body, letters_to, mentions, wait_for
 from letters import inbox
 from playwright.sync_api import expect
 
@@ -37,7 +37,7 @@ def test_the_letter_of_the_day_tells_it_in_both_forms(demo):
     """NT-01, NT-02, BY-11: whose day it is stands in the subject; text and HTML tell the same; nothing is fetched from elsewhere."""
     address, child, person = guardian_of_one(demo)
     letter = digest_to(demo, address)
-    assert child in letter["Subject"]
+    assert mentions(letter["Subject"], child)
     assert re.fullmatch(rf"<digest\.\d{{4}}-\d\d-\d\d\.daily\.{person}@.+>", letter["Message-ID"])
     text, html = body(letter, "plain"), body(letter, "html")
     assert child in text and child in html

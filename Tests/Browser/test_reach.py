@@ -81,11 +81,12 @@ UNLINKED = [
     ("/access/my-books", FAMILY | MUNICIPALITY, "of a school's staff; a family has /access/library"),
     ("/journal/reports/own(/view)?", {"director"}, "of the groups that one teaches"),
     ("/ledger/schools/_/certificate-(regulation|requests|terms)", {"accountant"}, "the municipality keeps them"),
-    ("/notifier/(announcements|appeals|events|messages(/new)?|news|subscription)", MUNICIPALITY, "a school's talk"),
+    ("/notifier/(announcements|appeals|events|messages(/new|/hours)?|news|subscription)", MUNICIPALITY, "a school's talk"),
     ("/access/.*|/canteen/(meals|children/_/(bans|diet|menu))|/identity/family(/study-certificates)?"
      "|/ledger/(services|children/_/(auto-top-up|limit|top-up))|/notifier/(children/_/day|letters(/next)?)"
      "|/journal/(timetable|children/_/(absence|calendar|clubs|diary|statistics))",
      {MOTHER}, "of a child who goes to school"),
+    ("/notifier/family-changes", {"pupil", MOTHER}, "only the parents of a child who goes to school are told"),
     ("/ledger/children/_/transfers", {MOTHER}, "there is no other child"),
     ("/(access|canteen)/.*|/ledger/my-account|/identity/terminals", {"organiser"}, "of modules that are off"),
     ("/identity/(consents|transfers)|/notifier/(arrivals|letters(/next)?)"
