@@ -75,8 +75,8 @@ class Walk:
     def route_of(self, address: str) -> str | None:
         shape = IDENTIFIER.sub("0", urllib.parse.urlsplit(address).path)
         if shape not in self.known:
-            fitting = (route for route, pattern in self.routes if pattern.fullmatch(shape) and not NO_PAGE.search(route))
-            self.known[shape] = next(fitting, None)
+            route = next((route for route, pattern in self.routes if pattern.fullmatch(shape)), None)
+            self.known[shape] = route if route and not NO_PAGE.search(route) else None
         return self.known[shape]
 
     def kind_of(self, address: str) -> tuple[str | None, frozenset[str]]:
