@@ -40,15 +40,9 @@ struct LetterAnnouncements: Sendable {
         all = try Announcement.published(in: Array(schools), after: since, upTo: now, on: day, in: tx).reversed()
         self.now = now
         self.until = until
-        // A stored digest must not reveal who has answered an anonymous poll.
-        answers = try Self.answers(to: all.filter { $0.question != nil && !$0.isAnonymous }, children, in: tx)
-        let trips: Set<UUID> = Set(all.filter { $0.kind == .trip }.map(\.id))
-        let asked: [Reading: [Answer]] = answers.filter { trips.contains($0.key.announcement) }
-        cards = try TripCard.all(
-            of: Array(Set(asked.keys.map(\.announcement))), for: Array(Set(asked.values.joined().map(\.child))), on: day, at: now, in: tx)
         families = Dictionary(grouping: children, by: \.guardian).mapValues { $0.map(\.child) }
         guard !all.isEmpty else {
-            (audiences, read, confirmed) = ([:], [], [])
+            (audiences, read, confirmed, answers, cards) = ([:], [], [], [:], [])
             return
         }
         var audiences: [UUID: Set<Audience>] = families.mapValues { _ in [] }
@@ -62,27 +56,37 @@ struct LetterAnnouncements: Sendable {
                 copies[copy] = Reading(announcement: one.id, person: person)
             }
         }
-        let seen = try tx.rows(
+        // A stored digest must not reveal who has answered an anonymous poll.
+        let questions: [Announcement] = all.filter { $0.question != nil && !$0.isAnonymous }
+        // A row with a child is an answer, one with only a person is a reading, and the others are mailed copies.
+        let rows: [(UUID, UUID?, UUID?, Int?, Bool)] = try tx.rows(
             """
-            select announcement_id, person_id, confirmed_at is not null from announcement_reading
+            select *, false from (\(Self.answers(to: questions, children))) answers
+            union all select announcement_id, person_id, null, null, confirmed_at is not null from announcement_reading
             where announcement_id = any(\(all.map(\.id))) and person_id = any(\(Array(audiences.keys)))
-            union all select id, null, false from letter where id = any(\(Array(copies.keys))) and state <> 'refused'
-            """, as: UUID.self, UUID?.self, Bool.self)
-        read = Set(seen.compactMap { id, person, _ in person.map { Reading(announcement: id, person: $0) } ?? copies[id] })
-        confirmed = Set(
-            seen.compactMap { id, person, isConfirmed in isConfirmed ? person.map { Reading(announcement: id, person: $0) } : nil })
+            union all select id, null, null, null, false from letter where id = any(\(Array(copies.keys))) and state <> 'refused'
+            """, as: UUID.self, UUID?.self, UUID?.self, Int?.self, Bool.self)
+        var answers: [Reading: [Answer]] = [:]
+        var read: Set<Reading> = []
+        var confirmed: Set<Reading> = []
+        for (id, person, child, changes, isConfirmed) in rows {
+            guard let reading = person.map({ Reading(announcement: id, person: $0) }) ?? copies[id] else { continue }
+            if let child { answers[reading, default: []].append(Answer(child: child, changes: changes)) } else { read.insert(reading) }
+            if isConfirmed { confirmed.insert(reading) }
+        }
+        (self.answers, self.read, self.confirmed) = (answers, read, confirmed)
+        let trips: Set<UUID> = Set(all.filter { $0.kind == .trip }.map(\.id))
+        let asked: [Reading: [Answer]] = answers.filter { trips.contains($0.key.announcement) }
+        cards = try TripCard.all(
+            of: Array(Set(asked.keys.map(\.announcement))), for: Array(Set(asked.values.joined().map(\.child))), on: day, at: now, in: tx)
     }
 
-    private static func answers(
-        to questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)],
-        in tx: borrowing Transaction
-    ) throws -> [Reading: [Answer]] {
+    /// Returns a query of the question, the legal representative, the child and `Answer.changes`, for each child who is asked about.
+    private static func answers(to questions: [Announcement], _ children: [(guardian: UUID, child: ChildRecord)]) -> SQL {
         let asked: [(question: UUID, guardian: UUID, child: ChildRecord, day: Day?)] = questions.flatMap { one in
             children.filter { one.asks(about: $0.child) }.map { (one.id, $0.guardian, $0.child, one.day) }
         }
-        guard !asked.isEmpty else { return [:] }
-        let rows: [(UUID, UUID, UUID, Int?)] = try tx.rows(
-            """
+        return """
             with legal as materialized (
                 select * from \(Directory.representatives) r where r.guardian_id = any(\(asked.map(\.guardian))))
             select question_id, guardian_id, child_id,
@@ -91,12 +95,7 @@ struct LetterAnnouncements: Sendable {
                 \(asked.map(\.child.id))::uuid[], \(asked.map(\.day))::date[]) as asked (question_id, guardian_id, child_id, day)
             join legal using (guardian_id, child_id)
             where \(Directory.giverHasRights("asked.guardian_id", about: "asked.child_id", on: "asked.day"))
-            """, as: UUID.self, UUID.self, UUID.self, Int?.self)
-        var answers: [Reading: [Answer]] = [:]
-        for (question, guardian, child, changes) in rows {
-            answers[Reading(announcement: question, person: guardian), default: []].append(Answer(child: child, changes: changes))
-        }
-        return answers
+            """
     }
 
     private func answers(to question: UUID, by person: UUID) -> [Answer] { answers[Reading(announcement: question, person: person)] ?? [] }
