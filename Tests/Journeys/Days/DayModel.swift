@@ -16,6 +16,7 @@ struct DayModel: Sendable {
         case passedGate
         case atHome(DayPlan.Kind)
         case lessons(Int)
+        case missed(Int)
         case unknown(String)
     }
 
@@ -139,7 +140,9 @@ struct DayModel: Sendable {
         let today: Known = known(schoolClass, on: day, at: Self.evening(of: day))
         // Nobody is told that he may stay away from lessons that are all cancelled.
         let home: DayPlan.Kind? = today.kind == .mayStayHome && today.held.isEmpty ? nil : today.kind
-        let status: Status = passesGate(pupil, on: day) ? .passedGate : home.map { .atHome($0) } ?? .lessons(today.held.count)
+        let missed: Int = takesPart(pupil, on: day) ? 0 : recorded(schoolClass, on: day).count
+        let ordinary: Status = missed > 0 ? .missed(missed) : .lessons(today.held.count)
+        let status: Status = passesGate(pupil, on: day) ? .passedGate : home.map { .atHome($0) } ?? ordinary
         let warnings: [Fact] = DayPlan.days.filter { $0 > day }.compactMap { later in
             guard let period = known(schoolClass, on: later, at: Self.evening(of: day)).period, period.kind != .holidays else { return nil }
             return .letterWarns(pupil: pupil, day: day, of: period.name)

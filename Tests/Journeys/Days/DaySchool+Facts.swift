@@ -18,6 +18,7 @@ extension DaySchool {
     private static let statuses: [String: DayModel.Status] = [
         "каникулы": .atHome(.holidays), "уроки отменены": .atHome(.suspended), "уроки дистанционно": .atHome(.remote),
         "можно остаться дома": .atHome(.mayStayHome), "сегодня нет уроков": .lessons(0), "1 урок": .lessons(1), "2 урока": .lessons(2),
+        "пропущен 1 урок": .missed(1), "пропущено 2 урока": .missed(2),
     ]
 
     private var today: Int { monday.days(until: Self.zone.day(of: now)) }
