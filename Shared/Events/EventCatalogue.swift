@@ -61,7 +61,7 @@ public enum EventCatalogue {
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
-                AdultChangedAbsenceNote.self, BusyTimesChanged.self,
+                AdultChangedAbsenceNote.self, BusyTimesChanged.self, SubmissionChanged.self,
             ]),
         Publisher(
             service: "notifier",
@@ -134,7 +134,7 @@ public enum EventCatalogue {
             "notifier",
             people + [
                 GroupChanged.self, ContactChanged.self, AccountChanged.self, ChargeAccepted.self, ChargeWithdrawn.self,
-                PupilChangedMeal.self, AdultChangedMeal.self, AdultChangedAbsenceNote.self, BusyTimesChanged.self,
+                PupilChangedMeal.self, AdultChangedMeal.self, AdultChangedAbsenceNote.self, BusyTimesChanged.self, SubmissionChanged.self,
                 TopUpPosted.self, RefundPosted.self, BalanceLow.self, SaleCompleted.self, SaleRefused.self, SaleUndone.self, MealsCancelled.self,
                 SubscriptionChanged.self, ServiceCharged.self, ServiceDeclined.self, ServiceRefunded.self, MoneyMoved.self,
                 PassageRecorded.self, ClassDayChanged.self, LessonRecorded.self, MarkChanged.self,
