@@ -1,0 +1,34 @@
+import Foundation
+import Web
+
+/// The pages on which a timetable is made, in the order of the work.
+enum PlanningStep: CaseIterable, Sendable {
+    case curriculum, load, wishes, draft, check
+
+    /// Returns the links to all steps, with this one as the current.
+    func tabs(_ school: UUID, _ visit: Visit) -> LinkRow {
+        LinkRow(
+            visit.tr("Steps of composing a timetable"),
+            Self.allCases.map { .init($0.title(visit), $0.address(school), isCurrent: $0 == self) })
+    }
+
+    func address(_ school: UUID) -> String {
+        switch self {
+        case .curriculum: Routes.address("/journal/schools/{school}/planning/curriculum", school)
+        case .load: Routes.address("/journal/schools/{school}/planning/load", school)
+        case .wishes: Routes.address("/journal/schools/{school}/planning/wishes", school)
+        case .draft: Routes.address("/journal/schools/{school}/planning/draft", school)
+        case .check: Routes.address("/journal/schools/{school}/planning/check", school)
+        }
+    }
+
+    private func title(_ visit: Visit) -> String {
+        switch self {
+        case .curriculum: visit.tr("Curriculum")
+        case .load: visit.tr("Workload")
+        case .wishes: visit.tr("Wishes")
+        case .draft: visit.tr("Composing")
+        case .check: visit.tr("Checking")
+        }
+    }
+}
