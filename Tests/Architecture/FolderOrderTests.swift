@@ -43,7 +43,7 @@ import Testing
             "School": ["PageParts", "Groups", "People"],
             "Timetable": [],
             "Teaching": ["Lessons", "Substitutions", "Plans"],
-            "Assessment": ["Results", "Gradebook", "Papers", "Archive"],
+            "Assessment": ["Results", "Gradebook", "Submissions", "Papers", "Archive"],
             "Family": [],
             "Quizzes": [],
             "Extracurricular": ["Clubs", "ExtendedDay", "Portfolio", "Courses", "Supplementary"],
