@@ -106,3 +106,17 @@ def test_a_command_that_stays_silent_is_ended_and_fails(run, monkeypatch):
     monkeypatch.setattr(phases, "threads", lambda _: "")
     assert not run.phase("asleep", ["sleep", "600"])
     assert "nothing was said" in run.log.read_text()
+
+
+def test_an_installation_keeps_its_programs_while_a_build_replaces_them(tmp_path):
+    built = tmp_path / "built"
+    (built / "Zvonok_Web.resources").mkdir(parents=True)
+    (built / "Zvonok_Web.resources" / "ru.po").write_text("texts")
+    programs = [built / service.capitalize() for service in parts.SERVICES]
+    for program in programs:
+        program.write_text('#!/bin/sh\ncat "$(dirname "$0")/Zvonok_Web.resources/ru.po"')
+        program.chmod(0o755)
+    copy = parts.copy_programs(built, tmp_path / "run" / "programs")
+    for program in programs:
+        program.write_text("")
+    assert {subprocess.check_output([copy / program.name]) for program in programs} == {b"texts"}

@@ -25,7 +25,10 @@ def connection(layout: Layout, user: str, password: str, database: str = DATABAS
 def run(layout: Layout, service: str, *arguments: str, timeout: float = 300) -> str:
     """Runs a command of a service with its configuration; returns what it prints."""
     command = [str(layout.binary(service)), *arguments]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=timeout, cwd="/")
+    try:
+        done = subprocess.run(command, capture_output=True, text=True, timeout=timeout, cwd="/")
+    except (OSError, subprocess.TimeoutExpired) as cause:
+        raise servers.Failed(f"error: {service} {' '.join(arguments)}: {cause}") from cause
     if done.returncode != 0:
         raise servers.Failed(f"{service} {' '.join(arguments)}\n{done.stdout}{done.stderr}")
     return done.stdout

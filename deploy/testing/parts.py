@@ -4,6 +4,7 @@ import functools
 import os
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import time
@@ -11,7 +12,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from stack.layout import ROOT, TOOLS
+from stack.layout import ROOT, SERVICES, TOOLS
 from stack.supervisor import is_alive
 
 from testing import lanes, processor
@@ -85,6 +86,16 @@ def build(run: Run, modules: list[str] | None, is_behind: bool = False) -> None:
     shown = None if sys.stdout.isatty() else BUILD_NEWS
     name = "build of programs" if modules is None else "build of tests"
     run.phase(name, command, {"ZVONOK_TEST": ",".join(modules)} if modules else {}, shown, is_behind)
+
+
+def copy_programs(built: Path, folder: Path) -> Path:
+    """Copies the six programs and their resources. A later build may link them anew, and meanwhile they cannot be started."""
+    folder.mkdir(parents=True, exist_ok=True)
+    for service in SERVICES:
+        shutil.copy2(built / service.capitalize(), folder)
+    for bundle in built.glob("*.resources"):
+        shutil.copytree(bundle, folder / bundle.name, dirs_exist_ok=True)
+    return folder
 
 
 def wait_for_module(run: Run, name: str) -> None:
@@ -170,7 +181,7 @@ def stop_servers(run: Run) -> None:
 
 def installation(run: Run, name: str, ports: int) -> dict[str, str]:
     """Where an installation of this run lives, and from which programs."""
-    programs = os.environ.get("ZVONOK_BIN", str(BUILT))
+    programs = os.environ.get("ZVONOK_BIN", str(run.programs or BUILT))
     return {"ZVONOK_BIN": programs, "ZVONOK_RUN": str(run.folder / name), "ZVONOK_PORTS": str(ports)}
 
 

@@ -85,6 +85,8 @@ class Run:
         self.costs = Costs()
         self.running: set[subprocess.Popen[str]] = set()
         self.is_interrupted = False
+        #: A copy of the programs, for installations that run beside a build.
+        self.programs: Path | None = None
         #: Ends the last line.
         self.caveat = ""
 

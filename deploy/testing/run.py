@@ -51,6 +51,8 @@ def everything(run: Run) -> None:
     parts.side_by_side(run, lambda: parts.build(run, None), without_programs)
     if not run.is_green:
         return
+    if parts.needs_build(None):
+        run.programs = parts.copy_programs(parts.BUILT, run.folder / "programs")
     # Browser, brokers and services often wait for each other. The compiler fills the gaps: it has no time limit to miss.
     parts.side_by_side(run, installed, lambda: parts.build(run, [], is_behind=True))
     if started and all(phase.outcome.is_passed for phase in run.phases if phase.name == "build of tests"):
