@@ -46,6 +46,9 @@ extension Directory {
     /// `person_id`: everybody who is no pupil. Ask by person.
     public static let adults: SQL = "(select id as person_id from directory_person where not is_pupil)"
 
+    /// `guardian_id`, `child_id`, `topics`, `until_on`: what each adult may see of a child, including grants that have ended.
+    public static let allGrants: SQL = "(select guardian_id, child_id, topics, until_on from directory_guardianship)"
+
     /// `person_id`: pupils who have left, and do not work at a school either.
     public static let leavers: SQL = """
         (select p.id as person_id from directory_pupil p where p.ended and not exists (

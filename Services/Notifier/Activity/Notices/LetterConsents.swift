@@ -1,6 +1,7 @@
 import Directory
 import Events
 import Foundation
+import Kernel
 import Postgres
 
 /// The consents to data processing on which notifications depend (ID-38).
@@ -11,7 +12,7 @@ import Postgres
 /// has no account and was never asked: their notifications rest on the application at the school (AX-07). Pupils are
 /// not asked.
 struct LetterConsents: Sendable {
-    enum State: Sendable, Equatable {
+    enum State: String, Sendable, Equatable {
         case given
         /// Asked for, and nobody has decided.
         case open
@@ -34,15 +35,30 @@ struct LetterConsents: Sendable {
     }
 
     private static func states(of people: [UUID], in tx: borrowing Transaction) throws -> [UUID: State] {
-        // Identity counts decisions by the version: none yet is 0, under whatever epoch.
-        let rows = try tx.rows(
+        let rows = try tx.rows("select person_id, \(stateOfRow) and person_id = any(\(people))", as: UUID.self, String.self)
+        return Dictionary(rows) { $1 }.compactMapValues(State.init(rawValue:))
+    }
+
+    /// The end of a query for a `State`. Identity counts decisions by the version: none yet is 0, under whatever epoch.
+    private static let stateOfRow: SQL = """
+        case when holds then 'given' when version % (1::bigint << 40) = 0 then 'open' else 'takenBack' end
+        from consent where kind = \(ConsentKind.personalData.rawValue)
+        """
+
+    /// Returns the guardians' grants of a day, without those about whose child a missing consent stops their notifications.
+    static func grants(
+        of guardians: [UUID], on day: Day, in tx: borrowing Transaction
+    ) throws -> [(guardianID: UUID, childID: UUID, topics: Set<Topic>)] {
+        let rows: [(UUID, UUID, [String], String?, String?)] = try tx.rows(
             """
-            select person_id, holds, version % (1::bigint << 40) = 0 from consent
-            where person_id = any(\(people)) and kind = \(ConsentKind.personalData.rawValue)
-            """, as: UUID.self, Bool.self, Bool.self)
-        return Dictionary(
-            rows.map { person, holds, isUndecided -> (UUID, State) in (person, holds ? .given : isUndecided ? .open : .takenBack) },
-            uniquingKeysWith: { $1 })
+            select guardian_id, child_id, topics,
+                (select \(stateOfRow) and person_id = g.child_id), (select \(stateOfRow) and person_id = g.guardian_id)
+            from \(Directory.allGrants) g where guardian_id = any(\(guardians)) and (until_on is null or until_on >= \(day))
+            """, as: UUID.self, UUID.self, [String].self, String?.self, String?.self)
+        return rows.compactMap { guardian, child, topics, ofChild, ofGuardian in
+            let isStopped: Bool = stops(ofChild.flatMap(State.init(rawValue:)), readerWasAsked: ofGuardian != nil)
+            return isStopped ? nil : (guardian, child, Set(topics.compactMap(Topic.init)))
+        }
     }
 
     /// Returns the children whose consent is withdrawn, whom no notification may mention, not even to staff.
@@ -66,9 +82,13 @@ struct LetterConsents: Sendable {
 
     /// Returns whether a missing consent stops notifications about a child to this recipient.
     func stop(lettersAbout child: UUID, to reader: UUID) -> Bool {
-        switch states[child] {
+        Self.stops(states[child], readerWasAsked: states[reader] != nil)
+    }
+
+    private static func stops(_ ofChild: State?, readerWasAsked: Bool) -> Bool {
+        switch ofChild {
         case nil, .given: false
-        case .open: states[reader] != nil
+        case .open: readerWasAsked
         case .takenBack: true
         }
     }

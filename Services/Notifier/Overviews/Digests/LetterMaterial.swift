@@ -33,10 +33,8 @@ struct LetterMaterial: Sendable {
 
     /// - Parameter week: the days of which weekly letters tell; nil for daily ones.
     init(of guardians: [DueGuardian], on day: Day, week: ClosedRange<Day>?, until: Date, now: Date, in tx: borrowing Transaction) throws {
-        let all = try Directory.grants(of: guardians.map(\.personID), on: day, in: tx)
         // ID-38: no letter tells of a child without the consent that it stands on.
-        let consents = try LetterConsents(of: Array(Set(all.flatMap { [$0.guardianID, $0.childID] })), in: tx)
-        let grants = all.filter { !consents.stop(lettersAbout: $0.childID, to: $0.guardianID) }
+        let grants = try LetterConsents.grants(of: guardians.map(\.personID), on: day, in: tx)
         let children = try Directory.children(Array(Set(grants.map(\.childID))), in: tx).filter { !$0.hasLeft }
         let known = Dictionary(children.map { ($0.id, $0) }, uniquingKeysWith: { first, _ in first })
         var families: [UUID: [Child]] = [:]
