@@ -47,6 +47,42 @@ def expect_nothing(phone):
     forgive(phone)
 
 
+def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
+    mother, text = visitor("guardian", PHONE), f"Длинное письмо {uuid.uuid4().hex}"
+    mother.page.clock.install()
+    page = mother.go("/notifier/messages/new")
+    field, send = page.get_by_label("Сообщение", exact=True), page.get_by_role("button", name="Отправить", exact=True)
+    state = page.locator("[data-unsent]")
+    page.locator("[name=to]").first.evaluate("(box) => { box.checked = true; }")
+    page.get_by_label("Тема", exact=True).fill(text)
+    mother.context.set_offline(True)
+    field.fill(text)
+    send.click()
+    expect(state).to_contain_text("Нет связи")
+    mother.context.set_offline(False)
+    expect(state).to_contain_text("Связь появилась")
+
+    # The telephone reports a network that carries nothing.
+    page.route("**", lambda route: route.abort())
+    page.clock.fast_forward(11_000)
+    send.click()
+    expect(state).to_contain_text("Нет связи")
+    page.unroute("**")
+
+    # The request itself breaks, and she opens the form anew.
+    page.route("**/notifier/messages", lambda route: route.abort(), times=1)
+    with page.expect_event("load"):
+        send.click()
+    page.goto("/notifier/messages/new")
+    expect(field).to_have_value(text)
+    expect(state).to_contain_text("восстановили")
+    submit(page, "Отправить")
+    assert demo.ask(f"select count(*) from notifier.message where subject = '{text}'") == [["1"]]
+    page.goto("/notifier/messages/new")
+    expect(field).to_have_value("")
+    forgive(mother)
+
+
 def of_a_missing_child(demo, guardian):
     """A parent of one child who has not come in by any gate today, and of whom nobody has said why.
 

@@ -37,6 +37,7 @@ if (navigator.serviceWorker && window.caches) {
     strip.hidden = !words;
     strip.querySelector("p")?.replaceChildren(words ?? "");
     say(words);
+    document.body.toggleAttribute("data-remembered", Boolean(at));
     if (!said) return;
     said.textContent = at ? `${said.dataset.kept} ${moment(new Date(at))}.` : "";
     button("keep").hidden = Boolean(at);

@@ -10,6 +10,7 @@ self.frameFiles = [
   "[[asset:large-text.css]]",
   "[[asset:app.js]]",
   "[[asset:stay.js]]",
+  "[[asset:unsent.js]]",
   "[[asset:pocket.js]]",
   "[[asset:bell.svg]]",
 ];
