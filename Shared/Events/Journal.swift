@@ -130,12 +130,14 @@ public struct LessonRecorded: VersionedEvent {
     public let due: Day?
     /// Who learned, where it was not the whole class: a part of it, or several classes together.
     public let groupID: UUID?
+    /// The files of the homework; nil for none.
+    public let files: [HomeworkFile]?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         lessonID: UUID, version: Int64, classID: UUID, day: Day, number: Int, subject: String, topic: String? = nil,
-        homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, ended: Bool = false
+        homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, files: [HomeworkFile]? = nil, ended: Bool = false
     ) {
         self.lessonID = lessonID
         self.version = version
@@ -147,6 +149,7 @@ public struct LessonRecorded: VersionedEvent {
         self.homework = homework
         self.due = due
         self.groupID = groupID
+        self.files = files
         self.ended = ended
     }
 
@@ -156,7 +159,7 @@ public struct LessonRecorded: VersionedEvent {
         LessonRecorded(
             lessonID: Example.lesson, version: 2, classID: Example.schoolClass, day: Example.day, number: 3,
             subject: "Алгебра", topic: "Формулы сокращённого умножения", homework: "§ 12, № 214–218", due: Example.day + 3,
-            groupID: Example.group, ended: false)
+            groupID: Example.group, files: HomeworkChanged.example.files, ended: false)
     }
 }
 
