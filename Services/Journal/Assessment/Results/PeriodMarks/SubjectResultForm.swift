@@ -32,6 +32,8 @@ struct SubjectResultForm {
         let was = Input.text("was-cell-{row}", maximumLength: 1000).or("")
         /// Sets the proposed mark in every empty cell, except «н/а».
         let fill = Input.yesWhenSent("fill", value: "1")
+        /// The proposal that the page showed in a cell. Where it is sent, `fill` sets no other.
+        let seen: Input<String?> = Input.line("seen-cell-{row}", maximumLength: 10).optional
         /// The behaviour mark for every empty cell.
         let all = Input.line("all", .tr("For everybody whose cell is empty"), maximumLength: 10).optional
     }
@@ -84,6 +86,10 @@ struct SubjectResultForm {
             let proposal = read.standings[pupil.id]?.proposal
             let filling = all ?? (reader.has(inputs.fill) ? read.filling(pupil.id) : nil)
             if typed.isEmpty, now.isEmpty, !read.lock.isCorrected, let filling {
+                let seen: Input<String?> = inputs.seen.row(pupil.id.text)
+                if all == nil, reader.has(seen), reader[seen] != filling {
+                    errors[field] = visit.tr("The marks have changed since you opened the page: %@ is proposed now.", filling)
+                }
                 cells.append(.init(person: pupil.id, entry: ResultEntry(value: filling, reason: nil), proposal: proposal))
                 continue
             }

@@ -25,6 +25,8 @@ struct SubjectResultsPage: Page {
         /// Why the pupil's result is not set here.
         let note: String?
         let isWritable: Bool
+        /// The mark that `fill` would set in the cell; nil if it would set none.
+        var filling: String?
     }
 
     static let template = "results/subject-results"
@@ -163,7 +165,8 @@ extension SubjectResultsPage {
             proposal: standing?.proposal ?? "", field: cell.name, wasField: inputs.was.row(pupil.id.text).name, was: now, value: value,
             error: form.errors[cell], isLong: value.count > 3,
             note: read.apart[pupil.id].map { $0 == .notStudied ? visit.tr("does not take it") : visit.tr("set in another gradebook") },
-            isWritable: read.mayWrite && read.sets(pupil.id))
+            isWritable: read.mayWrite && read.sets(pupil.id),
+            filling: read.mayWrite && !read.lock.isCorrected && entry == nil ? read.filling(pupil.id) : nil)
     }
 
     /// The page on which the results of a class or of its group are set for one subject and part of the year.
