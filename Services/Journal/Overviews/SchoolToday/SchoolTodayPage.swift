@@ -41,6 +41,8 @@ struct SchoolTodayPage: Page {
     let otherDecisions: Part
     let presence: SchoolPresence?
     let cover: CoverTable?
+    /// The address at which a teacher's absence is recorded; nil unless the reader manages a timetable that has teachers.
+    let substitution: String?
     let figures: [Part]
     let marks: Marks?
     let matrix: GradebookMatrix?
@@ -70,6 +72,7 @@ extension SchoolTodayPage {
         let rules: AssessmentRules
         let administers: Bool
         let seesNeeds: Bool
+        let managesTimetable: Bool
         let unplaced: UnplacedPupils
         let unstaffed: [UnstaffedLoad]
 
@@ -90,6 +93,7 @@ extension SchoolTodayPage {
                 .filter { $0.schoolID == school && $0.classID == nil }
             administers = roles.contains { Permission.administer.roles[$0.role] != nil }
             seesNeeds = roles.contains { Permission.seeSchoolNeeds.roles[$0.role] != nil }
+            managesTimetable = roles.contains { Permission.manageTimetable.roles[$0.role] != nil }
             today = days[0]
             cover = DayCover(days[0], absences)
             // A club may meet before the next school day.
@@ -135,6 +139,8 @@ extension SchoolTodayPage {
             address: "/notifier/decisions")
         presence = SchoolPresence(read.presence, of: id, visit)
         cover = CoverTable(read.cover, next: read.nextCover, read.classes, read.teachers, visit)
+        let maySubstitute: Bool = read.managesTimetable && !read.timetable.teacherIDs.isEmpty
+        substitution = maySubstitute ? Routes.address("/journal/schools/{school}/substitutions", id, fragment: "missing") : nil
         let meals = Part(
             title: visit.tr("Meals"), fragment: Routes.address("/canteen/schools/{school}/today/line", id),
             address: Routes.address("/canteen/schools/{school}/today", id))

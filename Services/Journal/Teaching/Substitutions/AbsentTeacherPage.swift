@@ -58,6 +58,9 @@ struct AbsentTeacherPage: Page {
     let reason: Field
     let back: String
     let saved: String?
+    let sole: SoleSubstituteOffer
+    /// What the last press for all lessons could not do.
+    let alarm: String?
 }
 
 extension AbsentTeacherPage {
@@ -77,6 +80,10 @@ extension AbsentTeacherPage {
         self.days = absence.from == absence.until ? visit.format.longDate(absence.from) : visit.format.days(absence.from, absence.until)
         let taught = days.filter { !$0.lessons(of: absence.person).isEmpty }.map(\.day)
         let shown = taught.count <= Self.maximumDays ? taught : Array(taught.filter { $0 >= visit.today }.prefix(Self.maximumDays))
+        let whole: SoleSubstitute = SoleSubstitute(for: absence, days, today: visit.today)
+        let obstacles: [UUID: String] = Self.obstacles(whole, planner, visit)
+        sole = SoleSubstituteOffer(whole, planner, visit)
+        alarm = Self.alarm(whole, hasObstacles: !obstacles.isEmpty, form)
         parts = days.compactMap { day -> DayPart? in
             let lessons = day.lessons(of: absence.person)
             guard !lessons.isEmpty else { return nil }
@@ -92,7 +99,7 @@ extension AbsentTeacherPage {
                         number: meeting.slot.number, ordinal: planner.ordinal(meeting, on: day.day),
                         time: planner.time(meeting.hour, on: day.day), who: planner.who(meeting),
                         what: ([usual.subject] + usual.rooms).joined(separator: ", "),
-                        note: Self.note(meeting, day, absence.person, planner, visit), field: input.name,
+                        note: obstacles[lesson] ?? Self.note(meeting, day, absence.person, planner, visit), field: input.name,
                         wasField: SubstitutionForms.decisions.was.row(lesson.text).name, was: present.text,
                         first: Self.first(present, chosen, visit),
                         shelves: Self.shelves(meeting, usual, day, planner, present, chosen, visit),
@@ -111,6 +118,23 @@ extension AbsentTeacherPage {
         let undecided: Int = days.reduce(0) { $0 + $1.countOpenHours(of: absence.person) }
         open = undecided == 0 ? nil : visit.trn(undecided, "%d lesson without a substitute", "%d lessons without a substitute")
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
+    }
+
+    /// Returns why the substitute who was just appointed has not got a lesson, by lesson.
+    private static func obstacles(_ sole: SoleSubstitute, _ planner: Planner, _ visit: Visit) -> [UUID: String] {
+        guard let teacher = visit.query(SubstitutionForms.decisions.substitute), planner.mayTeach(teacher) else { return [:] }
+        return sole.cover(by: teacher).left.reduce(into: [:]) { found, left in
+            found[left.lesson.meeting.id] = left.obstacle.words(about: teacher, planner, visit)
+        }
+    }
+
+    private static func alarm(_ sole: SoleSubstitute, hasObstacles: Bool, _ form: FormRenderer) -> String? {
+        let inputs: DecisionInputs = SubstitutionForms.decisions
+        if hasObstacles { return form.visit.tr("Not every lesson has a substitute yet. The reason stands beside each lesson.") }
+        if let teacher = form.visit.query(inputs.withdrawn), sole.given[teacher] != nil {
+            return form.visit.tr("The lessons that have been held stay with the substitute. You can change each of them below.")
+        }
+        return form.errors[inputs.substitute] ?? form.errors[inputs.withdrawn] ?? form.errors["marks"]
     }
 
     /// The lesson as the absent teacher was to hold it.

@@ -61,7 +61,10 @@ struct SubstitutionForms {
         let school = try visit.uuid("school")
         let id = try visit.uuid("absence")
         let reader = try await visit.formReader()
+        let (substitute, withdrawn) = try reader.read(Self.decisions.substitute, Self.decisions.withdrawn)
         try await database.transaction { tx in
+            // Two deputies must not both find a teacher free for the same hour.
+            try tx.execute("select pg_advisory_xact_lock(hashtext('substitutes'), hashtext(\(school.text)))")
             let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
             var errors = FieldErrors()
             var changes: [LessonChange] = []
@@ -100,9 +103,37 @@ struct SubstitutionForms {
             do { try change(changes, school, visit, in: tx) } catch ChangeLessons.Refused.hasMarks(let lesson) {
                 throw FieldErrors([fields[lesson] ?? "": visit.tr("There are marks in this lesson: it has been held.")])
             }
+            if let withdrawn { try withdraw(withdrawn, from: id, school, visit, in: tx) }
+            if let substitute { try appoint(substitute, for: id, school, visit, in: tx) }
         }
         return .seeOther(
-            Routes.address("/journal/schools/{school}/absent-teachers/{absence}", school, id, query: ["saved": 1]))
+            Routes.address(
+                "/journal/schools/{school}/absent-teachers/{absence}", school, id,
+                query: ["saved": 1, "substitute": substitute, "withdrawn": withdrawn]))
+    }
+
+    /// Gives one teacher the undecided lessons of an absence that she can hold. The others stay undecided.
+    private func appoint(_ teacher: UUID, for id: UUID, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let (planner, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
+        guard planner.mayTeach(teacher) else { throw FieldErrors(Self.decisions.substitute, visit.tr("Choose a teacher of the school.")) }
+        let changes: [LessonChange] = SoleSubstitute(for: absence, days, today: visit.today).cover(by: teacher).taken.flatMap {
+            $0.day.withJoinedGroups(Self.changes(.teacher(teacher), $0.meeting, $0.day, without: absence.person))
+        }
+        try keep(changes, school, visit, in: tx)
+    }
+
+    /// Takes the lessons of an absence back from a substitute. Those that she has held and recorded stay among her hours.
+    private func withdraw(_ teacher: UUID, from id: UUID, _ school: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {
+        let (_, absence, days) = try AbsentTeacherReading.read(id, school, in: tx)
+        let given: [SoleSubstitute.Lesson] = SoleSubstitute(for: absence, days, today: visit.today).given[teacher] ?? []
+        let ids: [UUID] = given.flatMap(\.meeting.lessons).map(\.key.lessonID)
+        let held: [UUID] = try tx.rows("select id from lesson where id = any(\(ids)) and called_at is not null", as: UUID.self)
+        let changes: [LessonChange] = given.flatMap { lesson -> [LessonChange] in
+            guard !lesson.meeting.lessons.contains(where: { held.contains($0.key.lessonID) }) else { return [] }
+            return lesson.day.withJoinedGroups(
+                lesson.meeting.changes(on: lesson.day.day) { $0.handOver(from: absence.person, to: absence.person) })
+        }
+        try keep(changes, school, visit, in: tx)
     }
 
     private static func changes(

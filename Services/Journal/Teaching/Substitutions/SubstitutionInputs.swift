@@ -24,6 +24,10 @@ struct DecisionInputs: Inputs {
     let decision = input("do-{row}")
     /// What was decided when the page was made.
     let was = input("was-do-{row}")
+    /// The teacher who gets every lesson that is still undecided and that she can hold.
+    let substitute: Input<UUID?> = Input.identifier("substitute").optional
+    /// The substitute whose lessons become undecided again, except those that she has recorded.
+    let withdrawn: Input<UUID?> = Input.identifier("withdrawn").optional
 
     private static func input(_ name: String) -> Input<Decision> {
         Input.line(name, maximumLength: 60).converted(.tr("Choose one."), read: { Decision($0) }, written: \.text).or(Decision.none)

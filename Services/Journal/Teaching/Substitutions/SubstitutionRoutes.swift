@@ -32,7 +32,8 @@ package enum SubstitutionRoutes {
         let absenceAgain = { @Sendable (visit: Visit, errors: FieldErrors) in
             try await AbsentTeacherPage(for: visit, database, errors: errors)
         }
-        book.page(absence, .manageTimetable, about: school, inputs: Input.saved) { try await AbsentTeacherPage(for: $0, database) }
+        let outcome: any Inputs = Input.saved.and(SubstitutionForms.decisions.substitute).and(SubstitutionForms.decisions.withdrawn)
+        book.page(absence, .manageTimetable, about: school, inputs: outcome) { try await AbsentTeacherPage(for: $0, database) }
         book.form(absence, .manageTimetable, about: school, inputs: SubstitutionForms.decisions, again: absenceAgain) {
             try await forms.decide($0)
         }
