@@ -18,6 +18,7 @@ package struct GradebookPage: Page {
         /// Whether the lesson has been and nobody has written anything about it.
         var isMissing = false
         let address: String
+        var typing: TypedColumn?
     }
 
     struct Cell: Encodable, Sendable, Equatable {
@@ -30,6 +31,7 @@ package struct GradebookPage: Page {
         let note: String?
         /// Whether the note is a comment on the mark, which has a red corner.
         var hasComment = false
+        var typed: TypedColumn.Text?
     }
 
     struct Row: Encodable, Sendable, Equatable {
@@ -112,6 +114,8 @@ package struct GradebookPage: Page {
     let address: String
     /// The open lesson for a telephone.
     let keypad: String
+    /// The reader, under whose name the browser keeps the cells that wait for a network.
+    let teacher: UUID
     let lessons: Pager
     /// Nil for a substitute, who knows this lesson alone.
     private(set) var tabs: LinkRow?
@@ -220,8 +224,10 @@ extension GradebookPage {
         func address(_ day: Day, _ number: Int) -> String {
             TeacherAddress.gradebook(read.key.classID, read.slot.subject, day, number, group: read.key.addressedGroup)
         }
-        columns = read.term.before.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
-        laterColumns = read.term.after.flatMap { Self.columns($0, at: address($0.day, $0.number), visit) }
+        standing = read.standing.shown(typed, errors, visit)
+        let isShut: Bool = standing.isShut
+        columns = read.term.before.flatMap { Self.columns($0, at: address($0.day, $0.number), read, isShut: isShut, visit) }
+        laterColumns = read.term.after.flatMap { Self.columns($0, at: address($0.day, $0.number), read, isShut: isShut, visit) }
         openDayNumber = "\(read.key.day.day)"
         openMonth = Self.month(read.key.day, visit)
         lessons = Pager(
@@ -292,13 +298,12 @@ extension GradebookPage {
         hasDisagreements = !disagreements.isEmpty
         isTyped = typed != nil
         asksRoll = read.isRollDue && typed == nil && read.notes.byPupil.isEmpty
-        standing = read.standing.shown(typed, errors, visit)
         offer = read.offer.shown(
             read.open, hasWork: read.open?.work.title ?? standing.planned != nil, mayWrite: !standing.isShut,
             isSubstitute: read.learners.only != nil, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
         keypad = read.learners.keypadAddress(read.key.day, read.slot.number)
-        hasRemarks = read.learners.hasRemarks
+        (teacher, hasRemarks) = (visit.viewer.personID, read.learners.hasRemarks)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         early = EarlyMarks(reader, errors)
         alarm =
@@ -337,14 +342,20 @@ extension GradebookPage {
     }
 
     /// What stands above a lesson that is not open: a column for each of its works.
-    private static func columns(_ lesson: TermLessons.Lesson, at address: String, _ visit: Visit) -> [Column] {
-        lesson.places.map { place in
+    ///
+    /// - Parameter isShut: whether the open lesson is closed.
+    private static func columns(_ lesson: TermLessons.Lesson, at address: String, _ read: Reading, isShut: Bool, _ visit: Visit) -> [Column]
+    {
+        let keypad: String = read.learners.keypadAddress(lesson.day, lesson.number)
+        let rules: AssessmentRules = read.standing.averages.rules
+        let isClosed: Bool = isShut && TypedColumn.isShut(lesson.day, besideShut: read.key.day, rules, today: visit.today)
+        return lesson.places.map { place in
             let work = lesson.written?.works[place]
             return Column(
                 day: "\(lesson.day.day)", month: month(lesson.day, visit),
                 work: lesson.written == nil ? visit.tr("Nothing is written down") : work?.title,
                 sign: lesson.places.count == 1 ? nil : work?.kind?.rawValue ?? "\(place)", isHeavy: (work?.weight ?? 1) > 1,
-                isMissing: lesson.written == nil, address: address)
+                isMissing: lesson.written == nil, address: address, typing: TypedColumn(keypad: keypad, place: place, isShut: isClosed))
         }
     }
 
@@ -410,7 +421,11 @@ extension GradebookPage {
             for lesson in lessons {
                 let own: LessonCells? = learners.counting(cells[lesson.id]?[pupil], of: pupil, in: slot.subject, on: lesson.day)
                 let isReleased: Bool = hasReleases && release(of: pupil, on: lesson.day) != nil
-                for place in lesson.places { shown.append(GradebookPage.cell(own, place: place, isReleased: isReleased)) }
+                for place in lesson.places {
+                    var cell: Cell = GradebookPage.cell(own, place: place, isReleased: isReleased)
+                    cell.typed = TypedColumn.Text(cells[lesson.id]?[pupil], place: place, shownAs: cell)
+                    shown.append(cell)
+                }
             }
             return shown
         }

@@ -14,6 +14,8 @@ package struct RecordLesson {
         var work = LessonWork()
         /// The cells by pupil; a pupil who is not named stays as he is.
         var cells: [UUID: CellEntry] = [:]
+        /// Whether the cells only finish marks that the teacher is still typing.
+        var isCompletion: Bool = false
 
         package init(work: LessonWork = LessonWork(), cells: [UUID: CellEntry] = [:]) {
             self.work = work
@@ -75,7 +77,7 @@ package struct RecordLesson {
         }
         var told: [GivenMark] = []
         for (place, work) in works.sorted(by: { $0.key < $1.key }) {
-            let marks = SaveMarks(lesson: id, place: place, by: teacher, byName: teacherName, reason: reason)
+            let marks = SaveMarks(lesson: id, place: place, by: teacher, byName: teacherName, reason: reason, isCompletion: work.isCompletion)
             let changed = try marks.run(work.cells, known, at: now, in: transaction)
             told += changed
             if let old = before?.works[place], old != work.work { told += try marks.raise(except: changed.map(\.id), in: transaction) }

@@ -22,6 +22,12 @@ import Web
         return try await teacher.post(address ?? keypad, fields).status.code
     }
 
+    /// Leaves Masha's cell in the gradebook's table with a text, and gives the status of the answer.
+    @discardableResult
+    private func type(_ text: String, by teacher: Browser, _ more: [String: String] = [:], at address: String? = nil) async throws -> Int {
+        try await press("typed", by: teacher, more.merging(["cell-\(school.masha.text)": text]) { $1 }, at: address)
+    }
+
     /// What a pupil has in the lesson, work by work.
     private func cells(of pupil: UUID? = nil) async throws -> [String] {
         let lesson = LessonKey(classID: school.schoolClass, day: try #require(Day("2026-11-20")), number: 3)
@@ -102,6 +108,49 @@ import Web
         }
     }
 
+    @Test("a sign, a second mark or a comment that completes a typed mark is no correction, even after a pause")
+    func completions() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            var seen: String = ""
+            let steps: [(text: String, completes: Bool, history: Int)] = [
+                ("5", false, 0), ("5-", true, 0), ("5-/4", true, 0), ("5-/4 у доски", true, 0), ("5-/4 у доски, устно", false, 1),
+                ("5+/4", true, 2),
+            ]
+            for step in steps {
+                try await school.database.execute("update mark set given_at = given_at - version * interval '10 minutes'")
+                try await expectEqual(
+                    type(step.text, by: teacher, step.completes ? ["seen": seen, "completes": "1"] : ["seen": seen]), 303)
+                try await expectEqual(cells(), [step.text])
+                try await expectEqual(school.database.rows("select count(*) from mark_change", as: Int.self), [step.history])
+                seen = step.text
+            }
+            let answer: String = try await teacher.get("\(keypad).json?pupil=\(school.masha.text)&work=1").body
+            #expect(answer.contains(#""average":"4,50""#))
+        }
+    }
+
+    @Test("a typed cell counts once, is read like the form's, and replaces only what its teacher saw or queued")
+    func typedCells() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let head: Browser = try await school.reader(school.director, client)
+            let (first, second) = (UUID.v7().text, UUID.v7().text)
+            try await type("y", by: teacher, ["press": first])
+            try await expectEqual(type("", by: teacher, ["press": second, "after": first]), 303)
+            try await type("y", by: teacher, ["press": first])
+            try await expectEqual(cells(), [])
+            try await expectEqual(type("3", by: head, ["seen": "н"]), 409, "the cell was erased meanwhile")
+            try await press("undo", by: teacher, ["undone": second])
+            try await expectEqual(type("4", by: teacher), 409, "her other device has not seen the absence")
+            try await expectEqual(type("н", by: head), 303, "both mean the same")
+            for wrong in ["7", "1", "5 4 3"] { try await expectEqual(type(wrong, by: teacher, ["seen": "н"]), 422) }
+            try await expectEqual(type("5", by: teacher, ["seen": "н", "work": "2"]), 422)
+            try await expectEqual(type("5", by: teacher, ["pupil": school.mother.text]), 404)
+            try await expectEqual(cells(), ["н"])
+        }
+    }
+
     @Test("BY-14: a lesson that has not begun asks first, and a closed period takes only corrections with a reason") func locks()
         async throws
     {
@@ -110,6 +159,7 @@ import Web
             let head = try await school.reader(school.director, client)
             let later = keypad.replacing("2026-11-20", with: "2026-11-27")
             try await expectEqual(press("5", by: teacher, at: later), 422)
+            try await expectEqual(type("5", by: teacher, at: later), 422)
             try await expectEqual(press("present", by: teacher, at: later), 422)
             try await expectEqual(school.database.rows("select count(*) from lesson", as: Int.self), [0])
             try await expectEqual(press("5", by: teacher, ["ahead": "1"], at: later), 303)
@@ -118,6 +168,7 @@ import Web
             try await expectEqual(press("5", by: teacher), 422)
             try await expect(!teacher.get(keypad).body.contains("value=\"erase\""))
             try await expectEqual(press("5", by: head), 422)
+            for writer in [teacher, head] { try await expectEqual(type("5", by: writer), 422) }
             try await expectEqual(cells(), [])
             try await expectEqual(press("5", by: head, ["reason": "Пропущена при переносе"]), 303)
             try await expectEqual(cells(), ["5"])

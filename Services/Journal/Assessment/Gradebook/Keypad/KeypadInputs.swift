@@ -13,6 +13,8 @@ struct KeypadInputs: Inputs {
         case undo
         /// Leads to the pupil's remarks.
         case remark
+        /// Replaces a cell with the text of its field, as typed in the gradebook's table.
+        case typed
     }
 
     /// What a mark is for.
@@ -27,6 +29,7 @@ struct KeypadInputs: Inputs {
     private static let keys: [(text: String, value: Key, title: Phrase?)] =
         CellKey.all.map { ($0.text, .cell($0.key), nil) } + [
             ("absent", .absent, nil), ("present", .present, nil), ("undo", .undo, nil), ("remark", .remark, nil),
+            ("typed", .typed, nil),
         ]
     private static let works: [(text: String, value: Work, title: Phrase?)] =
         LessonWork.places.map { ("\($0)", .place($0), nil) } + Work.kinds.map { ($0.rawValue, .kind($0), nil) }
@@ -42,6 +45,12 @@ struct KeypadInputs: Inputs {
     let undone = Input.identifier("undone").optional
     /// The teacher who pressed. A press that was queued on a phone is refused if another user has signed in since.
     let teacher = Input.identifier("teacher").optional
+    /// What a typed cell held when the teacher last saw it saved.
+    let seen = Input.text("seen", maximumLength: 500).optional
+    /// The tokens of the presses that were still waiting for a typed cell.
+    let after = Input.identifier("after").many
+    /// Whether a typed cell goes on with the teacher's last press, as «-» does after «5».
+    let completes = Input.yesWhenSent("completes", value: "1")
     let ahead = EarlyMarks.inputs.ahead
     /// The hidden fields with each cell's text as the teacher last saw it.
     let cells = LessonInputs.Cells()

@@ -93,6 +93,8 @@ struct KeypadPage: Page {
     /// Whether the keys that need a mark are hidden, as in the first grade.
     let isUnmarked: Bool
     let last: Last?
+    /// The chosen pupil's cell for the chosen work, for the gradebook's table.
+    let cell: RecordedCell?
     let question: Question?
     /// Whether the teacher has said that marks are meant for a lesson that has not begun.
     let isAhead: Bool
@@ -144,6 +146,7 @@ extension KeypadPage {
         isUnmarked = lesson.marking.common.map { $0 != .pass } ?? false
         givesOnes = lesson.gives("1")
         last = Self.last(lesson, visit)
+        cell = RecordedCell(asked, in: lesson, marks: read.marks, releases: read.releases)
         question = refusal.map { Self.question($0, sent) }
         isAhead = asked[inputs.ahead] == true
         (isShut, lock) = (!lesson.lock.mayWrite, lesson.lock.words(visit))

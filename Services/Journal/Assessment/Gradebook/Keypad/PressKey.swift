@@ -37,11 +37,14 @@ struct PressKey {
         guard !lesson.presses.contains(where: { $0.id == name.id }) else { return }
         guard lesson.lock.mayWrite else { throw Refusal(text: lesson.lock.words(visit) ?? "") }
         switch key {
+        case .typed:
+            let cell: TypedCell = try TypedCell(reader, in: lesson)
+            if !cell.isStored { try write(cell, in: tx) }
+            let stored: [UUID: CellEntry] = lesson.home.asStored([cell.pupil: cell.entry])
+            try LessonPress.add(name, stored, place: cell.place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
         case .cell(let key):
             let (pupil, place, work, entry) = try change(by: key)
-            if entry != .empty, try lesson.learners.learnsElsewhere(pupil, on: lesson.key.day, in: tx) {
-                throw Refusal(text: Learners.onlyErased(visit))
-            }
+            try checkSchool(of: pupil, entry, in: tx)
             try write([pupil: entry], place: place, work: work, in: tx)
             let stored: [UUID: CellEntry] = lesson.home.asStored([pupil: entry])
             try LessonPress.add(name, stored, place: place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
@@ -76,11 +79,21 @@ struct PressKey {
         if let limit = lesson.marking.limit(brokenBy: entry, of: pupil, replacing: now) { throw Refusal(text: limit.words(visit)) }
         if case .sign = key { entry = lesson.notes.explain([pupil: entry])[pupil] ?? entry }
         if entry != now { try checkSeen(now, of: pupil, place: place, wanted: entry) }
-        if key.mark != nil, entry.mark != now.mark, lesson.begins > visit.now, reader[inputs.ahead] != true {
-            let question = EarlyMarks.question(when: EarlyMarks.when(lesson.begins, visit), visit)
-            throw Refusal(text: question, again: (visit.tr("Yes, save for this lesson"), [inputs.ahead.name: "1"]))
-        }
+        if key.mark != nil, entry.mark != now.mark { try checkBegun() }
         return (pupil, place, work, entry)
+    }
+
+    /// Throws a refusal that asks whether a mark is meant for a lesson that has not begun.
+    private func checkBegun() throws {
+        guard lesson.begins > visit.now, reader[inputs.ahead] != true else { return }
+        let question = EarlyMarks.question(when: EarlyMarks.when(lesson.begins, visit), visit)
+        throw Refusal(text: question, again: (visit.tr("Yes, save for this lesson"), [inputs.ahead.name: "1"]))
+    }
+
+    private func checkSchool(of pupil: UUID, _ entry: CellEntry, in tx: borrowing Transaction) throws {
+        if entry != .empty, try lesson.learners.learnsElsewhere(pupil, on: lesson.key.day, in: tx) {
+            throw Refusal(text: Learners.onlyErased(visit))
+        }
     }
 
     private func target(of key: CellKey, _ pupil: UUID) throws -> (place: Int, work: LessonWork?) {
@@ -142,7 +155,18 @@ struct PressKey {
         try LessonPress.markUndone(step: first.step, of: lesson.key.lessonID, in: tx)
     }
 
-    private func write(_ cells: [UUID: CellEntry], place: Int, work: LessonWork? = nil, in tx: borrowing Transaction) throws {
+    private func write(_ cell: TypedCell, in tx: borrowing Transaction) throws {
+        let entry: CellEntry = cell.entry
+        try checkSchool(of: cell.pupil, entry, in: tx)
+        try cell.checkSeen(in: tx)
+        if entry.mark != nil, entry.mark != cell.stored.mark { try checkBegun() }
+        let work: LessonWork? = entry.mark != nil || entry.owed != nil ? lesson.works[cell.place] : nil
+        try write([cell.pupil: entry], place: cell.place, work: work, isCompletion: cell.isCompletion, in: tx)
+    }
+
+    private func write(
+        _ cells: [UUID: CellEntry], place: Int, work: LessonWork? = nil, isCompletion: Bool = false, in tx: borrowing Transaction
+    ) throws {
         let lock = lesson.lock
         let form = reader.form
         let key = lesson.key
@@ -154,6 +178,7 @@ struct PressKey {
         }
         var works = [LessonWork.first: RecordLesson.Work(work: written?.work ?? LessonWork())]
         works[place] = RecordLesson.Work(work: work ?? written?.works[place] ?? LessonWork(), cells: cells)
+        works[place]?.isCompletion = isCompletion
         try RecordLesson(
             slot: key, school: lesson.learners.school, subject: lesson.slot.subject, topic: written?.topic, homework: written?.homework,
             due: written?.due, works: works, teacher: visit.viewer.personID,

@@ -10,6 +10,9 @@ struct SaveMarks {
     let byName: String
     /// The reason for correcting marks; nil where none is required.
     let reason: String?
+    /// Whether the teacher is still typing these marks. One that only gains a sign or a comment then keeps its moment, and so its
+    /// history gets no new step.
+    var isCompletion: Bool = false
 
     /// One mark to add, change or remove.
     private struct Change {
@@ -49,7 +52,9 @@ struct SaveMarks {
                 previous = case when known.ended then null when known.value = excluded.value then known.previous else known.value end,
                 previous_shown = case when known.ended then null when known.value = excluded.value then known.previous_shown
                     else known.shown end,
-                given_by = excluded.given_by, given_by_name = excluded.given_by_name, given_at = excluded.given_at,
+                given_by = excluded.given_by, given_by_name = excluded.given_by_name,
+                given_at = case when \(isCompletion) and not known.ended and not excluded.ended and known.value = excluded.value
+                    and known.given_by = excluded.given_by then known.given_at else excluded.given_at end,
                 version = known.version + 1
             """, reason: reason, in: transaction)
     }
