@@ -47,7 +47,7 @@ extension JournalService {
             """,
             .records: "absent_teacher load_handover closed_period period_opening closed_year",
             .settings: """
-            assessment_rule timetable_name bell_variant variant_bell short_day week_count homework_limit archive_terms
+            assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms
             organisation programme_time plan_use subject_setting
             """,
             .working: """

@@ -35,7 +35,7 @@ extension SchoolTimetable {
     }
 
     /// Returns the first day of a weekday within the terms, from a day on; nil if none is near.
-    private func taughtDay(_ weekday: Int, from first: Day) -> Day? {
+    func taughtDay(_ weekday: Int, from first: Day) -> Day? {
         let nearest: Day = first + (weekday - first.weekday + 7) % 7
         guard !calendar.terms.isEmpty else { return nearest }
         return (0...Self.farthest / 7).lazy.map { nearest + 7 * $0 }.first { calendar.weekday(followedOn: $0) != nil }

@@ -50,8 +50,10 @@ struct SchoolWeek: Codable, Sendable, Equatable {
         var building: UUID?
         /// The distinct sets of subgroups that its pupils attend; empty while nobody is placed.
         var pupilSets: [Set<UUID>] = []
+        /// The days that have only «внеурочная деятельность». They raise no limit, and no other lesson is placed on them.
+        var extraDays: [StudyDay] = []
 
-        func day(_ weekday: Int) -> StudyDay? { days.first { $0.weekday == weekday } }
+        func day(_ weekday: Int) -> StudyDay? { days.first { $0.weekday == weekday } ?? extraDays.first { $0.weekday == weekday } }
 
         /// Returns the clock time of an hour; nil if the class has no such day or bell.
         func span(of hour: Hour) -> Span? {
