@@ -34,6 +34,7 @@ struct JournalRoutes {
             try await DiaryPage(for: $0, database)
         }
         HomeworkInShort.add(to: &book, database, pages)
+        SubmissionRoutes.add(to: &book, database)
         let homework = TickHomework(database: database)
         book.post(
             "/journal/children/{child}/homework/{lesson}", .seeDiary, about: .child(parameter: "child"), inputs: TickHomework.inputs

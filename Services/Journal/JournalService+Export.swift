@@ -35,7 +35,10 @@ extension JournalService {
         ],
         omitted: [
             .secrets: "calendar_link lesson_link application_data child_certificate typed_certificate presence_try",
-            .personal: "remark comment absence_note homework_done navigator_child convenient_address programme_rating pickup_permission",
+            .personal: """
+            remark comment absence_note homework_done navigator_child convenient_address programme_rating pickup_permission
+            submission submission_version submission_review submission_file submission_content
+            """,
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
             waiting_line timetable_file control_work_request study_application course_sign_up
@@ -47,6 +50,7 @@ extension JournalService {
             """,
             .records: "absent_teacher load_handover closed_period period_opening closed_year",
             .settings: """
+            submission_setting
             assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms
             organisation programme_time plan_use subject_setting
             """,

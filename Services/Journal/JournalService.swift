@@ -70,6 +70,7 @@ import Web
         let context = JobContext(parts)
         return [
             HourlyRound(context: context), DiscrepancyRound(context: context), TypedCertificateRound(context: context),
+            SweepSubmittedFiles(context: context),
             ArchiveRound(context: context, pages: parts.pages), StandingRound(context: context), PublishAverages(context: context),
             SumMarks(context: context), WarnOfTermRisks(context: context), ReminderRound(context: context),
             PublishYearResults(context: context), CloseOldYears(context: context), CourseRound(context: context),

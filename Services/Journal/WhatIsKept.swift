@@ -41,6 +41,12 @@ enum WhatIsKept {
                 where t.person_id = \(reading.person)
                 """
             }, .deleted),
+        // A work is the pupil's, whoever sent it. Its versions and reviews go with it.
+        KeptTable("submission", about: ["person_id"], .deleted),
+        KeptTable("submission_version", about: [], merely: ["sent_by"], hides: ["token", "file_ids"], where: ofOwnWork, .deleted),
+        KeptTable(
+            "submission_review", about: [], merely: ["reviewed_by"], where: { "\(ofOwnWork($0)) and t.withdrawn_at is null" }, .deleted),
+        KeptTable("submission_file", about: ["person_id"], shown: { reading, _ in submittedFiles(of: reading.person) }, .deleted),
         // It may be a remark.
         KeptTable(
             "waiting_line", about: [], isForGuardians: true,
@@ -158,6 +164,18 @@ enum WhatIsKept {
 
     /// What a teacher has taken back is read by nobody.
     private static let standing: @Sendable (UUID) -> SQL = { "t.person_id = \($0) and not t.ended" }
+
+    private static let ofOwnWork: @Sendable (UUID) -> SQL = { "t.submission_id in (select id from submission where person_id = \($0))" }
+
+    /// The files of a pupil's works, with the address of each that belongs to a version.
+    private static func submittedFiles(of pupil: UUID) -> SQL {
+        """
+        select f.*,
+            case when is_kept then \("/journal/children/\(pupil.text)/")::text || 'assignments/' || task_id || '/files/' || id
+            end as address
+        from submission_file f where person_id = \(pupil)
+        """
+    }
 
     /// The files that somebody has added, and those on a pupil's achievements, notes and own homework with the address of each.
     private static func files(for reading: KeptReading) -> SQL {

@@ -134,7 +134,7 @@ extension DiaryPage {
         let read = try await database.read(keepingPlans: true) { tx in try DiaryReading(of: child, week: monday, visit, in: tx) }
         let time = visit.zone.timeOfDay(of: visit.now)
         let homework = Tasks(
-            child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, word: visit.tr("done"))
+            child: child, today: today, monday: monday, isOwn: viewer.isPupil && viewer.personID == child, visit: visit)
         let clubs = (0..<7).map { read.clubs.rows(on: monday + $0, at: time, read.childDays, visit) }
         let trips: [[DiaryTrip]] = (0..<7).map { DiaryTrip.of(read.trips, on: monday + $0, visit) }
         func hasOwnLessons(on day: Day) -> Bool { !read.addingOwnLessons(to: [], on: day, homework, visit).isEmpty }

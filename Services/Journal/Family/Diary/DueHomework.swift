@@ -19,6 +19,7 @@ struct DueHomework: Sendable {
         var files: [AttachedLink] = []
         /// Whether the task was set for this pupil individually, not for the whole class or group.
         var isOwn = false
+        var handIn: HandIn?
     }
 
     /// Identifies a lesson within a day. The number is not enough: two groups of a class learn at the same hour.
@@ -197,14 +198,14 @@ struct DueHomework: Sendable {
         // A lesson that a period at home has taken away sets no homework, and that of the lesson before it still holds.
         var source: SQL = "lesson"
         if let isHeld = timetable.isNotSetAside(for: schoolClass) { source = "(select * from lesson where \(isHeld)) lesson" }
-        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id from \(source)"
+        let columns: SQL = "select id, day, number, subject, homework, due_on, group_id, needs_submission, school_id from \(source)"
         var held: [Held] = []
         var extra: [(id: UUID, given: Given)] = []
         _ = try transaction.records(
             """
             select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
                 select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done,
-                null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id
+                null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id, \(HandIn.column(of: pupil, "given")) as hand_in
             from (
                 \(columns) where \(isOwn) and day >= \(from) and day < \(to)
                 union all
@@ -218,22 +219,25 @@ struct DueHomework: Sendable {
                 where due_on is null or due_on not between \(from) and \(to)
             ) given
             union all
-            select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at, lesson_id from homework_task
+            select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at, lesson_id,
+                \(HandIn.column(of: pupil, "homework_task"))
+            from homework_task
             where \(ExtraHomework.mayBeDue(for: pupil, in: schoolClass, from: from, to: to))
             order by day, number, set_at, id
             """
         ) { row in
             let key = try LessonKey(classID: schoolClass, day: row["day"], number: row["number"], groupID: row["group_id"])
             let subject = try row["subject", as: String.self]
+            let handIn: HandIn? = try HandIn(row["id"], state: row["hand_in"])
             if let isForAll = try row["is_for_all", as: Bool?.self] {
                 let lesson: UUID = try row["lesson_id"]
                 guard !timetable.isDropped(lesson, of: key.groupID ?? schoolClass, on: key.day) else { return }
-                let task = try Task(subject: subject, text: row["homework"], given: key.day, isOwn: !isForAll)
+                let task = try Task(subject: subject, text: row["homework"], given: key.day, isOwn: !isForAll, handIn: handIn)
                 extra.append(try (row["id"], Given(lesson: key, due: row["due_on"], task: task)))
                 return
             }
             let given = try row["homework", as: String?.self].map { text in
-                let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"])
+                let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"], handIn: handIn)
                 return try Given(lesson: key, due: row["due_on"], task: task)
             }
             held.append(Held(key: key, subject: subject, given: given))

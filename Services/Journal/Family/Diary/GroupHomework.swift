@@ -35,10 +35,12 @@ struct GroupHomework: Sendable {
             """
             select id, class_id, day, number, homework, due_on, null::boolean as is_for_all, exists (
                 select from homework_done done
-                where done.person_id = \(pupil) and done.lesson_id = lesson.id and done.homework = lesson.homework) as is_done
+                where done.person_id = \(pupil) and done.lesson_id = lesson.id and done.homework = lesson.homework) as is_done,
+                \(HandIn.column(of: pupil, "lesson")) as hand_in
             from lesson where \(isNear) and homework is not null
             union all
-            select id, class_id, day, number, body, due_on, is_for_all, false from homework_task
+            select id, class_id, day, number, body, due_on, is_for_all, false, \(HandIn.column(of: pupil, "homework_task"))
+            from homework_task
             where \(isNear) and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
             order by day, number, is_for_all nulls first, id
             """
@@ -52,7 +54,7 @@ struct GroupHomework: Sendable {
             let isForAll: Bool? = try row["is_for_all"]
             let task: DueHomework.Task = try DueHomework.Task(
                 subject: days.title(of: group, on: day), text: row["homework"], given: key.day, lesson: isForAll == nil ? id : nil,
-                isDone: row["is_done"], isOwn: isForAll == false)
+                isDone: row["is_done"], isOwn: isForAll == false, handIn: HandIn(id, state: row["hand_in"]))
             return Due(id: id, day: day, meeting: meeting?.id, task: task)
         }
         all = found.compactMap(\.self)

@@ -43,7 +43,7 @@ package struct HomeworkInShort: Encodable, Sendable {
                 at: Routes.address("/journal/children/{child}/extra-homework/{task}/files/{file}", child.id, task, file.id), for: visit)
         }
         let isOwn: Bool = visit.viewer.isPupil && visit.viewer.personID == child.id
-        let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: isOwn, word: visit.tr("done"))
+        let shown = DiaryPage.Tasks(child: child.id, today: visit.today, monday: day.monday, isOwn: isOwn, visit: visit)
         let clubs: OwnClubs = stays.clubs(from: day, to: day, [child.schoolID: snapshot])
         let ofGroups: GroupHomework = try GroupHomework(clubs, days, from: day, to: day, linkingFor: visit, in: tx)
         tasks = shown.shown(due.tasks(on: day) + ofGroups.tasks(on: day), for: day, at: "home")

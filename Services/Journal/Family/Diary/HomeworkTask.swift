@@ -33,6 +33,8 @@ extension DiaryPage {
         let done: String?
         /// The box to tick; offered only to the pupil himself, until the due day has passed.
         let tick: Tick?
+        /// The way to the work, if the task is handed in through the diary.
+        var submission: HandIn.Link?
     }
 
     /// Turns homework tasks into the rows that one user sees.
@@ -42,18 +44,17 @@ extension DiaryPage {
         let monday: Day
         /// Whether the reader is the pupil himself.
         let isOwn: Bool
-        /// The translation of «done».
-        let word: String
+        let visit: Visit
 
         func shown(_ tasks: [DueHomework.Task], for day: Day, at place: String = "day") -> [Task] {
             tasks.map { task in
-                let lesson = isOwn && day >= today ? task.lesson : nil
+                let lesson = isOwn && day >= today && task.handIn == nil ? task.lesson : nil
                 return Task(
                     subject: task.subject, text: task.text, given: task.given, files: task.files, isIndividual: task.isOwn,
-                    isDone: task.isDone, done: task.isDone && lesson == nil ? word : nil,
+                    isDone: task.isDone, done: task.isDone && lesson == nil ? visit.tr("done") : nil,
                     tick: lesson.map {
                         .init(child: child, lesson: $0, next: task.isDone ? "0" : "1", week: monday.iso, place: place)
-                    })
+                    }, submission: task.handIn?.link(of: child, dueOn: day, visit))
             }
         }
     }

@@ -66,6 +66,8 @@ struct PeriodsPage: Page {
     let points: String
     /// The address at which the school says what its subjects are.
     let subjects: String
+    /// The address at which the school switches on handing in work.
+    let submissions: String
     let rulesAddress: String
     let rules: [Field]
     let areRulesOpen: Bool
@@ -112,6 +114,7 @@ extension PeriodsPage {
         markLists = Routes.address("/journal/schools/{school}/mark-lists", school)
         points = Routes.address("/journal/schools/{school}/portfolio-points", school)
         subjects = SchoolSubjects.address(school)
+        submissions = Routes.address("/journal/schools/{school}/submissions", school)
         rulesAddress = Routes.address("/journal/schools/{school}/assessment-rules", school)
         areRulesOpen = form.typed != nil && visit.path.hasSuffix("/assessment-rules")
         rules = Self.rules(read.rules, form.ifSent(areRulesOpen))

@@ -37,6 +37,11 @@ struct SubmittedFile: Sendable, Equatable, Identifiable {
         return files.reduce(into: [:]) { $0[$1.id] = $1 }
     }
 
+    /// Returns how much of its quota a school has taken.
+    static func bytes(at school: UUID, in tx: borrowing Transaction) throws -> Int {
+        try tx.first("select coalesce(sum(size), 0)::bigint from submission_file where school_id = \(school)", as: Int.self) ?? 0
+    }
+
     /// Responds with a file that was handed in for a task. The caller checks that the reader may see the work.
     ///
     /// - Parameter pupil: whose file it must be; nil for any pupil's.
