@@ -104,6 +104,7 @@ extension World {
                     """)
                 try tx.execute("insert into attached_content (file_id, content) values (\(sheet), 'x')")
             }
+            let upload: UUID = try await HandedInSample.store(for: task, of: world.child, at: world.school, in: database)
             let copy = UUID.v7()
             try await database.execute(
                 """
@@ -231,7 +232,7 @@ extension World {
                     "offer": offer, "copy": copy, "list": list, "achievement": achievement, "remark": remark, "task": task,
                     "person": world.child, "work": work, "note": note, "link": link, "volume": volume, "pupil": world.child,
                     "lesson": lesson, "absence": absence, "line": line, "handover": handover, "release": release,
-                    "file": attached, "result": debt, "period": homePeriod, "child": world.child,
+                    "file": attached, "result": debt, "period": homePeriod, "child": world.child, "assignment": task, "upload": upload,
                 ]
             }
         }

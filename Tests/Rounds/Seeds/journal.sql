@@ -39,6 +39,10 @@ select put('term');
 -- served: told is not null from year_change where id = own()
 select put('year_change', 'year', '2025');
 
+-- round SweepSubmittedFiles fails in submission_file
+-- served: count(*) = 0 from submission_file where school_id = own()
+select put('submission_setting', 'quota_bytes', '1000'), put('submission_file');
+
 -- round ReminderRound fails in gradebook_reminder
 -- served: ended and version = 2 from gradebook_reminder where id = own()
 select put('gradebook_reminder', 'year', '2019', 'part', 'year');
