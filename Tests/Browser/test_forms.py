@@ -3,7 +3,6 @@ import re
 import uuid
 from typing import Any
 
-import pytest
 from conftest import DESK, PHONE, mean_it, press, submit
 from playwright.sync_api import Page, expect
 
@@ -23,11 +22,12 @@ def focused(page: Page) -> str:
 
 
 def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
-    """Tab and Enter lead down; leaving with unsaved marks asks first; one key saves; a refused cell is replaced by typing."""
+    """Tab or Enter after a mark skips nobody; an unsaved topic is asked about; one key saves; a refused cell is replaced by typing."""
     page = open_lesson(visitor("class-teacher"))
     cells = page.locator(CELLS)
     names = [cells.nth(place).get_attribute("name") for place in range(4)]
     mark = "5" if cells.first.input_value() != "5" else "4"
+    page.get_by_label("Тема").fill(f"Повторение {uuid.uuid4().hex[:6]}")
     cells.first.focus()
     for place, key in enumerate(["Tab", "Enter", "Tab"]):
         page.keyboard.press("ControlOrMeta+a")
@@ -37,17 +37,12 @@ def test_marks_are_typed_down_the_column_and_not_lost(visitor: Any) -> None:
     # To the remarks about the pupil, and back.
     page.keyboard.press("Control+ArrowRight")
     assert focused(page).startswith("написать")
-    asked: list[str] = []
-
-    def stay(dialog: Any) -> None:
-        asked.append(dialog.message)
-        dialog.dismiss()
-
-    page.once("dialog", stay)
+    page.once("dialog", lambda dialog: dialog.dismiss())
     place = page.url
-    page.keyboard.press("Enter")
+    with page.expect_event("dialog") as asked:
+        page.keyboard.press("Enter")
     expect(cells.nth(2)).to_have_value(mark)
-    assert page.url == place and asked == ["Набранное не сохранено. Уйти со страницы?"]
+    assert page.url == place and asked.value.message == "Набранное не сохранено. Уйти со страницы?"
     page.keyboard.press("ArrowLeft")
     assert focused(page) == names[3]
     page.keyboard.press("ControlOrMeta+a")
@@ -71,8 +66,8 @@ LESSONS_IN_SIGHT = """book => {
 }"""
 # A long name, and a long quarter whatever today's date is.
 CROWD = """addEventListener("DOMContentLoaded", () => {
-    document.querySelector("[data-grid] tbody .who")?.append(" Константинопольская-Преображенская Александра");
-    for (const name of document.querySelectorAll("[data-grid=lessons] .who")) {
+    document.querySelector("[data-lessons] tbody .who")?.append(" Константинопольская-Преображенская Александра");
+    for (const name of document.querySelectorAll("[data-lessons] .who")) {
         const cell = name.closest("thead") ? "<th><a href='#'><b>28</b><small>ноя</small></a></th>" : "<td>5</td>";
         name.insertAdjacentHTML("afterend", cell.repeat(20));
     }
@@ -83,40 +78,12 @@ def test_fifteen_lessons_stay_in_sight_beside_a_long_name(visitor: Any) -> None:
     page = open_lesson(visitor("class-teacher"))
     page.add_init_script(CROWD)
     page.reload()
-    book = page.locator("[data-grid]")
+    book = page.locator("[data-lessons]")
     assert book.evaluate(LESSONS_IN_SIGHT) >= 15
     tabs = page.get_by_role("navigation", name="Журнал", exact=True).get_by_role("link")
     for name in tabs.all_inner_texts():
         tabs.filter(has_text=name).click()
         expect(tabs.filter(has_text=name)).to_have_attribute("aria-current", "true")
-
-
-def test_arrows_lead_across_lessons_and_save_on_the_way(visitor: Any) -> None:
-    page = open_lesson(visitor("class-teacher"))
-    page.get_by_role("link", name="Прошлый урок").click()
-    if not page.locator("thead .open + th a").count():
-        pytest.skip("the quarter has had one lesson")
-    cell = page.locator(f"main table input[name='{page.locator(CELLS).nth(7).get_attribute('name')}']")
-    first, mark = page.url, "4" if cell.input_value() != "4" else "5"
-    cell.fill(mark)
-    page.keyboard.press("ArrowRight")
-    page.wait_for_url(lambda url: "#" in url and "saved" not in url)
-    expect(cell).to_be_focused()
-    page.keyboard.press("ArrowLeft")
-    page.wait_for_url(lambda url: url.split("#")[0] == first)
-    expect(cell).to_be_focused()
-    expect(cell).to_have_value(mark)
-    # Straight after a typed mark ← leaves it too, and a key pressed on the way goes into no cell.
-    page.keyboard.press("ArrowRight")
-    page.wait_for_url(lambda url: url.split("#")[0] != first)
-    expect(cell).to_be_focused()
-    page.keyboard.type("3" if cell.input_value() != "3" else "4")
-    page.evaluate("addEventListener('submit', event => event.preventDefault())")
-    typed = cell.input_value()
-    page.keyboard.press("ArrowLeft")
-    expect(page.locator("[data-grid]")).to_have_attribute("aria-busy", "true")
-    page.keyboard.press("2")
-    expect(cell).to_have_value(typed)
 
 
 def test_a_telephone_shows_all_tabs_of_a_gradebook(visitor: Any) -> None:

@@ -86,35 +86,6 @@ def test_a_whole_class_is_written_down_without_a_mouse(visitor: Any, family: Any
     expect(subject).to_contain_text("исправлено с 3 на 4")
 
 
-def test_a_column_from_a_spreadsheet_fills_the_cells_downward(visitor: Any) -> None:
-    """An empty cell of the spreadsheet changes nothing, and a column that is too long is not pasted at all."""
-    page: Page = visitor("class-teacher").go("/journal/gradebook")
-    cells = open_book(page, "Музыка")
-
-    def paste(place: int, text: str) -> None:
-        cells.nth(place).evaluate(
-            """(cell, text) => {
-                const clipboardData = new DataTransfer();
-                clipboardData.setData("text/plain", text);
-                cell.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-            }""", text)
-
-    cells.nth(22).fill("н")
-    paste(20, "5-\r\n4\r\n\r\n3 за доску\r\n")
-    for place, text in enumerate(["5-", "4", "н", "3 за доску"], 20):
-        expect(cells.nth(place)).to_have_value(text)
-    said = []
-
-    def read(dialog: Any) -> None:
-        said.append(dialog.message)
-        dialog.accept()
-
-    page.once("dialog", read)
-    paste(20, "2\n" * 9)
-    assert "Ничего не вставлено" in said[0]
-    expect(cells.nth(20)).to_have_value("5-")
-
-
 def test_a_whole_class_is_written_down_with_a_thumb(visitor: Any) -> None:
     """The same at 390 px: every cell is in reach and large enough, and nothing sticks out."""
     phone = visitor("class-teacher", PHONE)
@@ -149,9 +120,9 @@ def test_a_whole_class_is_written_down_with_a_thumb(visitor: Any) -> None:
 
 @pytest.mark.parametrize("size", [PHONE, DESK])
 def test_the_whole_term_stands_beside_the_open_lesson(visitor: Any, size: Any) -> None:
-    """Names and the open column stay in view however far one goes back; a press on an earlier cell opens its lesson at that pupil."""
+    """Names and the open column stay in view however far one goes back; a press on an earlier cell lets one type there."""
     page: Page = visitor("class-teacher", size).go("/journal/gradebook")
-    cells = open_book(page, "Окружающий мир")
+    open_book(page, "Окружающий мир")
     column, name = page.locator("main thead th.open"), page.locator("main tbody th.who").nth(2)
     # On a telephone the lesson's own fields stand above.
     page.locator("main .book").evaluate("book => { book.scrollIntoView(); }")
@@ -162,11 +133,8 @@ def test_the_whole_term_stands_beside_the_open_lesson(visitor: Any, size: Any) -
     earlier = page.locator("main tbody tr").nth(2).locator("td:not(.open, .sum)")
     # On the first days of a term there are none.
     if earlier.count():
-        own, before = cells.nth(2).get_attribute("name"), page.url
-        with page.expect_navigation():
-            earlier.first.click()
-        assert page.url != before
-        expect(page.locator(f"main [name='{own}']")).to_be_focused()
+        earlier.first.click()
+        expect(earlier.first.locator("input")).to_be_focused()
         expect(column).to_be_in_viewport()
 
 

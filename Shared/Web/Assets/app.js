@@ -332,12 +332,10 @@ for (const menu of document.querySelectorAll(".help")) {
   addEventListener("click", (event) => { if (!menu.contains(event.target)) menu.open = false; });
 }
 
-// The gradebook: Enter and the arrows lead down and up the open column; ← and → lead to the next column, and on to the next lesson.
-// Behind the last lesson, and by Ctrl+→, → leads to what belongs to the pupil.
+// A table of results: Enter and the arrows lead down and up a column, ← and → to the next one and to what belongs to the pupil.
 // Behind the last cell is the button that saves, and Ctrl+Enter presses it from anywhere.
 for (const book of document.querySelectorAll("[data-grid]")) {
   const rows = [...book.querySelectorAll("tr")].map((row) => [...row.querySelectorAll("input[data-cell]")]);
-  // Column after column: a lesson may have several works.
   const cells = [...Array(Math.max(0, ...rows.map((row) => row.length))).keys()].flatMap((column) => rows.flatMap((row) => row[column] || []));
   const form = book.closest("form"), save = form.querySelector("[data-save]");
   const beside = (cell) => cell.closest("tr").querySelector("a[tabindex]");
@@ -348,33 +346,7 @@ for (const book of document.querySelectorAll("[data-grid]")) {
     const after = book.clientWidth / (book.querySelector(".brought") ? 3 : 6);
     book.scrollLeft = end + (book.clientWidth < 700 ? 0 : Math.min(rest, after)) - book.clientWidth;
   };
-  // A press on a lesson that is not open leads to the same pupil's cell in it.
-  if (book.dataset.grid === "lessons") book.addEventListener("click", (event) => {
-    const cell = event.target.closest("tbody td:not(.open):not(.sum)"), link = cell && book.querySelectorAll("thead th")[cell.cellIndex]?.querySelector("a");
-    if (!link || String(getSelection())) return;
-    link.hash = cell.parentElement.querySelector("input[data-cell]").id;
-    link.click();
-  });
   const go = (to) => { to?.focus(); to?.select?.(); };
-  // What was typed is saved on the way to another lesson: the page that comes back goes on, unless something was refused.
-  const swapOnward = (next) => { try { const last = sessionStorage.onward; sessionStorage.onward = next; return last; } catch { return ""; } };
-  const onward = swapOnward("");
-  // Until the other lesson is there the table is dimmed and takes no keys: they would go into the lesson being left.
-  const setBusy = (isBusy) => book.setAttribute("aria-busy", isBusy);
-  addEventListener("pageshow", (event) => { if (event.persisted) setBusy(false); });
-  book.addEventListener("pointerdown", () => setBusy(false));
-  if (onward && /[?&]saved=/.test(location.search)) { setBusy(true); location.replace(onward); }
-  // A closed period has no button that saves.
-  if (!save && book.dataset.grid === "lessons") for (const cell of cells) cell.readOnly = true;
-  const openLesson = (link, cell) => {
-    link.hash = cell.closest("tr").querySelector("input[data-cell]").id;
-    if (!hasTyped(form)) setBusy(true);
-    if (!save || !hasTyped(form)) return link.click();
-    if (!form.reportValidity()) return;
-    setBusy(true);
-    swapOnward(link.href);
-    form.requestSubmit(save);
-  };
   if (before) {
     show();
     // Once more when everything has its width; then one goes on where the address says.
@@ -409,23 +381,12 @@ for (const book of document.querySelectorAll("[data-grid]")) {
       if (event.key === "ArrowLeft" && event.target.matches("a[tabindex]")) go([...event.target.closest("tr").querySelectorAll("input[data-cell]")].pop());
       return;
     }
-    if (event.key === "Escape") setBusy(false);
-    if (book.getAttribute("aria-busy") === "true") return event.preventDefault();
     const { value, selectionStart, selectionEnd } = event.target;
     // An arrow leaves a bare mark at once; through a comment it moves letter by letter.
     const isBare = !/\s/.test(value);
     const isAtEnd = (isBare || selectionEnd === value.length) && !event.shiftKey;
     const isAtStart = (isBare || selectionStart === 0) && !event.shiftKey;
     const row = rows.find((one) => one.includes(event.target)), column = row.indexOf(event.target);
-    const neighbours = {
-      ArrowLeft: isAtStart && !column && before, ArrowRight: isAtEnd && !row[column + 1] && !event.ctrlKey && open?.nextElementSibling,
-    };
-    const lesson = book.dataset.grid === "lessons" && !event.altKey && neighbours[event.key] && neighbours[event.key].querySelector("a");
-    if (lesson) {
-      event.preventDefault();
-      // A key that is held down stops at the lesson's edge.
-      return event.repeat || openLesson(lesson, event.target);
-    }
     const steps = {
       Enter: cells[at + 1] || save, ArrowDown: cells[at + 1], ArrowUp: cells[at - 1],
       ...(isAtEnd && { ArrowRight: row[column + 1] || beside(event.target) }), ...(isAtStart && column && { ArrowLeft: row[column - 1] }),

@@ -76,3 +76,14 @@ Deno.test("a full telephone sends from memory", async () => {
   await queue.send();
   assert.deepEqual([posted, queue.isKept], [["a", "b"], false]);
 });
+
+Deno.test("a refused cell holds up no other, and waits until it is typed again", async () => {
+  const { queue, posted } = lesson([422, 200, 200]);
+  queue.edit((all) => all.map((press) => ({ ...press, cell: press.token })));
+  await queue.send();
+  await queue.send();
+  assert.deepEqual([posted, queue.stopped?.press?.token], [["a", "b"], "a"]);
+  queue.edit(([refused]) => [refused, { ...refused, token: "c", body: "c" }]);
+  await queue.send();
+  assert.deepEqual([posted, queue.read(), queue.stopped], [["a", "b", "c"], [], null]);
+});

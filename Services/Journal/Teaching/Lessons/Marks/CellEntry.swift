@@ -51,7 +51,8 @@ package struct CellEntry: Sendable, Equatable {
     ///   - lesson: the day of the lesson, for a day by which a mark must come.
     ///   - rules: those of the school, which say whether there is a mark `1`.
     init(_ text: String, on lesson: Day? = nil, by rules: AssessmentRules = AssessmentRules()) throws(Refused) {
-        var words = text.split(whereSeparator: \.isWhitespace).map(String.init)
+        // The gradebook's table stays in a cell that begins with «=», as in «=25/30».
+        var words = text.drop { $0 == "=" }.split(whereSeparator: \.isWhitespace).map(String.init)
         var (state, minutes, reason) = (AttendanceState.present, Int?.none, AbsenceReason?.none)
         if let first = words.first, CellMarks(first) == nil, let word = RussianTyping.read(first, where: { RegisterSign.typed[$0] != nil }),
             let sign = RegisterSign.typed[word]

@@ -1,4 +1,4 @@
-// Sends the presses that wait for lessons other than the open one. The teacher's first page also names those that cannot be sent.
+// Sends the presses that wait for lessons that are not on the page. Except on a keypad, it also names those that cannot be sent.
 
 import { find, make, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
 import { PressQueue, storagePrefix } from "./queue.js";
@@ -37,4 +37,5 @@ function sendLesson(address) {
   queue.start();
 }
 
-for (const address of waitingLessons()) if (address !== openLesson) sendLesson(address);
+const shownLessons = [openLesson, ...[...document.querySelectorAll("[data-lesson]")].map((column) => column.getAttribute("data-lesson"))];
+for (const address of waitingLessons()) if (!shownLessons.includes(address)) sendLesson(address);

@@ -9,6 +9,8 @@
  * @property {string} sign
  * @property {boolean} isFinal Whether the press cannot be undone.
  * @property {boolean} [mayHaveArrived]
+ * @property {string} [cell] The cell of the gradebook's table whose whole text it sets. Such a press holds up no other if it is refused.
+ * @property {string} [text] What it leaves in that cell.
  */
 
 /** @type {Record<string, string | undefined>} */

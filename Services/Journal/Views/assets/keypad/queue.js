@@ -6,6 +6,8 @@
 /** @typedef {{ text: string, meaning?: string, isBad: boolean, isWord: boolean, hasComment: boolean }} Sign */
 /** @typedef {{ id: string, standing: string, comment?: string, isAway: boolean, signs: Sign[], seen: Field[] }} Pupil */
 /** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[] }} Question */
+/** @typedef {{ shown: string, note?: string, isBad: boolean, isAbsence: boolean, hasComment: boolean }} Look */
+/** @typedef {{ text: string, look: Look, average?: string, explained?: string, work?: string, weight?: string }} RecordedCell */
 /**
  * @typedef {object} Lesson The lesson as the school has it now, with what other teachers have written.
  * @property {string} title
@@ -13,15 +15,18 @@
  * @property {{ text: string, names?: string, key?: string, button?: string }} strip
  * @property {{ text: string, token?: string }} [last]
  * @property {boolean} offersRoll
+ * @property {RecordedCell} [cell] The cell that the press names.
  * @property {Question} [question]
  */
-/** @typedef {{ title?: string, pupils?: undefined, question?: undefined }} Problem */
+/** @typedef {{ title?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
 /** @typedef {{ status: number, page?: Lesson | Problem }} Answer The status is 0 if no answer came. */
 /**
  * @typedef {object} Stop Why the first press is still here.
  * @property {Press} [press] The press, if the school has refused it. It then waits for the teacher.
  * @property {Question} [question]
  * @property {string} [problem]
+ * @property {number} [status]
+ * @property {RecordedCell} [recorded] What the school has in the refused press's cell.
  * @property {boolean} [isSignedOut]
  */
 
@@ -61,7 +66,9 @@ async function post(address, press) {
  */
 function stopFor(press, { status, page }) {
   if (status === 200 && page?.pupils) return null;
-  if (status >= 400 && status < 500 && ![401, 408, 429].includes(status)) return { press, question: page?.question, problem: page?.title };
+  if (status >= 400 && status < 500 && ![401, 408, 429].includes(status)) {
+    return { press, question: page?.question, problem: page?.title, status, recorded: page?.cell };
+  }
   return { isSignedOut: status === 401 && isSignedOut };
 }
 
@@ -85,6 +92,16 @@ export class PressQueue {
     /** Whether localStorage works. Without it the presses live as long as the page. */
     this.isKept = true;
     this.isSending = false;
+    /**
+     * The refused presses of whole cells, by token. They wait for the teacher while the others go on.
+     * @type {Map<string, Stop>}
+     */
+    this.refusals = new Map();
+    /**
+     * The token of a press that is kept, but not to be sent yet.
+     * @type {string | undefined}
+     */
+    this.held = undefined;
   }
 
   /** Sends now, and whenever the network or the reader comes back. */
@@ -124,6 +141,7 @@ export class PressQueue {
    * @param {Partial<Press>} changes
    */
   amend(press, changes) {
+    this.refusals.delete(press.token);
     this.edit((all) => all.map((one) => (one.token === press.token ? { ...one, ...changes } : one)));
   }
 
@@ -133,20 +151,43 @@ export class PressQueue {
     return this.send();
   }
 
+  /** Returns the refusals that wait for the teacher. */
+  refused() {
+    return this.presses.flatMap(({ token }) =>
+      this.refusals.get(token) ?? (this.stopped?.press?.token === token && !this.stopped.press.cell ? this.stopped : [])
+    );
+  }
+
+  /**
+   * Returns the press whose turn it is. A refused cell that was typed again is dropped.
+   * @private
+   */
+  next() {
+    const waiting = this.read();
+    waiting.forEach((press, index) => {
+      if (this.refusals.has(press.token) && waiting.slice(index + 1).some(({ cell }) => cell === press.cell)) this.drop(press);
+    });
+    const press = waiting.find(({ token }) => !this.refusals.has(token));
+    return press?.token === this.held ? undefined : press;
+  }
+
   async send() {
-    if (this.isSending || this.stopped?.press) return;
+    if (this.isSending || (this.stopped?.press && !this.stopped.press.cell)) return;
     this.isSending = true;
     clearTimeout(this.retry);
-    for (let [press] = this.read(); press; [press] = this.read()) {
+    for (let press = this.next(); press; press = this.next()) {
       const answer = navigator.onLine ? await this.deliver(press) : { status: 0 };
       this.stopped = stopFor(press, answer);
       if (!this.stopped) this.drop(press);
       else if (!this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
       if (answer.page?.pupils) this.onAnswer?.(answer.page, press);
-      if (this.stopped) break;
+      if (this.stopped && !(this.stopped.press && press.cell)) break;
+      // The teacher may have answered the question while this press was on its way.
+      const { token, body } = press;
+      if (this.stopped && this.read().some((one) => one.token === token && one.body === body)) this.refusals.set(token, this.stopped);
       this.onChange();
     }
-    if (!this.read().length) this.stopped = null;
+    if (!this.next()) this.stopped = this.refused()[0] ?? null;
     this.isSending = false;
     this.onChange();
   }
