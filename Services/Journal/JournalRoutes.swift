@@ -25,7 +25,6 @@ struct JournalRoutes {
         let database = database
         let gradebook = GradebookForm(database: database, outbox: outbox)
         let remarks = RemarkForm(database: database, outbox: outbox)
-        let lesson = GradebookForm.inputs.and(LessonLock.correction)
         var book = RouteBook(service: "/journal", logFile: { [outbox] in try outbox.publish($0, in: $1) })
         book.get("/journal/diary", .seeDiary, about: .oneself, inputs: OwnChild.query) {
             try await OwnChild.answer($0, .seeDiary, database) { Routes.address("/journal/children/{child}/diary", $0, query: $1) }
@@ -52,11 +51,7 @@ struct JournalRoutes {
         book.get("/journal/classes/{class}/people", .enterLessons, about: .schoolClass(parameter: "class")) {
             try await PeopleOfClass.answer($0, database)
         }
-        book.post(
-            "/journal/classes/{class}/lessons/{day}/{number}", .enterLessons, about: .schoolClass(parameter: "class"), inputs: lesson
-        ) {
-            try await gradebook.save($0)
-        }
+        gradebook.add(to: &book, "/journal/classes/{class}/lessons/{day}/{number}", about: .schoolClass(parameter: "class"))
         book.page("/journal/children/{child}/remarks", .enterLessons, about: .child(parameter: "child"), inputs: RemarkPage.query) {
             try await RemarkPage(for: $0, database)
         }
@@ -80,13 +75,11 @@ struct JournalRoutes {
         book.page("/journal/groups/{group}/gradebook", .enterLessons, about: .group(parameter: "group"), inputs: GradebookPage.query) {
             try await GradebookPage(for: $0, database)
         }
-        book.post("/journal/groups/{group}/lessons/{day}/{number}", .enterLessons, about: .group(parameter: "group"), inputs: lesson) {
-            try await gradebook.save($0)
-        }
+        gradebook.add(to: &book, "/journal/groups/{group}/lessons/{day}/{number}", about: .group(parameter: "group"))
         book.page("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute, inputs: GradebookPage.query) {
             try await GradebookPage(for: $0, database)
         }
-        book.post("/journal/lessons/{lesson}", .enterLessons, about: Learners.substitute, inputs: lesson) { try await gradebook.save($0) }
+        gradebook.add(to: &book, "/journal/lessons/{lesson}", about: Learners.substitute)
         HomeworkForms.add(to: &book, database, outbox)
         PlanRoutes.add(to: &book, database)
         RollCall.add(to: &book, database, outbox)

@@ -48,7 +48,7 @@ extension JournalService {
             quiz quiz_question assigned_quiz assigned_quiz_pupil quiz_attempt quiz_answer quiz_extra_attempt quiz_mark
             quiz_list course_offer course_period
             """,
-            .records: "absent_teacher load_handover closed_period period_opening closed_year",
+            .records: "absent_teacher lesson_copy load_handover closed_period period_opening closed_year",
             .settings: """
             submission_setting
             assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms

@@ -58,18 +58,8 @@ enum JournalStates {
                 ).changed(mark)
             }
         },
-        .of(LessonRecorded.self, revision: 2) { page, tx in
-            try tx.records(
-                """
-                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson
-                where \(page.rows(by: "id"))
-                """
-            ) { row in
-                try LessonRecorded(
-                    lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
-                    subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"],
-                    groupID: row["group_id"], ended: false)
-            }
+        .of(LessonRecorded.self, revision: 3) { page, tx in
+            try LessonRecorded.all(where: page.rows(by: "id"), in: tx)
         },
         .of(HomeworkChanged.self) { page, tx in
             try ExtraHomework.told(page.rows(by: "id"), in: tx)

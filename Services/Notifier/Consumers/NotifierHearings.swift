@@ -116,7 +116,7 @@ enum NotifierHearings {
                 try remember(accounts: received.map { ($0.event.account, $0.epoch) }, rule: VersionRule(for: received), in: tx)
             }.needing(revision: 2),
             .batch(ClassDayChanged.self) { received, tx, _ in try remember(days: received, in: tx) }.needing(revision: 2),
-            .batch(LessonRecorded.self) { received, tx, _ in try remember(lessons: received, in: tx) }.needing(revision: 2),
+            .batch(LessonRecorded.self) { received, tx, _ in try remember(lessons: received, in: tx) }.needing(revision: 3),
             .batch(AveragesChanged.self) { received, tx, _ in try remember(averages: received, in: tx) },
             .batch(HomeworkChanged.self) { received, tx, _ in try remember(tasks: received, in: tx) },
             .batch(ContactChanged.self) { received, tx, _ in try remember(contacts: received, in: tx) }.needing(revision: 2),
@@ -210,15 +210,15 @@ enum NotifierHearings {
         let events = newest.map(\.value.0)
         try tx.execute(
             """
-            insert into lesson_record as known (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on)
+            insert into lesson_record as known (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on, files)
             select * from unnest(\(events.map(\.lessonID)), \(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map(\.number)), \(events.map(\.subject)), \(events.map { $0.ended ? nil : $0.topic }),
                 \(events.map { $0.ended ? nil : $0.homework }), \(newest.map(\.version)), \(events.map(\.groupID)),
-                \(events.map(\.due)))
+                \(events.map(\.due)), array(select jsonb_array_elements(\(JSON(events.map { $0.files ?? [] }))::jsonb)))
             on conflict (lesson_id) do update set class_id = excluded.class_id, day = excluded.day,
                 number = excluded.number, subject = excluded.subject, topic = excluded.topic,
                 homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, due_on = excluded.due_on,
-                changed_at = clock_timestamp()
+                files = excluded.files, changed_at = clock_timestamp()
             where excluded.version \(VersionRule(for: lessons).comparison) known.version
             """)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)

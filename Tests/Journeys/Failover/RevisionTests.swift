@@ -20,7 +20,7 @@ import Testing
         SchoolChanged.name: "buildings", PersonChanged.name: "birthDate", PupilChanged.name: "comingMoves",
         RightsChanged.name: "formerChildren", ContactChanged.name: "phone", AccountChanged.name: "held",
         BankDetailsChanged.name: "kbk", CompensationChanged.name: "owed",
-        MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "due", MarkChanged.name: "shown",
+        MenuPublished.name: "orderUntil", ClassDayChanged.name: "moves", LessonRecorded.name: "files", MarkChanged.name: "shown",
         SchoolHoursChanged.name: "changedBells", "journal.pupils \(SchoolChanged.name)": "letterhead",
         SchoolDaysChanged.name: "homePeriods", "access.hours \(ClassDayChanged.name)": "teacher",
     ]

@@ -1,4 +1,5 @@
 import Directory
+import Files
 import Foundation
 import HTTPTypes
 import Kernel
@@ -29,7 +30,19 @@ package struct GradebookForm: Sendable {
         case refused(FieldErrors)
     }
 
-    package func save(_ visit: Visit) async throws -> Answer { try await save(visit, at: nil, leadingTo: nil) { $0 } }
+    /// Declares the form's route for one way of naming a lesson.
+    package func add(to book: inout RouteBook, _ path: String, about subject: RouteSubject) {
+        book.form(
+            path, .enterLessons, about: subject, most: AttachedFile.mostOfForm, inputs: Self.inputs.and(LessonLock.correction),
+            again: { try await refused($0, $1, at: nil) }
+        ) { visit in try await save(visit, at: nil, leadingTo: nil) { $0 } }
+    }
+
+    /// Returns the page of a form that was too large, or whose transaction was rolled back.
+    private func refused(_ visit: Visit, _ errors: FieldErrors, at given: (day: Day, number: Int)?) async throws -> GradebookPage {
+        let place: (day: Day, number: Int) = try await database.read { tx in try given ?? Learners(visit, in: tx).place(visit) }
+        return try await GradebookPage(for: visit, database, at: place, typed: visit.formReader().form, errors: errors)
+    }
 
     /// - Parameters:
     ///   - given: the lesson, where the path does not name it.
@@ -39,11 +52,17 @@ package struct GradebookForm: Sendable {
         _ visit: Visit, at given: (day: Day, number: Int)?, leadingTo next: String?, shown: (GradebookPage) async throws -> some Page
     ) async throws -> Answer {
         let reader: FormReader = try await visit.formReader()
-        let (place, outcome) = try await database.transaction { tx -> ((day: Day, number: Int), Outcome) in
-            var learners: Learners = try Learners(visit, in: tx)
-            let place: (day: Day, number: Int) = try given ?? learners.place(visit)
-            if given != nil { learners.open(place.number, on: place.day) }
-            return (place, try write(reader, learners, at: place, in: tx))
+        let place: (day: Day, number: Int)
+        let outcome: Outcome
+        do {
+            (place, outcome) = try await database.transaction { tx -> ((day: Day, number: Int), Outcome) in
+                var learners: Learners = try Learners(visit, in: tx)
+                let place: (day: Day, number: Int) = try given ?? learners.place(visit)
+                if given != nil { learners.open(place.number, on: place.day) }
+                return (place, try write(reader, learners, at: place, in: tx))
+            }
+        } catch let errors as FieldErrors {
+            return .page(try await shown(refused(visit, errors, at: given)), .unprocessableContent)
         }
         switch outcome {
         case .saved(let address): return .seeOther(next ?? address)
@@ -68,6 +87,7 @@ package struct GradebookForm: Sendable {
         guard let slot = there.first(where: \.isHeld) else { throw there.isEmpty ? Problem.notFound : Self.notHeld }
         let key = slot.key(in: learners.classID, on: day)
         let lock = try LessonLock(visit, learners, day, in: tx)
+        if inputs.task.sharing.isPressed(in: reader) { try ShareLesson.lock(learners.school, in: tx) }
         try key.lock(in: tx)
         // Somebody may have cancelled it while we waited.
         if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw Self.notHeld }
@@ -88,7 +108,7 @@ package struct GradebookForm: Sendable {
         let offer = TakenOffer(reader)
         let topic = merge.value(of: inputs.topic, now: written?.topic) ?? offer?.topic
         let own = merge.value(of: inputs.homework, now: written?.homework)
-        let homework = own ?? offer?.homework
+        let homework = own ?? offer?.homework ?? LessonTaskForm.textOfFiles(in: reader)
         let minutes = merge.value(of: inputs.minutes, now: written?.minutes) ?? (own == nil ? offer?.minutes : nil)
         let due = merge.value(of: inputs.due, now: written?.due)
         var works = merge.works(of: written)
@@ -115,6 +135,7 @@ package struct GradebookForm: Sendable {
             teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
         ).run(at: visit.now, in: tx, outbox: outbox)
         if minutes != written?.minutes { try tx.execute("update lesson set homework_minutes = \(minutes) where id = \(key.lessonID)") }
+        try LessonTaskForm(key: key, subject: slot.subject, learners: listed, reader: reader).save(after: written, in: tx, outbox: outbox)
         // Whoever writes in it after it has begun knows who is not there.
         if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
         if reader[inputs.fromKeypad] == true {

@@ -307,7 +307,7 @@ extension GradebookPage {
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil
         early = EarlyMarks(reader, errors)
         alarm =
-            errors["lesson"] ?? errors[LessonLock.correction]
+            errors["lesson"] ?? errors[LessonLock.correction] ?? standing.task.refusal
             ?? errors[inputs.minutes].map { _ in visit.tr("The minutes cannot be read. Nothing was saved; what you typed is still here.") }
             ?? (!errors.messages.isEmpty && early.question == nil
                 ? visit.tr("Some cells cannot be read. Nothing was saved; what you typed is still here.")

@@ -71,6 +71,7 @@ package struct LessonInputs: Inputs {
     let homework = Input.line("homework", .tr("Homework"), maximumLength: 500).optional
     let due = Input.day("due", .tr("Due on")).explained(dueError).optional
     let minutes = HomeworkMinutes.input
+    let task: LessonTaskForm.Fields = LessonTaskForm.inputs
     let offer = PlanOffer.inputs
     let works = LessonWork.places.map { Work(place: $0) }
     let cells = Cells()

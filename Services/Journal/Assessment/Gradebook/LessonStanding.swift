@@ -32,6 +32,7 @@ struct LessonStanding: Sendable {
         let correction: Field?
         /// Whether the school has the mark `1`.
         let givesOnes: Bool
+        let task: LessonTaskPanel
     }
 
     private let key: LessonKey
@@ -44,7 +45,7 @@ struct LessonStanding: Sendable {
     private let group: UUID?
     private let isSubstitute: Bool
     private let tasks: String
-    private let taskCount: Int
+    private let classes: OtherClasses
 
     /// - Parameter cells: those of the term's lessons, by lesson and pupil.
     init(
@@ -66,7 +67,7 @@ struct LessonStanding: Sendable {
         carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
         lock = try LessonLock(visit, learners, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
-        taskCount = try ExtraHomework.of(key, in: tx).count
+        classes = try OtherClasses(key, subject, learners, visit, in: tx)
     }
 
     /// Default values for the work's title and weight, taken from the planned control work; empty if none is planned.
@@ -76,6 +77,7 @@ struct LessonStanding: Sendable {
         let query: TeacherAddress.Query = ["subject": subject]
         let works = TeacherAddress.controlWorks(key.classID, group: group, query: query)
         let results = TeacherAddress.results(key.classID, group: group, query: query)
+        let taskCount: Int = classes.source.extraCount
         return Shown(
             planned: planned, carried: carried,
             controlWorks: isSubstitute || key.isMeeting ? nil : works, results: isSubstitute ? nil : results,
@@ -83,6 +85,7 @@ struct LessonStanding: Sendable {
             pdf: TeacherAddress.printedRegister(key.classID, group: group, query: ["period": period.key, "subject": subject]), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,
             lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit),
-            givesOnes: averages.rules.givesOnes)
+            givesOnes: averages.rules.givesOnes,
+            task: LessonTaskPanel(classes, mayWrite: lock.mayWrite, FormRenderer(for: visit, typed: typed, errors: errors)))
     }
 }

@@ -87,7 +87,7 @@ struct DueHomework: Sendable {
         let (held, tasks) = try read(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
         let turn = CarriedHomework.turn(before: from...to, timetable.calendar)
         let carried = try turn.map { try CarriedHomework.of([pupil], over: $0, timetable, in: transaction) } ?? []
-        let withFiles: [UUID] = tasks.map(\.id) + carried.filter(\.isExtra).map(\.id)
+        let withFiles: [UUID] = tasks.map(\.id) + carried.map(\.id) + held.compactMap(\.given?.task.lesson)
         let files = link == nil ? [:] : try AttachedFile.on(withFiles, in: transaction)
         let extra = tasks.map { id, given in
             var given = given
@@ -113,7 +113,12 @@ struct DueHomework: Sendable {
         return spans.map { span in
             let days = (span.lowerBound - ExtraHomework.farthest)...span.upperBound
             let near = extra.filter { days.contains($0.lesson.day) || $0.due.map(span.contains) == true }
-            var tasks = placing(given(in: held, for: span) + near, of: pupil, in: schoolClass, timetable, groups)
+            let own: [Given] = given(in: held, for: span).map { one in
+                var one: Given = one
+                if let id = one.task.lesson { one.task.files = (files[id] ?? []).compactMap { link?(id, $0) } }
+                return one
+            }
+            var tasks = placing(own + near, of: pupil, in: schoolClass, timetable, groups)
             // What the class was given before the change of year was given to other pupils.
             for (day, due) in tasks {
                 tasks[day] = due.filter { !timetable.calendar.hasTurned(after: $0.task.given, by: day) }.map { place, task in

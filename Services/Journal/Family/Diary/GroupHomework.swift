@@ -58,9 +58,8 @@ struct GroupHomework: Sendable {
             return Due(id: id, day: day, meeting: meeting?.id, task: task)
         }
         all = found.compactMap(\.self)
-        let extra: [UUID] = all.filter { $0.task.lesson == nil }.map(\.id)
-        guard let visit, !extra.isEmpty else { return }
-        let files: [UUID: [AttachedFile]] = try AttachedFile.on(extra, in: tx)
+        guard let visit, !all.isEmpty else { return }
+        let files: [UUID: [AttachedFile]] = try AttachedFile.on(all.map(\.id), in: tx)
         for (place, due) in all.enumerated() {
             all[place].task.files = (files[due.id] ?? []).map {
                 $0.link(

@@ -22,6 +22,9 @@ package struct ExtraHomework: Sendable, Equatable {
     let by: String
     /// How long it is expected to take.
     let minutes: Int?
+    let needsSubmission: Bool
+    /// Whether a pupil has handed in work for it.
+    let hasSubmissions: Bool
 
     /// The longest text, in characters.
     static let longest = 1000
@@ -36,17 +39,25 @@ package struct ExtraHomework: Sendable, Equatable {
         return september ?? day + farthest
     }
 
-    private static func found(_ condition: SQL, in transaction: borrowing Transaction) throws -> [ExtraHomework] {
+    /// The tasks together with the lessons' own homework, whose files are open to the same pupils as those of a task for everybody.
+    private static let withLessons: SQL = """
+        (select a.*, '' as set_by_name, null::integer as minutes, null::timestamptz as set_at from \(Assignment.table) a)
+        """
+
+    private static func found(
+        _ condition: SQL, from table: SQL = "homework_task", in transaction: borrowing Transaction
+    ) throws -> [ExtraHomework] {
         try transaction.records(
             """
-            select id, class_id, group_id, day, number, subject, body, due_on, is_for_all, set_by_name, minutes from homework_task
-            where \(condition) order by day, number, set_at, id
+            select id, class_id, group_id, day, number, subject, body, due_on, is_for_all, set_by_name, minutes, needs_submission,
+                exists (select from submission where task_id = task.id offset 0) as has_submissions
+            from \(table) task where \(condition) order by day, number, set_at, id
             """
         ) { row in
             try ExtraHomework(
                 id: row["id"], classID: row["class_id"], groupID: row["group_id"], day: row["day"], number: row["number"],
                 subject: row["subject"], text: row["body"], due: row["due_on"], isForAll: row["is_for_all"], by: row["set_by_name"],
-                minutes: row["minutes"])
+                minutes: row["minutes"], needsSubmission: row["needs_submission"], hasSubmissions: row["has_submissions"])
         }
     }
 
@@ -154,7 +165,7 @@ package struct ExtraHomework: Sendable, Equatable {
 
     /// Downloads a task's file for a pupil's family; throws `notFound` unless the task is set for that pupil.
     static func download(_ file: UUID, of task: UUID, for child: UUID, in transaction: borrowing Transaction) throws -> Answer {
-        guard let task = try found("id = \(task)", in: transaction).first, try task.isFor(child, in: transaction) else {
+        guard let task = try found("id = \(task)", from: withLessons, in: transaction).first, try task.isFor(child, in: transaction) else {
             throw Problem.notFound
         }
         return try AttachedFile.download(file, on: task.id, in: transaction)

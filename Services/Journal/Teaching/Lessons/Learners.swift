@@ -32,7 +32,9 @@ package struct Learners: Sendable {
     let only: LessonChange?
     /// Who will have come by a future lesson. Until then nothing is written about them here, and only their names are shown.
     private(set) var awaited: [ChildRecord] = []
-    private let may: MayWrite
+    let may: MayWrite
+    /// The timetable of their whole school.
+    let snapshot: TimetableSnapshot
     private let group: GroupRecord
     private let today: Day
 
@@ -64,6 +66,7 @@ package struct Learners: Sendable {
         self.id = id
         self.group = group
         self.may = may
+        self.snapshot = snapshot
         today = visit.today
         school = group.schoolID
         subjects = snapshot.subjects

@@ -19,6 +19,9 @@ package struct MayWrite: Sendable {
         self.init(try Directory.groupPowers(of: viewer, on: day, in: transaction), schoolClass)
     }
 
+    /// Returns the same user's rights to another class or group.
+    func about(_ group: UUID) -> MayWrite { MayWrite(powers, group) }
+
     /// Whether the user is a head of the school, who may also open the class's gradebooks of earlier years.
     var isHead: Bool { powers.may(.closePeriods, schoolClass) }
 

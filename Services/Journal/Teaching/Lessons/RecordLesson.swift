@@ -108,14 +108,14 @@ package struct RecordLesson {
                 version = written.version + 1
             where (written.topic, written.homework, written.due_on, written.work, written.weight, written.tenths)
                 is distinct from (excluded.topic, excluded.homework, excluded.due_on, excluded.work, excluded.weight, excluded.tenths)
-            returning version
-            """, as: Int64.self)
-        guard let version = saved else { return false }
+            returning version, \(LessonFiles.column(of: "written.id"))
+            """, as: Int64.self, JSON<[HomeworkFile]>?.self)
+        guard let (version, files) = saved else { return false }
         guard version > 1 || topic != nil || homework != nil else { return false }
         try outbox.publish(
             LessonRecorded(
                 lessonID: id, version: version, classID: slot.classID, day: slot.day, number: slot.number, subject: subject,
-                topic: topic, homework: homework, due: due, groupID: slot.groupID, ended: false), in: transaction)
+                topic: topic, homework: homework, due: due, groupID: slot.groupID, files: files?.value, ended: false), in: transaction)
         return true
     }
 

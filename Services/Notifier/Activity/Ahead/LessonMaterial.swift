@@ -27,6 +27,8 @@ struct LessonMaterial: Sendable {
     private struct Written: Sendable {
         let lesson: TaughtLesson
         let homework: String?
+        let id: UUID
+        let files: [HomeworkFile]
         /// The classes from which a period at home has taken it.
         let offFor: [UUID]
     }
@@ -75,25 +77,29 @@ struct LessonMaterial: Sendable {
         homeworkSince = since
         var homework: [UUID: [String: [Written]]] = [:]
         var taught: [UUID: [Written]] = [:]
+        let carried: SQL = "person_id, subject, day, number, topic, homework, true, '{}'::uuid[], lesson_id, files"
         let written: [(group: UUID, isLast: Bool, one: Written)] = try tx.records(
             """
-            select place, subject, day, number, topic, homework, true as is_last, off_for from (
+            select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files from (
                 select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
-                    subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for
+                    subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for,
+                    lesson_id, files
                 from lesson_record
                 where \(isTheirs) and day <= \(day) and day > \(since.values.min() ?? day)
                 order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
             ) latest
             union all
-            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor) from lesson_record
+            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]' from lesson_record
             where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
-            \(summer.forFirstLessons("person_id, subject, day, number, topic, homework, true, '{}'::uuid[]", untilSeptember: 8))
+            \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row in
             let lesson = try TaughtLesson(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"])
-            let one: Written = try Written(lesson: lesson, homework: row["homework"], offFor: row["off_for"])
+            let one: Written = try Written(
+                lesson: lesson, homework: row["homework"], id: row["lesson_id"],
+                files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"])
             return try (group: row["place"], isLast: row["is_last"], one: one)
         }
         for (group, isLast, one) in written {
@@ -124,7 +130,7 @@ struct LessonMaterial: Sendable {
     ) throws -> [Task] {
         let isDue: SQL = "due_on > \(day) and due_on <= \(day + WhatComes.longestBreak)"
         let isComing: SQL = "not ended and \(isDue)"
-        let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', '[]', '{}'::uuid[]"
+        let carried: SQL = "lesson_id, person_id, subject, homework, due_on, true, '{}', files, '{}'::uuid[]"
         // A lesson's homework for a named day is a task like those beside it.
         return try tx.records(
             """
@@ -137,7 +143,7 @@ struct LessonMaterial: Sendable {
                 union all
                 select task_id from homework_task_pupil where person_id = any(\(ids))))
             union all
-            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', '[]', \(offFor) from lesson_record
+            select lesson_id, coalesce(group_id, class_id), subject, homework, due_on, true, '{}', files, \(offFor) from lesson_record
             where \(isTheirs) and \(isDue) and homework is not null and day >= \(summer.july)
             \(summer.named(carried, for: (day + 1)...(day + 14)))
             order by id
@@ -278,6 +284,19 @@ struct LessonMaterial: Sendable {
     ///
     /// - Parameter isTaughtToday: then what was set on an earlier day was for today, even if today's lesson is not written down.
     func homework(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> String? {
+        lastLesson(in: subject, of: child, isTaughtToday: isTaughtToday)?.homework
+    }
+
+    /// The files of that homework, each with the lesson that it is attached to.
+    func homeworkFiles(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> [(task: UUID, file: HomeworkFile)] {
+        // The files of a class open to a child only once he has entered it.
+        guard itinerary(of: child).isAtHome(on: nextSchoolDay(of: child) ?? day),
+            let lesson = lastLesson(in: subject, of: child, isTaughtToday: isTaughtToday)
+        else { return [] }
+        return lesson.files.map { (lesson.id, $0) }
+    }
+
+    private func lastLesson(in subject: String, of child: ChildRecord, isTaughtToday: Bool) -> Written? {
         let due: Day = nextSchoolDay(of: child) ?? day
         let places: [UUID] = places(of: child, on: due) + [child.id]
         let set: [Written] = places.flatMap { place in
@@ -286,7 +305,7 @@ struct LessonMaterial: Sendable {
         }
         let had: [Written] = set.filter { !isAmong($0.offFor, child, on: due) }
         return had.filter { !isTaughtToday || $0.lesson.day == day }
-            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }?.homework
+            .max { ($0.lesson.day, $0.lesson.number) < ($1.lesson.day, $1.lesson.number) }
     }
 
     /// What was set beside that for a day: to everybody who learns with him, or to him.

@@ -115,6 +115,9 @@ extension WhatComes {
             let texts: [String] = ([last ?? ""] + tasks.map(\.text)).filter { !$0.isEmpty }
             let separated: [String] = texts.dropLast().map { $0 + ($0.last.map { ".!?;".contains($0) } == true ? " " : "; ") }
             if let last = texts.last { next.homework.append((subject, separated.joined() + last)) }
+            if last != nil {
+                next.homeworkFiles += material.homeworkFiles(in: subject, of: child, isTaughtToday: taughtToday.contains(subject))
+            }
             next.homeworkFiles += tasks.flatMap { task in task.files.map { (task: task.id, file: $0) } }
         }
         return next

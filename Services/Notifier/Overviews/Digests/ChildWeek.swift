@@ -197,7 +197,7 @@ struct ChildWeek: Sendable {
             let later = alike.filter { ($0.day, $0.number) > (record.day, record.number) }
             guard let due = record.due ?? later.map(\.day).min(), record.isCarried || itinerary.isAtHome(on: due) else { return nil }
             guard material.isSubject(record, of: child, on: due) else { return nil }
-            return Coming(day: due, subject: record.subject, text: text)
+            return Coming(day: due, subject: record.subject, text: text, files: record.files)
         }
         let works = planned.compactMap { lesson in
             lesson.work.map { Coming(day: lesson.day, subject: lesson.subject, text: $0, isWork: true) }

@@ -20,6 +20,8 @@ struct WeekMaterial: Sendable {
         var isCarried = false
         /// The class or group that had the lesson.
         var place: UUID?
+        /// The files of the homework, each with the lesson that it is attached to.
+        var files: [(task: UUID, file: HomeworkFile)] = []
     }
 
     /// Homework that was set beside that of a lesson.
@@ -97,20 +99,22 @@ struct WeekMaterial: Sendable {
         let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
-        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[]"
+        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[], lesson_id, files"
         let written = try tx.records(
             """
-            select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for
+            select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for,
+                lesson_id, files
             from lesson_record where \(isTheirs) and day between \(earliest) and \(until)
             union
-            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor) from lesson_record
-            where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
+            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor), lesson_id, files
+            from lesson_record where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row -> (place: UUID, record: Record) in
+            let id: UUID = try row["lesson_id"]
             let record = try Record(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
-                due: row["due_on"], offFor: row["off_for"])
+                due: row["due_on"], offFor: row["off_for"], files: row["files", as: JSON<[HomeworkFile]>.self].value.map { (id, $0) })
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }

@@ -49,6 +49,25 @@ import Testing
         try await expectEqual(homework(of: school.masha), [])
     }
 
+    @Test("the files of a lesson's own homework go with it until they are removed") func filesOfLesson() async throws {
+        try await school.open()
+        let id: UUID = .v7()
+        let sheet: [HomeworkFile] = [HomeworkFile(id: .v7(), name: "лист.pdf")]
+        let states: [(due: Day?, files: [HomeworkFile]?)] = [(nil, sheet), (school.day, sheet), (nil, nil)]
+        for (step, state) in states.enumerated() {
+            let lesson: LessonRecorded = LessonRecorded(
+                lessonID: id, version: Int64(step + 1), classID: school.schoolClass, day: school.day - 2, number: 1, subject: "Алгебра",
+                homework: "№ 317", due: state.due, files: state.files)
+            let linked: [UUID] = try await school.database.transaction { [school] tx in
+                try NotifierHearings.remember(lessons: [Received(lesson)], in: tx)
+                let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+                return try ChildDay(child, on: school.day - 1, for: Sharing(guardianWith: [.diary]), at: school.at(19) - 86_400, in: tx)
+                    .homeworkFiles.map(\.task)
+            }
+            #expect(linked == (state.files == nil ? [] : [id]))
+        }
+    }
+
     @Test("a task moves to the day for which Journal publishes it again") func moved() async throws {
         try await school.open()
         let id: UUID = .v7()

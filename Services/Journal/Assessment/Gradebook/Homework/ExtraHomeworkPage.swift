@@ -16,6 +16,12 @@ struct ExtraHomeworkPage: Page {
         let withdrawal: Confirmation
         /// Warnings that the homework exceeds the norms.
         let warnings: [String]
+        let id: UUID
+        let needsSubmission: Bool
+        /// Whether pupils have handed it in, after which it cannot be withdrawn.
+        let isAnswered: Bool
+        /// The address of their work; nil if none is expected.
+        let review: String?
     }
 
     struct Box: Encodable, Sendable, Equatable {
@@ -23,6 +29,8 @@ struct ExtraHomeworkPage: Page {
         let value: String
         let name: String
         let isChosen: Bool
+        /// Whether a task for him alone is handed in through the diary by default.
+        let isAtHome: Bool
     }
 
     static let template = "homework/show"
@@ -38,6 +46,8 @@ struct ExtraHomeworkPage: Page {
     let due: Field
     let minutes: Field
     let files: Field
+    /// Nil if the school takes no work.
+    let handIn: HandInTick.Shown?
     let boxes: [Box]
     let wrongPupils: String?
     /// Whether the list of pupils has a selection or an error.
@@ -50,7 +60,7 @@ struct ExtraHomeworkPage: Page {
 extension ExtraHomeworkPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let form = try await FormRenderer(for: visit, errors: errors)
-        let (lesson, tasks, people, attached, loads) = try await database.read { tx in
+        let (lesson, tasks, people, attached, loads, takesWork) = try await database.read { tx in
             let lesson = try TaughtLesson(visit, in: tx)
             let tasks = try ExtraHomework.of(lesson.key, in: tx)
             let loads = try Set(tasks.map(\.due)).map {
@@ -59,7 +69,7 @@ extension ExtraHomeworkPage {
             let ids = tasks.map(\.id)
             return (
                 lesson, tasks, try ExtraHomework.pupils(of: ids, in: tx), try AttachedFile.on(ids, in: tx),
-                Dictionary(uniqueKeysWithValues: loads)
+                Dictionary(uniqueKeysWithValues: loads), try SubmissionSettings.of(school: lesson.learners.school, in: tx).isEnabled
             )
         }
         title = visit.tr("Homework")
@@ -75,8 +85,12 @@ extension ExtraHomeworkPage {
         minutes = form.field(inputs.minutes)
         files = form.field(inputs.files)
         let chosen = Set(form.reader?[inputs.pupils] ?? [])
+        let tick: HandInTick = HandInTick(lesson.key, lesson.slot.subject, due: nil, lesson.learners)
+        handIn = takesWork ? HandInTick.Shown(stored: tick.isUsual(), form) : nil
         boxes = lesson.learners.pupils.map {
-            Box(id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: chosen.contains($0.id))
+            Box(
+                id: "pupil-\($0.id.text)", value: $0.id.text, name: $0.listedName, isChosen: chosen.contains($0.id),
+                isAtHome: tick.atHome.contains($0.id))
         }
         wrongPupils = form.errors[inputs.pupils]
         isForSome = !chosen.isEmpty || wrongPupils != nil
@@ -84,7 +98,10 @@ extension ExtraHomeworkPage {
         rows = tasks.map { task in
             let own = (people[task.id] ?? []).compactMap { names[$0] }.sortedByName()
             let until = task.due.map { visit.tr("for %@", visit.format.date($0)) } ?? visit.tr("for the next lesson")
-            let links = (attached[task.id] ?? []).map { $0.link(at: lesson.address(ofFile: $0.id, task: task.id), for: visit) }
+            let links = (attached[task.id] ?? []).map {
+                $0.link(at: lesson.learners.address(ofFile: $0.id, task: task.id, in: lesson.key), for: visit)
+            }
+            let hasWork: Bool = task.hasSubmissions || task.needsSubmission && takesWork
             let people = task.isForAll ? visit.tr("for everybody") : own.joined(separator: ", ")
             return Row(
                 text: task.text,
@@ -94,7 +111,8 @@ extension ExtraHomeworkPage {
                     id: "withdraw-\(task.id.text)", button: visit.tr("Take back"), heading: visit.tr("Take this homework back?"),
                     sentence: visit.tr("It leaves the diaries, and its files are deleted."),
                     action: lesson.withdrawal(of: task.id), decision: visit.tr("Take back")),
-                warnings: loads[task.due]?.warnings(visit) ?? [])
+                warnings: loads[task.due]?.warnings(visit) ?? [], id: task.id, needsSubmission: task.needsSubmission,
+                isAnswered: task.hasSubmissions, review: hasWork ? Routes.address("/journal/reviews/{assignment}", task.id) : nil)
         }
         isEmpty = rows.isEmpty
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

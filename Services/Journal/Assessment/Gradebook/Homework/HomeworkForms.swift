@@ -1,6 +1,7 @@
 import Directory
 import Files
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
@@ -15,6 +16,9 @@ package struct HomeworkForms {
         let files = Input.file("files", .tr("Files")).many
         /// The pupils who get the task; empty means all of them.
         let pupils = Input.identifier("pupil").many
+        let handIn: HandInTick.Fields = HandInTick.inputs
+        /// A task that is set already. With it the form changes only that task's tick.
+        let task: Input<UUID?> = Input.identifier("task").optional
     }
 
     static let inputs = Fields()
@@ -51,6 +55,13 @@ package struct HomeworkForms {
         let reader = try await visit.formReader()
         let address = try await database.transaction { [outbox] tx -> String in
             let lesson = try TaughtLesson(visit, in: tx)
+            let takesWork: Bool = try SubmissionSettings.of(school: lesson.learners.school, in: tx).isEnabled
+            if let id = reader[inputs.task] {
+                guard let task = try ExtraHomework.of(lesson.key, in: tx).first(where: { $0.id == id }) else { throw Problem.notFound }
+                let isTicked: Bool = try takesWork && Self.isTicked(reader, lesson, due: task.due, for: [])
+                try tx.execute("update homework_task set needs_submission = \(isTicked) where id = \(id)")
+                return lesson.tasks(isSaved: true)
+            }
             var errors = FieldErrors()
             let last: Day = ExtraHomework.lastDue(setOn: lesson.key.day)
             if let due = reader[inputs.due], due <= lesson.key.day || due > last {
@@ -64,6 +75,7 @@ package struct HomeworkForms {
             let pupils = lesson.learners.pupils.map(\.id).filter { chosen.contains($0) }
             guard chosen.isEmpty || !pupils.isEmpty else { throw Problem.badRequest }
             let isForAll = pupils.isEmpty || pupils.count == lesson.learners.pupils.count
+            let isTicked: Bool = try takesWork && Self.isTicked(reader, lesson, due: due, for: pupils)
             let person = visit.viewer.personID
             let name = try Directory.person(person, in: tx)?.name.initials ?? visit.viewer.name
             // The same form sent twice gives it once; what is written into it after Back is another task.
@@ -75,10 +87,10 @@ package struct HomeworkForms {
                 """
                 insert into homework_task
                     (id, lesson_id, school_id, class_id, group_id, day, number, subject, body, due_on, is_for_all, set_by, set_by_name,
-                    set_at, told_for, minutes)
+                    set_at, told_for, minutes, needs_submission)
                 values (\(id), \(lesson.key.lessonID), \(lesson.learners.school), \(lesson.key.classID), \(lesson.key.groupID),
                     \(lesson.key.day), \(lesson.key.number), \(lesson.slot.subject), \(text), \(due), \(isForAll), \(person), \(name),
-                    \(visit.now), \(due ?? lesson.next), \(minutes))
+                    \(visit.now), \(due ?? lesson.next), \(minutes), \(isTicked))
                 on conflict (id) do nothing
                 """)
             guard given == 1 else { return lesson.tasks(isSaved: true) }
@@ -94,12 +106,20 @@ package struct HomeworkForms {
         return .seeOther(address)
     }
 
+    private static func isTicked(_ reader: FormReader, _ lesson: TaughtLesson, due: Day?, for pupils: [UUID]) throws -> Bool {
+        let tick: HandInTick = HandInTick(lesson.key, lesson.slot.subject, due: due, lesson.learners)
+        let isTicked: Bool = inputs.handIn.choice(in: reader) ?? tick.isUsual(for: pupils)
+        guard tick.isPossible || !isTicked else { throw HandInTick.refusal(reader.visit) }
+        return isTicked
+    }
+
     private func withdraw(_ visit: Visit) async throws -> Answer {
         let task = try visit.uuid("task")
         let address = try await database.transaction { [outbox] tx -> String in
             let lesson = try TaughtLesson(visit, in: tx)
             // Pressed a second time there is nothing left to take back.
-            if try ExtraHomework.of(lesson.key, in: tx).contains(where: { $0.id == task }) {
+            if let found = try ExtraHomework.of(lesson.key, in: tx).first(where: { $0.id == task }) {
+                guard !found.hasSubmissions else { throw Problem(.conflict, "Pupils have handed in this homework, so it stays") }
                 try outbox.publish(try ExtraHomework.told("id = \(task)", ended: true, in: tx), in: tx)
                 try tx.execute("delete from homework_task where id = \(task)")
             }
@@ -113,7 +133,9 @@ package struct HomeworkForms {
         let file = try visit.uuid("file")
         return try await database.read { tx in
             let lesson = try TaughtLesson(visit, in: tx)
-            guard try ExtraHomework.of(lesson.key, in: tx).contains(where: { $0.id == task }) else { throw Problem.notFound }
+            guard try task == lesson.key.lessonID || ExtraHomework.of(lesson.key, in: tx).contains(where: { $0.id == task }) else {
+                throw Problem.notFound
+            }
             return try AttachedFile.download(file, on: task, in: tx)
         }
     }

@@ -45,18 +45,19 @@ struct TaughtLesson: Sendable {
         return Routes.address(
             "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/withdrawal", learners.id, key.day, key.number, task)
     }
+}
 
-    /// Returns the address of a file that is attached to a task of the lesson's extra homework.
-    func address(ofFile file: UUID, task: UUID) -> String {
-        if let only = learners.only {
+extension Learners {
+    /// Returns the address of a file of a lesson's homework. For the lesson's own homework, `task` is the lesson.
+    func address(ofFile file: UUID, task: UUID, in key: LessonKey) -> String {
+        if let only {
             return Routes.address("/journal/lessons/{lesson}/homework/{task}/files/{file}", only.heldID, task, file)
         }
-        if learners.addressedGroup == nil {
+        if addressedGroup == nil {
             return Routes.address(
-                "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/files/{file}", learners.id, key.day, key.number, task, file
-            )
+                "/journal/classes/{class}/lessons/{day}/{number}/homework/{task}/files/{file}", id, key.day, key.number, task, file)
         }
         return Routes.address(
-            "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/files/{file}", learners.id, key.day, key.number, task, file)
+            "/journal/groups/{group}/lessons/{day}/{number}/homework/{task}/files/{file}", id, key.day, key.number, task, file)
     }
 }

@@ -154,7 +154,7 @@ extension KeypadPage {
         commentField = FormRenderer(for: visit, typed: nil).field(inputs.comment, pupils.first(where: \.isChosen)?.comment)
         offersRoll = read.isRollDue && !read.hints.pupils.isEmpty
         hasRemarks = lesson.learners.hasRemarks
-        plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, visit)
+        plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, read.classes, visit)
         atHome = lesson.home.shown(
             linkAt: LessonLinkForm.address(of: lesson.key, lesson.learners), isKeypad: true, FormRenderer(for: visit, typed: nil))
     }
@@ -204,6 +204,7 @@ extension KeypadPage {
         let offer: PlanOffer
         let load: HomeworkLoad
         let carried: [String]
+        let classes: OtherClasses
         let isRollDue: Bool
         /// The period's marks by pupil; none for a substitute, who knows this lesson alone.
         let marks: [UUID: [WorkMark]]
@@ -217,6 +218,7 @@ extension KeypadPage {
             hints = try AwayHints(lesson, releases, visit, in: tx)
             offer = try PlanOffer(lesson.key, lesson.slot.subject, lesson.timetable, today: visit.today, in: tx)
             load = try HomeworkLoad(lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, in: tx)
+            classes = try OtherClasses(lesson.key, lesson.slot.subject, learners, visit, in: tx)
             carried = try CarriedHomework.notices(for: lesson.key, lesson.slot.subject, learners, visit, in: tx)
             isRollDue = try RollCall.isDue(lesson.key, lesson.timetable, visit, in: tx)
             let period = learners.period(on: day, today: visit.today)

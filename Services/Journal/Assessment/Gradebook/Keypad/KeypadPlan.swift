@@ -17,8 +17,9 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
     let time: HomeworkTime
     /// What the pupils were set for this lesson before the change of year.
     let carried: [String]
+    let task: LessonTaskPanel
 
-    init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, carried: [String], _ visit: Visit) {
+    init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, carried: [String], _ classes: OtherClasses, _ visit: Visit) {
         self.carried = carried
         let inputs = GradebookForm.inputs
         let form = FormRenderer(for: visit, typed: nil)
@@ -28,6 +29,7 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
         let label = load.due.map { visit.tr("Homework for %@", visit.format.date($0)) }
         address = learners.address(key.day, slot.number)
         subject = slot.subject
+        task = LessonTaskPanel(classes, mayWrite: lesson.lock.mayWrite, form)
         fields = [form.field(inputs.topic, lesson.written?.topic), form.field(inputs.homework, lesson.written?.homework, label: label)]
         before = fields.map { KeypadPage.Hidden(name: inputs.cells.was($0.name).name, value: $0.value) }
         let minutes = form.field(inputs.minutes, lesson.written?.minutes)
