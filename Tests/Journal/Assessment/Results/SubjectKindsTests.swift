@@ -122,6 +122,10 @@ import Web
             try await expectEqual(outcome().atRisk, [])
             let card: String = "/journal/children/\(school.egor.text)/results"
             try await expect(school.reader(school.director, client).plainPage(card).contains("освобождение до 31 мая"))
+            try await expect(teacher.plainPage(home + "/results" + School.biology).contains("placeholder=\"зач?\""))
+            let stale = try await teacher.post(
+                home + "/results", ["subject": "Биология", "fill": "1", "seen-cell-\(school.egor.text)": ""])
+            #expect(stale.status == .unprocessableContent && stale.body.contains("теперь предлагается осв"))
             try await expectEqual(teacher.post(home + "/results", ["subject": "Биология", "fill": "1"]).status, .seeOther)
             try await expectEqual(rows(teacher, home + "/results" + School.biology + "&part=year").map(\.proposal), ["осв", "зач"])
             let page: String = try await teacher.get(home + "/releases").body

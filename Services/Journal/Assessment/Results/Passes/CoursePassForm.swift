@@ -22,7 +22,8 @@ enum CoursePassForm {
             let was: String = reader[inputs.was.row(pupil.text)] ?? ""
             guard let typed = reader.has(field) ? reader.read(field, noting: &errors) : was else { continue }
             if typed == was {
-                if typed.isEmpty, reader.has(inputs.fill), read.isProposed(for: pupil) { passed.append(pupil) }
+                let wasShown: Bool = reader.sentText(of: inputs.seen.row(pupil.text)) != ""
+                if typed.isEmpty, reader.has(inputs.fill), wasShown, read.isProposed(for: pupil) { passed.append(pupil) }
             } else if typed.isEmpty {
                 cleared.append(pupil)
             } else if (try? ResultEntry(typed))?.text == AssessmentRules.pass {

@@ -38,6 +38,7 @@ extension SubjectResultsPage {
             missed: read.absences[pupil.id].map { $0.missed == 0 ? "" : form.visit.tr("%@ of %@", $0.missed, $0.held) } ?? "",
             proposal: read.isProposed(for: pupil.id) ? AssessmentRules.pass : "", field: cell.name,
             wasField: inputs.was.row(pupil.id.text).name, was: now, value: value, error: form.errors[cell], isLong: value.count > 3,
-            note: nil, isWritable: read.mayWrite)
+            note: nil, isWritable: read.mayWrite,
+            filling: read.mayWrite && now.isEmpty && read.isProposed(for: pupil.id) ? AssessmentRules.pass : nil)
     }
 }
