@@ -27,6 +27,7 @@ import Web
         return NotifierHearings.all(AccessLetters(pages: parts.pages, zone: parts.zone), homeDays)
             + [WhatIsKept.hearing, WhenYearChanges.hearing, WhenSeatsAreLost.hearing, payers.hearing]
             + [NewsOfPickups(copies: homeDays.copies).hearing, WhenAdultChanges.hearing]
+            + [NewsOfSubmissions(copies: homeDays.copies).hearing]
             + [WhenTeachersAreBusy(messages: EveningMessages(copies: homeDays.copies)).hearing]
             + [TellOtherParents(pages: parts.pages, publicAddress: parts.publicAddress).hearing(also: WhenParentRightsEnd.tell)]
     }

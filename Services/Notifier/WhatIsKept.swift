@@ -53,6 +53,7 @@ enum WhatIsKept {
             .kept("What a school has answered belongs to whoever asked.")),
         KeptTable("family_change", about: ["person_id", "child_id", "changed_by"], owner: "person_id", .deleted),
         KeptTable("homework_task_pupil", about: ["person_id"], .deleted),
+        KeptTable("open_submission", about: ["child_id"], hides: ["reviewer_ids"], owner: "child_id", .deleted),
         KeptTable("absence_note", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("certificate_heard", about: ["child_id"], isForGuardians: true, .deleted),
         KeptTable("child_certificate", about: ["child_id"], isForGuardians: true, .deleted),

@@ -7,7 +7,7 @@ enum AlertKind: String, Sendable, CaseIterable {
     /// What organisations of supplementary education do with the child's certificate (BY-20).
     case contracts
     /// Lessons that are cancelled or moved up to the next school day; changed bells, holidays, the first day back and days at home.
-    /// A period at risk is among them, because it is read with the diary and cannot wait as a mark can.
+    /// A period at risk and returned work are among them, because they are read with the diary and cannot wait as a mark can.
     case lessons
     /// These concern the reader himself and no child of his.
     case messages, announcements
@@ -20,7 +20,7 @@ enum AlertKind: String, Sendable, CaseIterable {
         switch notice {
         case .entered, .left, .pickup: self = .passages
         case .absence, .late: self = .absences
-        case .lesson, .unusualDay, .termRisk: self = .lessons
+        case .lesson, .unusualDay, .termRisk, .returnedWork: self = .lessons
         case .mark: self = .marks
         case .remark, .comment: self = .remarks
         case .purchase, .refusal, .answer: self = .meals

@@ -32,7 +32,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
-        case .parentRights, .pickup, .pickupList: nil
+        case .parentRights, .pickup, .pickupList, .returnedWork: nil
         case .termRisk, .unusualDay, .homeDays, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil
         }

@@ -17,6 +17,8 @@ extension Notice {
         case remark(subject: String?, text: String)
         case comment(subject: String?, text: String)
         case lesson(ChangedLesson)
+        /// It ends in silence when the work is handed in again, or is not asked for any more.
+        case returnedWork(AssignedWork)
         /// Its page is `TermRisk.addressOfTeacher`. A risk that ends does so in silence.
         case termRisk(TermRisk)
         /// It makes an alert and a letter go out on the eve. Pages and letters tell the day itself from `WhatComes`.
@@ -79,6 +81,7 @@ extension Notice {
             case .remark: .remark
             case .comment: .comment
             case .lesson: .lesson
+            case .returnedWork: .returnedWork
             case .termRisk: .termRisk
             case .unusualDay, .homeDays: .unusualDay
             case .purchase: .purchase

@@ -25,6 +25,8 @@ struct Notice: Sendable, Equatable {
         case unusualDay
         /// A child has left his extended-day group.
         case pickup
+        /// A teacher has returned handed-in work.
+        case returnedWork
     }
 
     /// Who may read it.

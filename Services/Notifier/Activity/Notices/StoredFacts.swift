@@ -71,6 +71,7 @@ struct StoredFacts: Codable, Sendable {
     private var pickup: PickupNews?
     private var pickupList: PickupListNews?
     private var homeDays: HomeDaysNews?
+    private var returnedWork: AssignedWork?
 
     // MARK: - Writing
 
@@ -93,6 +94,7 @@ struct StoredFacts: Codable, Sendable {
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
         case .remark(let subject, let text), .comment(let subject, let text): (self.subject, self.text) = (subject, text)
         case .lesson(let changed): store(changed)
+        case .returnedWork(let work): returnedWork = work
         case .termRisk(let risk):
             (subject, work, until) = (risk.subject, risk.period, risk.lastDay)
             (value, figure) = (risk.cause.rawValue, risk.figure)
@@ -204,6 +206,7 @@ struct StoredFacts: Codable, Sendable {
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
         case .lesson: try .lesson(changedLesson())
+        case .returnedWork: try .returnedWork(required(returnedWork))
         case .termRisk:
             try .termRisk(
                 TermRisk(

@@ -26,11 +26,11 @@ struct ChildMatters: Sendable {
     /// The next day with meals, for a page that is read at once. It changes only the wording.
     var nextDayOfMeals: Day?
 
-    /// The open matters, the most urgent first. A pupil has none of them.
+    /// The open matters, the most urgent first. A pupil has only his work.
     var all: [OpenMatter] {
-        guard !reader.sharing.isPupil else { return [] }
+        guard !reader.sharing.isPupil else { return work }
         let single: [OpenMatter?] = [absence, money, pausedTopUp, pickupList, studyCertificate]
-        let lists: [[OpenMatter]] = [single.compactMap(\.self), failedPeriods, termRisks, documents, causes.compactMap(paper)]
+        let lists: [[OpenMatter]] = [single.compactMap(\.self), failedPeriods, termRisks, work, documents, causes.compactMap(paper)]
         return lists.joined().sorted { $0.kind < $1.kind }
     }
 

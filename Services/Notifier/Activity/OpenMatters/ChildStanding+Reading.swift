@@ -14,6 +14,7 @@ extension ChildStanding {
         fileprivate let notes: [AbsenceNote]
         fileprivate let documents: [Document]
         fileprivate let notices: [ListedNotice]
+        fileprivate let dueWork: [AssignedWork]
     }
 
     fileprivate struct StoredAccount: Codable, Sendable {
@@ -45,6 +46,10 @@ extension ChildStanding {
             'documents', array(
                 select jsonb_build_object('id', id, 'categoryID', category_id, 'from', valid_from, 'until', valid_until)
                 from meal_entitlement where child_id = \(child)),
+            'dueWork', array(
+                select jsonb_build_object('taskID', task_id, 'subject', subject, 'due', due_on) from open_submission
+                where child_id = \(child) and stage = 'notHandedIn' and due_on between \(day - daysOfNews) and \(day + 7)
+                order by due_on, subject, task_id),
             'notices', array(\(causes(of: child, on: day))))
         """
     }
@@ -54,6 +59,7 @@ extension ChildStanding {
         let own: SQL = "select \(ListedNotice.json) from notice where child_id = \(child) and not ended"
         return """
             \(own) and day between \(day - daysOfWarnings) and \(day) and (kind in ('lowBalance', 'service')
+                or kind = 'returnedWork' and id in (select notice_id from open_submission where child_id = \(child))
                 or day >= \(day - daysOfNews) and (kind in ('termRisk', 'transfer', 'refusal', 'absence')
                     or kind = 'mark' and \(StoredFacts.lessonNumber) is null) and not \(StoredFacts.isExempt))
             union all
@@ -86,7 +92,7 @@ extension ChildStanding {
         }
         self.init(
             day: day, account: account, pausedPayers: stored.pausedPayers, notes: stored.notes, documents: stored.documents,
-            notices: notices)
+            notices: notices, dueWork: stored.dueWork)
     }
 
     /// Returns the unpaid trips and the refusals that no charge has followed, for a Ledger too old to publish its list of dues.

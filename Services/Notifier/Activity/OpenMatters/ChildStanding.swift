@@ -27,6 +27,8 @@ struct ChildStanding: Sendable {
     var documents: [Document] = []
     /// The notices that may ask for something, settled or not, oldest first.
     var notices: [Notice] = []
+    /// The work that is not handed in and is due within a week before or after the day, the earliest first.
+    var dueWork: [AssignedWork] = []
 
     /// Returns whether a notice asked for something that has since been paid, explained, replaced, cancelled or has expired.
     func isSettled(_ notice: Notice) -> Bool {

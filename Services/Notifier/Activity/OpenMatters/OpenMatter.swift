@@ -6,7 +6,7 @@ struct OpenMatter: Sendable, Equatable {
     /// The kinds of open matter, the most urgent first.
     enum Kind: Sendable, Comparable {
         case missingChild, failedPeriod, lackOfMoney, lowBalance, pausedTopUp, absence, termRisk, contract
-        case familyChange, lostSeats, document, studyCertificate, overdueBook
+        case returnedWork, dueWork, familyChange, lostSeats, document, studyCertificate, overdueBook
         case question, confirmation, announcement, appealAnswer, message
     }
 
@@ -37,17 +37,17 @@ struct OpenMatter: Sendable, Equatable {
         case .lackOfMoney: .lackOfMoney
         case .lowBalance: .lowMoney
         case .termRisk: .failingTerm
-        case .pausedTopUp, .contract, .lostSeats, .document, .studyCertificate, .overdueBook: .answer
+        case .pausedTopUp, .contract, .lostSeats, .document, .studyCertificate, .overdueBook, .returnedWork, .dueWork: .answer
         case .question, .confirmation: .confirmation
         case .familyChange, .announcement, .appealAnswer, .message: .place
         }
     }
 
-    /// Its line in a child's report. A trip and a paused top-up did not happen to the child, so they have no headline there.
+    /// Its line in a child's report. A trip, a paused top-up and due work did not happen to the child, so they have no headline there.
     var matter: Matter {
         let isTitle: Bool = kind >= .question
         return Matter(
-            weight: weight, headline: isTitle || kind == .pausedTopUp ? nil : summary ?? headline,
+            weight: weight, headline: isTitle || kind == .pausedTopUp || kind == .dueWork ? nil : summary ?? headline,
             line: isTitle && !headline.contains("«") ? "«\(headline)»" : headline.asSentence, note: detail, link: link, notices: notices,
             topUp: topUp)
     }

@@ -41,7 +41,7 @@ extension Notice {
     /// Whether it is no news unless it is the cause of an open matter.
     var isMereRequest: Bool {
         switch facts {
-        case .lowBalance, .service(.refused, _), .documentEnds, .prolongationReminder: true
+        case .lowBalance, .service(.refused, _), .documentEnds, .prolongationReminder, .returnedWork: true
         default: false
         }
     }

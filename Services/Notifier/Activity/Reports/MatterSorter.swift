@@ -93,7 +93,7 @@ struct MatterSorter {
         case .unusualDay, .homeDays: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
-        case .studyCertificateReady: return .answer
+        case .studyCertificateReady, .returnedWork: return .answer
         case .loanReminder(.overdue, _, _), .course(.offered, _, _), .certificate(.splitWaits), .seatsLost: return .answer
         case .documentEnds(_, let until), .prolongationReminder(_, let until), .enrolment(.prolonged, _, let until?):
             return until >= today ? .answer : .other
@@ -143,6 +143,7 @@ struct MatterSorter {
         switch notice.facts {
         case .refusal(_, _, .notEnoughMoney, _): return topUp
         case .termRisk(let risk): return writeToTeacher(of: risk.subject)
+        case .returnedWork(let work): return Matter.Link(title: words.tr("Open the work"), path: work.path(of: child))
         case .complaintAnswer(let sale, _, _) where background.showsAmounts:
             let path: String = Routes.address("/canteen/children/{child}/purchases/{sale}", child, sale)
             return Matter.Link(title: words.tr("The purchase"), path: path)

@@ -43,7 +43,10 @@ struct AlertLetter: Sendable {
                     title: words.tr("Explain the absence on %@", words.format.date(day)),
                     address: site + Routes.address("/journal/children/{child}/absence", id, query: ["day": day]))
             }
-            return Kid(name: name, lines: report.matters.compactMap { Line($0, words) }, buttons: [note, topUp].compactMap(\.self))
+            let works: [Button] = told.filter { $0.childID == id }.compactMap(\.returnedWork).map {
+                Button(title: words.tr("Open the work") + words.inBrackets($0.subject), address: site + $0.path(of: id))
+            }
+            return Kid(name: name, lines: report.matters.compactMap { Line($0, words) }, buttons: [note, topUp].compactMap(\.self) + works)
         }
         // BY-11: whom it is about stands first.
         subject = reports.map { _, name, report in

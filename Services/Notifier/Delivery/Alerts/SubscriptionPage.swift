@@ -258,7 +258,7 @@ extension Visit {
         switch kind {
         case .passages: tr("Arriving and leaving")
         case .absences: tr("Missed lessons and lateness")
-        case .lessons: tr("Changed lessons, bells and holidays, days at home, a term at risk")
+        case .lessons: tr("Changed lessons, bells and holidays, days at home, a term at risk, returned work")
         case .marks: tr("Marks")
         case .remarks: tr("Remarks and comments")
         case .meals: tr("Meals and purchases")

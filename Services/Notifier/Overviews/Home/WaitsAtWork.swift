@@ -36,9 +36,28 @@ enum WaitsAtWork {
     static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
         let roles = try Directory.roles(of: visit.viewer.personID, in: tx)
         guard !roles.isEmpty else { return [] }
-        return try ErrandLine.all(for: visit, catalogue, in: tx) + notes(visit, in: tx) + transfers(visit, catalogue, in: tx)
-            + appeals(visit, roles, in: tx) + books(visit, catalogue, in: tx) + comingClasses(visit, roles, in: tx)
-            + leaders(visit, roles, in: tx) + parents(visit, roles, catalogue, in: tx)
+        let lists: [[WaitsForReader]] = try [
+            ErrandLine.all(for: visit, roles: roles, catalogue, in: tx), notes(visit, in: tx), transfers(visit, catalogue, in: tx),
+            appeals(visit, roles, in: tx), reviews(visit, in: tx), books(visit, catalogue, in: tx), comingClasses(visit, roles, in: tx),
+            leaders(visit, roles, in: tx), parents(visit, roles, catalogue, in: tx),
+        ]
+        return Array(lists.joined())
+    }
+
+    /// Returns the line that counts the handed-in work which waits for the user's review, if any (HW-8).
+    private static func reviews(_ visit: Visit, in tx: borrowing Transaction) throws -> [WaitsForReader] {
+        let tasks: [(id: UUID, count: Int)] = try tx.rows(
+            """
+            select task_id, count(*) from open_submission
+            where stage = 'handedIn' and reviewer_ids @> \([visit.viewer.personID])::uuid[] group by task_id
+            """, as: UUID.self, Int.self)
+        guard let first = tasks.first else { return [] }
+        let count: Int = tasks.map(\.count).reduce(0, +)
+        return [
+            WaitsForReader(
+                text: visit.trn(count, "%d work waits for your review", "%d works wait for your review"), action: visit.tr("Review"),
+                address: tasks.count == 1 ? Routes.address("/journal/reviews/{assignment}", first.id) : "/journal/reviews")
+        ]
     }
 
     /// Returns a line for each parent in a class teacher's classes whose rights were ended or given back within the last week.

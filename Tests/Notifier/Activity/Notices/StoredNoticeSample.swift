@@ -138,6 +138,9 @@ struct StoredNoticeSample: Sendable {
         Self(
             "transfer", #"{"place": "7 «А»", "value": "confirmed", "movedOn": "2026-12-26"}"#,
             .transfer(.confirmed, destination: "7 «А»", firstDay: day)),
+        Self(
+            "returnedWork", #"{"returnedWork": {"subject": "Алгебра", "taskID": "\#(sale.uuidString)"}}"#,
+            .returnedWork(AssignedWork(taskID: sale, subject: "Алгебра"))),
         Self("transfer", #"{"lostSeats": ["Шахматы"]}"#, .seatsLost(titles: ["Шахматы"])),
         Self("course", #"{"text": "Шахматы", "value": "signedUp"}"#, .course(.signedUp, title: "Шахматы", answerBy: nil)),
         Self(

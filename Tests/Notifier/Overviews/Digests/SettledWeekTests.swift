@@ -21,6 +21,8 @@ import Web
         let link: String
         /// The topic with which an adult who is no parent is asked too.
         var topic: Topic?
+        /// Whether the pupil is asked too.
+        var isPupils: Bool = false
         let begin: Step
         let endings: [Step]
     }
@@ -112,6 +114,23 @@ import Web
         return Story(link: "/auto-top-up", begin: steps[0], endings: [steps[1]])
     }
 
+    private func dueWork(on day: Int) -> Story { work(.notHandedIn, on: day) }
+
+    private func returnedWork(on day: Int) -> Story { work(.returned, on: day) }
+
+    private func work(_ first: SubmissionChanged.Stage, on day: Int) -> Story {
+        let task: UUID = .v7()
+        func step(_ stage: SubmissionChanged.Stage, _ version: Int64, ended: Bool = false) -> Step {
+            let changed: SubmissionChanged = SubmissionChanged(
+                submissionID: task, version: version, taskID: task, personID: school.masha, schoolID: school.school, subject: "История",
+                due: school.day - 2, stage: stage, returnedAt: stage == .returned ? week.at(day, 13) : nil, ended: ended)
+            return { try NewsOfSubmissions.remember(Received(changed), in: $0) }
+        }
+        return Story(
+            link: task.text, topic: .diary, isPupils: true, begin: step(first, 1),
+            endings: [step(.handedIn, 2), step(first, 2, ended: true), step(.accepted, 2, ended: true)])
+    }
+
     private func poll(on day: Int) -> Story {
         let poll: Announcement = Announcement(
             id: .v7(), schoolID: school.school, writtenBy: .v7(), title: "Форма", text: "",
@@ -129,7 +148,8 @@ import Web
     @Test("both letters ask for exactly what home asks for, and nobody for what is settled", arguments: Seeds.of([0, 1, 2], atLeast: 3))
     func weeks(seed: Int) async throws {
         var dice: SeededGenerator = SeededGenerator(seed: seed)
-        let plays: [(story: Story, first: Int, last: Int)] = [absence, result, trip, document, pause, poll].map { story in
+        let stories: [(Int) -> Story] = [absence, result, trip, document, pause, poll, returnedWork, dueWork]
+        let plays: [(story: Story, first: Int, last: Int)] = stories.map { story in
             let first: Int = dice.below(3)
             return (story(first), first, first + dice.below(3))
         }
@@ -147,7 +167,8 @@ import Web
             let open: [Story] = plays.filter { ($0.first..<$0.last).contains(day) }.map(\.story)
             try await check(school.mother, on: day, isAsked: open)
             try await check(school.aunt, on: day, isAsked: open.filter { $0.topic.map(topics.contains) == true })
-            try await expectEqual(links(atHomeOf: school.masha, on: day), [])
+            let own: [String] = try await links(atHomeOf: school.masha, on: day)
+            #expect(own.map { String($0.suffix(36)) } == open.filter(\.isPupils).map(\.link))
         }
     }
 

@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -100,8 +101,10 @@ struct ErrandLine: Sendable, Equatable {
     }
 
     /// Returns a line for each group of the user's open tasks, to be shown at the top of the page.
-    static func all(for visit: Visit, _ catalogue: Catalogue, in tx: borrowing Transaction) throws -> [WaitsForReader] {
-        let open = try StaffErrand.open(for: visit.viewer, on: visit.today, in: tx)
+    static func all(
+        for visit: Visit, roles: [RoleHeld]? = nil, _ catalogue: Catalogue, in tx: borrowing Transaction
+    ) throws -> [WaitsForReader] {
+        let open = try StaffErrand.open(for: visit.viewer, roles: roles, on: visit.today, in: tx)
         let names = try Names(for: Array(open.joined()), in: tx)
         return try open.map { together in
             let zone = try Directory.zone(of: together[0].schoolID, in: tx)

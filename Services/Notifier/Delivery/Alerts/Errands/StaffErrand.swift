@@ -97,8 +97,10 @@ struct StaffErrand: Sendable, Equatable {
     }
 
     /// Returns a staff member's open tasks, grouped by ``Place``; a task whose day has passed is omitted.
-    static func open(for viewer: Viewer, on today: Day, in transaction: borrowing Transaction) throws -> [[StaffErrand]] {
-        let roles = viewer.isPupil ? [] : try Directory.roles(of: viewer.personID, in: transaction)
+    static func open(
+        for viewer: Viewer, roles known: [RoleHeld]? = nil, on today: Day, in transaction: borrowing Transaction
+    ) throws -> [[StaffErrand]] {
+        let roles = viewer.isPupil ? [] : try known ?? Directory.roles(of: viewer.personID, in: transaction)
         guard !roles.isEmpty else { return [] }
         let open = try found(
             "\(columns) where school_id = any(\(Array(Set(roles.map(\.schoolID))))) and not ended and day >= \(today) order by id",

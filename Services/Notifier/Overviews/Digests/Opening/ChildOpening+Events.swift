@@ -155,7 +155,7 @@ extension ChildOpening {
             return maker.deed(weight, he: text, she: text, noun: headline)
         case .newYear: return maker.circumstance(weight, words.tr("a new school year is beginning"))
         case .studyCertificateReady, .documentEnds, .seatsLost, .certificate, .enrolment, .prolongationReminder, .service, .mealsCancelled,
-            .pickupList, .lesson, .refund, .recount:
+            .pickupList, .lesson, .refund, .recount, .returnedWork:
             return maker.circumstance(weight, headline)
         default: return maker.event(weight, headline)
         }
