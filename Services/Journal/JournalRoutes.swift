@@ -85,6 +85,7 @@ struct JournalRoutes {
         RollCall.add(to: &book, database, outbox)
         LessonLinkForm.add(to: &book, database)
         KeypadForm.add(to: &book, database, outbox)
+        ReviewForm.add(to: &book, database, outbox)
         book.page("/journal/classes/{class}/register", .enterLessons, about: .schoolClass(parameter: "class"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)
         }

@@ -60,6 +60,7 @@ extension JournalService {
             school_days calendar_event marks_stamp timetable_stamp pupil_average stale_average certificate_account
             certificate_terms school_words lesson_press gradebook_reminder stale_reminder pupil_order erased_pupil
             study_certificate archive_touch school_export school_export_piece term_risk risk_check personal_file
+            assignment_mark published_submission submission_check
             mark_sum stale_mark_sum school_letterhead
             gate_card gate_silence exit_alarm home_reason meeting_number
             """,

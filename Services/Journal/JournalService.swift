@@ -43,6 +43,7 @@ import Web
         try SuspendSignUps.react(to: placed.pupils, at: now, in: tx)
         try WhenPupilLeaves.react(to: placed.pupils, at: now, in: tx, outbox)
         try PublishAverages.recount(placed.pupils, in: tx)
+        try PublishSubmissions.check(pupils: placed.pupils, in: tx)
     }
 
     /// Lines of lists wait for their pupil: here he comes, and his birthday with him.
@@ -70,7 +71,7 @@ import Web
         let context = JobContext(parts)
         return [
             HourlyRound(context: context), DiscrepancyRound(context: context), TypedCertificateRound(context: context),
-            SweepSubmittedFiles(context: context),
+            SweepSubmittedFiles(context: context), PublishSubmissions(context: context),
             ArchiveRound(context: context, pages: parts.pages), StandingRound(context: context), PublishAverages(context: context),
             SumMarks(context: context), WarnOfTermRisks(context: context), ReminderRound(context: context),
             PublishYearResults(context: context), CloseOldYears(context: context), CourseRound(context: context),

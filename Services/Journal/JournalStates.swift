@@ -21,6 +21,7 @@ enum JournalStates {
         .of(CertificateTyped.self, TypedCertificates.page),
         .of(AveragesChanged.self, PublishAverages.page),
         .of(TermRiskChanged.self, WarnOfTermRisks.page),
+        .of(SubmissionChanged.self, PublishSubmissions.page),
         .of(PickupChanged.self, DoorPress.page),
         .of(PickupPermissionChanged.self, PickupPermission.page),
         .of(ExitAlarmChanged.self, ExitAlarms.page),

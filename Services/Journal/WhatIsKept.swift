@@ -155,6 +155,8 @@ enum WhatIsKept {
         KeptTable("application_data", about: ["guardian_id", "child_id"], isForGuardians: true, owner: "guardian_id", .deleted),
         ListTables.kept,
         KeptTable("school_export", about: [], merely: ["asked_by"], .kept("An export of a school is deleted after three days.")),
+        KeptTable("assignment_mark", about: ["person_id"], .deleted),
+        KeptTable("published_submission", about: ["person_id"], hides: ["event"], .deleted),
         KeptTable("term_risk", about: ["person_id"], isForGuardians: true, .deleted),
         KeptTable("pupil_average", about: ["person_id"], .deleted),
         KeptTable("stale_average", about: ["person_id"], .deleted),

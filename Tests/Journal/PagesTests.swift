@@ -383,7 +383,7 @@ struct School: Sendable {
                 "journal.discrepancy.changed.v1", "journal.homework.changed.v1", "journal.course-sign-up.changed.v1",
                 "journal.enrolment.changed.v1", "journal.school-hours.changed.v1", "journal.school-days.changed.v1",
                 "journal.funding.requested.v1", "journal.gradebook-reminder.changed.v1", "journal.year-results.changed.v1",
-                "journal.term-risk.changed.v1", "journal.busy-times.changed.v1",
+                "journal.term-risk.changed.v1", "journal.busy-times.changed.v1", "journal.submission.changed.v1",
                 "journal.pickup.changed.v1", "journal.pickup-permission.changed.v1", "journal.exit-alarm.changed.v1",
             ])
     }

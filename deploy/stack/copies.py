@@ -80,6 +80,9 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
         "m.person_id, count(*) from ledger.service_due d join ledger.meals_account m on m.id = d.account_id"
         " where d.state = 'due' and d.attempts > 0 group by m.person_id", "dues <> '[]'"),
     Copy("notifier.paused_top_up", "id, payer_id", "id, by_id from ledger.auto_top_up where is_pause_published", "payer_id is not null"),
+    Copy(
+        "notifier.open_submission", "id, stage", "id, event ->> 'stage' from journal.published_submission where not ended",
+        "child_id is not null"),
     Copy("notifier.meal_category", f"id, ended, {VERSION}", "id, ended, version from canteen.meal_category"),
     Copy("notifier.contact", f"person_id, email, phone, {VERSION}", "person_id, email, phone, version from identity.contact"),
     Copy("notifier.absence_note", f"id, from_on, ended, {VERSION}", NOTES),

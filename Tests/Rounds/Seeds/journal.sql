@@ -59,6 +59,10 @@ select put('stale_mark_sum');
 -- served: bool_and(due_at > '2021-01-01') from risk_check where class_id = own()
 select put('risk_check');
 
+-- round PublishSubmissions fails in submission_check
+-- served: count(*) = 0 from submission_check where school_id = own()
+select put('submission_check');
+
 -- round ContractRound fails in study_contract
 -- served: closed_on is not null from study_contract where id = own()
 select put('organisation'), put('programme', 'direction', 'arts', 'from_age', '5', 'until_age', '18', 'payment', 'certificate');
