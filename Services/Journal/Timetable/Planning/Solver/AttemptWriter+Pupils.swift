@@ -1,0 +1,107 @@
+import Foundation
+
+/// The rules about the days of a class.
+extension AttemptWriter {
+    /// The activities of some pupils, and the slots that their counted lessons may fill.
+    struct OpenTrack {
+        let counted: [Int]
+        let uncounted: [Int]
+        let days: [[Int]]
+    }
+
+    /// Chooses how long each day of a class may be, and narrows the starts of its activities to that.
+    mutating func openTracks(of own: WeekResources.ClassActivities) -> [OpenTrack] {
+        let rung: [SchoolWeek.Hour: Int] = activities.slots[own.schoolClass.id] ?? [:]
+        let ordinary: Set<Int> = Set(rung.filter { $0.key.number > 0 }.values)
+        for member in own.members { starts[member].formIntersection(ordinary) }
+        let limit: Int = norms.dailyLimit(grade: own.schoolClass.grade)
+        let hasSportDay: Bool = norms.hasSportDay(grade: own.schoolClass.grade)
+        let sport: [Int] = own.members.filter { hasSportDay && activities[$0].lessons.contains { activities.index[$0].isSport } }
+        let week: [[Int]] = daysToLengthen(grid.days(of: rung.values), sport: sport)
+        let tracks: [OpenTrack] = own.tracks.map { open($0, in: week, ordinary: ordinary, limit: limit) }
+        if !attempt.concessions.contains(.dailyLimit), let long = tracks.flatMap(\.days).first(where: { $0.count > limit }) {
+            let there: Int? = sport.first { !acceptedSlots(of: [$0]).isDisjoint(with: long) }
+            let movable: Int? = sport.first { attempt.free.contains($0) && !starts[$0].isDisjoint(with: long) }
+            if let member = there ?? movable { starts[member].formIntersection(long) }
+        }
+        return tracks
+    }
+
+    mutating func write(_ track: OpenTrack) {
+        let isEven: Bool = !attempt.concessions.contains(.evenDays)
+        let all: [Int] = competing(track.counted + track.uncounted)
+        if !track.uncounted.isEmpty, !all.isEmpty {
+            let open: Set<Int> = usableSlots(of: all)
+            file.addResource(of: all, open: open, mostWindows: isEven ? acceptedWindows(of: all, in: open) : nil)
+        }
+        let counted: [Int] = competing(track.counted)
+        guard !counted.isEmpty else { return }
+        let open: Set<Int> = Set(track.days.joined())
+        noteOpen(open, for: counted)
+        if attempt.concessions.contains(.pupilWindows) {
+            file.addResource(of: counted, open: open)
+        } else {
+            file.addPupils(of: counted, open: open)
+        }
+        guard isEven else { return }
+        // The first hours of every day are filled if the later ones take no more than the rest.
+        let weekly: Int = hours(of: counted)
+        let shortest: Int = max(0, weekly / max(1, track.days.count) - 1)
+        let later: [Int] = track.days.flatMap { $0.dropFirst(shortest) }
+        limit(counted, in: later, to: weekly - (open.count - later.count))
+    }
+
+    mutating func spreadSubjects(of own: WeekResources.ClassActivities) {
+        let isConceded: Bool = attempt.concessions.contains(.subjectOnceADay)
+        for members in own.subjects.map(included) where members.count > 1 && !attempt.free.isDisjoint(with: members) {
+            let days: [[Int]] = grid.days(of: usableSlots(of: members))
+            let acceptedDays: [Int] = members.compactMap { attempt.accepted[$0].map(grid.weekday) }
+            let counts: Bool = activities[members[0]].lessons.contains { activities.index[$0].counts }
+            if members.count <= days.count, Set(acceptedDays).count == acceptedDays.count {
+                file.spreadOverDays(members, weight: isConceded || !counts ? Self.reluctance : 100)
+            } else if counts {
+                let share: Int = (hours(of: members) + days.count - 1) / max(1, days.count)
+                let most: Int = members.map { activities[$0].length }.reduce(share, max)
+                for day in days { limit(members, in: day, to: isConceded ? most + 1 : most) }
+            }
+        }
+    }
+
+    /// Returns the days in the order in which they take an extra lesson: first those that can have sport and need not be light.
+    private mutating func daysToLengthen(_ days: [[Int]], sport: [Int]) -> [[Int]] {
+        let withSport: Set<Int> = usableSlots(of: sport.filter(attempt.free.contains)).union(acceptedSlots(of: sport))
+        let shuffled: [[Int]] = days.shuffled(using: &random)
+        func rank(_ day: [Int]) -> Int {
+            (withSport.isDisjoint(with: day) ? 2 : 0) + (norms.lightWeekdays.contains(grid.weekday(of: day[0])) ? 1 : 0)
+        }
+        return shuffled.sorted { rank($0) < rank($1) }
+    }
+
+    private mutating func open(_ track: WeekResources.Track, in week: [[Int]], ordinary: Set<Int>, limit: Int) -> OpenTrack {
+        let counted: [Int] = included(track.counted)
+        let taken: Set<Int> = acceptedSlots(of: counted)
+        let early: Set<Int> = Set(week.flatMap { $0.prefix($0.lastIndex(where: taken.contains) ?? 0) })
+        // A lesson that does not count, such as «Разговоры о важном», would leave a window if it moved from before one that does.
+        attempt.free.subtract(track.uncounted.filter { !acceptedSlots(of: [$0]).isDisjoint(with: early) })
+        var closed: Set<Int> = acceptedSlots(of: track.uncounted.filter { !attempt.free.contains($0) })
+        if counted.allSatisfy({ attempt.accepted[$0] != nil }) { closed.formUnion(early) }
+        let days: [[Int]] = week.map { $0.filter { taken.contains($0) || ordinary.contains($0) && !closed.contains($0) } }
+        let weekly: Int = taken.count + hours(of: counted.filter { attempt.accepted[$0] == nil })
+        let even: Int = weekly / max(1, days.count) + (weekly % max(1, days.count) > 1 ? 2 : 1)
+        let usual: Int = attempt.concessions.contains(.evenDays) ? limit : min(limit, even)
+        var lengths: [Int] = days.map { max(min(usual, $0.count), ($0.lastIndex(where: taken.contains) ?? -1) + 1) }
+        while lengths.reduce(0, +) < weekly {
+            guard let day = days.indices.filter({ lengths[$0] < days[$0].count }).min(by: { lengths[$0] < lengths[$1] }) else { break }
+            lengths[day] += 1
+        }
+        let strict: [[Int]] = zip(days, lengths).map { Array($0.prefix($1)) }
+        let open: [[Int]] = attempt.concessions.contains(.dailyLimit) ? days : strict
+        let slots: Set<Int> = Set(open.joined())
+        for member in counted {
+            let last: Int = activities[member].length - 1
+            starts[member] = starts[member].filter { slots.contains($0) && slots.contains($0 + last) }
+            if open != strict { strictStarts[member].formIntersection(strict.joined()) }
+        }
+        return OpenTrack(counted: counted, uncounted: track.uncounted, days: open)
+    }
+}

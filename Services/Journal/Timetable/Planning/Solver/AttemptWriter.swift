@@ -1,0 +1,118 @@
+import Foundation
+
+/// Writes an attempt as a file for FET.
+///
+/// FET refuses a whole file in which it can count a contradiction. So pinned lessons widen the limits that they break, and lessons for
+/// which there are too few hours are left out.
+struct AttemptWriter {
+    /// The weight of what FET should give up only after many tries.
+    static let reluctance: Double = 99
+
+    let activities: WeekActivities
+    let resources: WeekResources
+    var attempt: ComposerAttempt
+    var random: ComposerRandom
+    var file: FETFile
+    /// The slots at which each activity could begin, whether or not it is free in this attempt.
+    var starts: [Set<Int>]
+    /// Those of them that need no concession.
+    var strictStarts: [Set<Int>]
+    /// The slots that the teachers and pupils of each activity leave open in the file.
+    private var implied: [Int: Set<Int>] = [:]
+
+    var grid: SlotGrid { activities.grid }
+    var norms: WeekNorms { activities.index.week.norms }
+
+    init(_ asked: ComposerAttempt, _ activities: WeekActivities, _ resources: WeekResources, seed: UInt64) {
+        self.activities = activities
+        self.resources = resources
+        attempt = asked
+        random = ComposerRandom(state: seed)
+        file = FETFile(days: activities.grid.weekdays.count, width: activities.grid.width)
+        strictStarts = activities.all.map(\.wishedStarts)
+        starts = asked.concessions.contains(.wishes) ? activities.all.map(\.starts) : strictStarts
+        for tie in activities.ties where !attempt.free.isDisjoint(with: tie) { attempt.free.formUnion(tie) }
+        for (member, activity) in activities.all.enumerated() where activity.pinned != nil {
+            attempt.accepted[member] = activity.pinned
+            attempt.free.remove(member)
+        }
+        let tracks: [OpenTrack] = resources.classes.flatMap { openTracks(of: $0) }
+        for case (let member, let slot?) in attempt.accepted.enumerated() { starts[member].insert(slot) }
+        leaveOutSurplus(of: tracks.flatMap { [$0.counted, $0.counted + $0.uncounted] } + resources.exclusives.map(\.members))
+        let members: [Int] = included(Array(starts.indices))
+        for member in members { file.addActivity(member, length: activities[member].length) }
+        for track in tracks { write(track) }
+        for own in resources.classes { spreadSubjects(of: own) }
+        for day in attempt.lightDays {
+            let slots: [Int] = (activities.slots[day.schoolClass] ?? [:]).filter { $0.key.weekday == day.weekday }.values.sorted()
+            for (members, most) in day.limits { limit(members, in: slots, to: most) }
+        }
+        for exclusive in resources.exclusives { write(exclusive) }
+        writeRoomPools()
+        for tie in activities.ties.map(included) where tie.count > 1 { file.startTogether(tie) }
+        for member in members { writeStarts(of: member) }
+    }
+
+    /// Returns those of some activities that are in the file.
+    func included(_ members: [Int]) -> [Int] { members.filter { attempt.accepted[$0] != nil || attempt.free.contains($0) } }
+
+    func hours(of members: [Int]) -> Int { members.reduce(0) { $0 + activities[$1].length } }
+
+    func acceptedSlots(of members: [Int]) -> Set<Int> { Set(members.flatMap { activities.filled(by: $0, from: attempt.accepted[$0]) }) }
+
+    /// Returns every slot that one of some activities could fill.
+    func usableSlots(of members: [Int]) -> Set<Int> {
+        members.reduce(into: []) { found, member in
+            found.formUnion(starts[member])
+            if activities[member].length > 1 { found.formUnion(starts[member].flatMap { activities.filled(by: member, from: $0) }) }
+        }
+    }
+
+    /// Returns the included activities without the fixed ones that clash with another fixed one; none if all are fixed.
+    func competing(_ members: [Int]) -> [Int] {
+        guard !attempt.free.isDisjoint(with: members) else { return [] }
+        var taken: Set<Int> = []
+        return included(members).sorted { activities[$0].length > activities[$1].length }.filter { member in
+            attempt.free.contains(member)
+                || activities.filled(by: member, from: attempt.accepted[member]).allSatisfy { taken.insert($0).inserted }
+        }
+    }
+
+    /// Notes that the file keeps some activities within some slots, which spares most activities a long list of their own.
+    mutating func noteOpen(_ open: Set<Int>, for members: [Int]) {
+        for member in members where attempt.free.contains(member) { implied[member] = implied[member]?.intersection(open) ?? open }
+    }
+
+    /// Limits how many of some slots some activities fill.
+    mutating func limit(_ members: [Int], in slots: [Int], to most: Int) {
+        guard most < slots.count, !slots.isEmpty, !attempt.free.isDisjoint(with: members) else { return }
+        file.limit(included(members), in: slots, toSlots: max(most, acceptedSlots(of: members).intersection(slots).count))
+    }
+
+    private mutating func leaveOutSurplus(of rivals: [[Int]]) {
+        attempt.free = attempt.free.filter { !starts[$0].isEmpty }
+        for members in rivals {
+            for member in members.filter({ attempt.accepted[$0] == nil }).shuffled(using: &random) {
+                let own: [Int] = competing(members)
+                guard hours(of: own) > usableSlots(of: own).count else { break }
+                attempt.free.remove(member)
+            }
+        }
+    }
+
+    private mutating func writeStarts(of member: Int) {
+        guard attempt.free.contains(member) else {
+            if let slot = attempt.accepted[member] { file.start(member, in: [slot]) }
+            return
+        }
+        let own: Set<Int> = starts[member]
+        let strict: Set<Int> = own.intersection(strictStarts[member])
+        if implied[member] != own { file.start(member, in: own.sorted()) }
+        if !strict.isEmpty, strict != own, attempt.accepted[member] == nil {
+            file.start(member, in: strict.sorted(), weight: Self.reluctance)
+        }
+        if member < attempt.preferred.count, let slot = attempt.preferred[member], own.contains(slot), own.count > 1 {
+            file.start(member, in: [slot], weight: 95)
+        }
+    }
+}

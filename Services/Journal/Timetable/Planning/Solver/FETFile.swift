@@ -1,0 +1,143 @@
+import Foundation
+import Tables
+
+/// An input file of FET. Everything in it is called by a number, so it holds no name or ID of a person, class, subject or room.
+///
+/// A slot is `day * width + hour`, both counted from 0.
+struct FETFile: Sendable {
+    private let days: Int
+    private let width: Int
+    /// The inner XML of each activity, by its index.
+    private var activities: [Int: String] = [:]
+    private var teachers: Int = 0
+    private var pupilSets: Int = 0
+    private var constraints: String = ""
+
+    init(days: Int, width: Int) {
+        self.days = days
+        self.width = width
+        constrain("BasicCompulsoryTime", "")
+    }
+
+    var text: String {
+        func names(_ tag: String, _ count: Int) -> String { (0..<count).map { "<\(tag)><Name>\($0)</Name></\(tag)>" }.joined() }
+        return """
+            <?xml version="1.0" encoding="UTF-8"?>
+            <fet version="6.8.5"><Mode>Official</Mode>
+            <Days_List><Number_of_Days>\(days)</Number_of_Days>\(names("Day", days))</Days_List>
+            <Hours_List><Number_of_Hours>\(width)</Number_of_Hours>\(names("Hour", width))</Hours_List>
+            <Subjects_List>\(names("Subject", 1))</Subjects_List>
+            <Teachers_List>\(names("Teacher", teachers))</Teachers_List>
+            <Students_List>\(names("Year", pupilSets))</Students_List>
+            <Activities_List>\(activities.sorted { $0.key < $1.key }.map { "<Activity>\($0.value)</Activity>\n" }.joined())</Activities_List>
+            <Time_Constraints_List>\(constraints)</Time_Constraints_List>
+            <Space_Constraints_List>
+            <ConstraintBasicCompulsorySpace><Weight_Percentage>100</Weight_Percentage></ConstraintBasicCompulsorySpace>
+            </Space_Constraints_List></fet>
+            """
+    }
+
+    /// Reads FET's result: the slot of each placed activity. A damaged result places none.
+    func slots(in result: Data) -> [Int: Int] {
+        var found: [Int: Int] = [:]
+        var fields: [String: Int] = [:]
+        var content: String = ""
+        let read: Void? = try? XMLReader.read(result) { event in
+            switch event {
+            case .begins: content = ""
+            case .text(let part): content += part
+            case .ends("Activity"):
+                if let id = fields["Id"], let day = fields["Day"], let hour = fields["Hour"], day < days, hour < width {
+                    found[id - 1] = day * width + hour
+                }
+                fields = [:]
+            case .ends(let name): fields[name] = UInt32(content).map(Int.init)
+            }
+        }
+        return read == nil ? [:] : found
+    }
+
+    mutating func addActivity(_ index: Int, length: Int) {
+        activities[index] =
+            "<Subject>0</Subject><Duration>\(length)</Duration><Total_Duration>\(length)</Total_Duration>"
+            + "<Id>\(index + 1)</Id><Activity_Group_Id>0</Activity_Group_Id>"
+    }
+
+    /// Adds what takes one activity at a time, such as a teacher or a room.
+    mutating func addResource(of members: [Int], open: Set<Int>, mostWindows: Int? = nil, avoidsSingleLessons: Bool = false) {
+        let teacher: String = "<Teacher>\(teachers)</Teacher>"
+        let name: String = "<Teacher_Name>\(teachers)</Teacher_Name>"
+        teachers += 1
+        for member in members { activities[member]?.append(teacher) }
+        constrain("TeacherNotAvailableTimes", teacher + closed(except: open))
+        if let mostWindows { constrain("TeacherMaxGapsPerWeek", name + "<Max_Gaps>\(mostWindows)</Max_Gaps>") }
+        if avoidsSingleLessons {
+            constrain(
+                "TeacherMinHoursDaily", name + "<Minimum_Hours_Daily>2</Minimum_Hours_Daily><Allow_Empty_Days>true</Allow_Empty_Days>")
+        }
+    }
+
+    /// Adds pupils whose every day begins with its first open slot and has no window.
+    mutating func addPupils(of members: [Int], open: Set<Int>) {
+        let name: String = "<Students>\(pupilSets)</Students>"
+        pupilSets += 1
+        for member in members { activities[member]?.append(name) }
+        constrain("StudentsSetNotAvailableTimes", name + closed(except: open))
+        constrain("StudentsSetMaxGapsPerWeek", "<Max_Gaps>0</Max_Gaps>" + name)
+        constrain("StudentsSetEarlyMaxBeginningsAtSecondHour", "<Max_Beginnings_At_Second_Hour>0</Max_Beginnings_At_Second_Hour>" + name)
+    }
+
+    /// Says where an activity may begin. FET gives up a constraint whose weight is below 100 the sooner, the lower that is.
+    mutating func start(_ activity: Int, in slots: [Int], weight: Double = 100) {
+        let id: String = "<Activity_Id>\(activity + 1)</Activity_Id>"
+        if slots.count == 1 {
+            constrain("ActivityPreferredStartingTime", id + time(slots[0], prefix: "Preferred_"), weight: weight)
+        } else {
+            let starts: String = times(slots, "Preferred_Starting_Time", prefix: "Preferred_Starting_")
+            constrain("ActivityPreferredStartingTimes", id + starts, weight: weight)
+        }
+    }
+
+    mutating func startTogether(_ members: [Int]) { constrain("ActivitiesSameStartingTime", list(members)) }
+
+    mutating func spreadOverDays(_ members: [Int], weight: Double) {
+        let rule: String = "<Consecutive_If_Same_Day>false</Consecutive_If_Same_Day>\(list(members))<MinDays>1</MinDays>"
+        constrain("MinDaysBetweenActivities", rule, weight: weight)
+    }
+
+    mutating func separate(_ members: [Int], byHours hours: Int) {
+        constrain("MinGapsBetweenActivities", list(members) + "<MinGaps>\(hours)</MinGaps>")
+    }
+
+    /// Limits how many of some slots the activities fill.
+    mutating func limit(_ members: [Int], in slots: [Int], toSlots most: Int) {
+        let limit: String = "<Max_Number_of_Occupied_Time_Slots>\(most)</Max_Number_of_Occupied_Time_Slots>"
+        constrain("ActivitiesOccupyMaxTimeSlotsFromSelection", list(members) + times(slots) + limit)
+    }
+
+    /// Limits how many of the activities run in each of some slots.
+    mutating func limit(_ members: [Int], in slots: [Int], atOnce most: Int) {
+        let limit: String = "<Max_Number_of_Simultaneous_Activities>\(most)</Max_Number_of_Simultaneous_Activities>"
+        constrain("ActivitiesMaxSimultaneousInSelectedTimeSlots", list(members) + times(slots) + limit)
+    }
+
+    private mutating func constrain(_ name: String, _ content: String, weight: Double = 100) {
+        constraints += "<Constraint\(name)><Weight_Percentage>\(weight)</Weight_Percentage>\(content)</Constraint\(name)>\n"
+    }
+
+    private func list(_ members: [Int]) -> String {
+        "<Number_of_Activities>\(members.count)</Number_of_Activities>" + members.map { "<Activity_Id>\($0 + 1)</Activity_Id>" }.joined()
+    }
+
+    private func closed(except open: Set<Int>) -> String {
+        times((0..<days * width).filter { !open.contains($0) }, "Not_Available_Time", prefix: "")
+    }
+
+    private func times(_ slots: [Int], _ tag: String = "Selected_Time_Slot", prefix: String = "Selected_") -> String {
+        "<Number_of_\(tag)s>\(slots.count)</Number_of_\(tag)s>" + slots.map { "<\(tag)>\(time($0, prefix: prefix))</\(tag)>" }.joined()
+    }
+
+    private func time(_ slot: Int, prefix: String) -> String {
+        "<\(prefix)Day>\(slot / width)</\(prefix)Day><\(prefix)Hour>\(slot % width)</\(prefix)Hour>"
+    }
+}
