@@ -97,6 +97,7 @@ struct JournalRoutes {
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }
         MarkRoutes.add(to: &book, database, outbox)
+        CurriculumList.door.add(to: &book, database, outbox, pages)
         ListDoor.groups.add(to: &book, database, outbox, pages)
         ExportRoutes(database: database, pages: pages).add(to: &book)
         ResultRoutes.add(to: &book, database, outbox, reports: JournalReports.all)

@@ -53,6 +53,7 @@ extension JournalService {
             submission_setting
             assessment_rule timetable_name timetable_norms bell_variant variant_bell short_day week_count homework_limit archive_terms
             organisation programme_time plan_use subject_setting
+            curriculum_item class_weekdays blocked_hour room_capacity
             """,
             .working: """
             load_handover_row trip_place evening busy_times

@@ -95,6 +95,7 @@ enum WhatIsKept {
         // The club is asked about again.
         KeptTable("club_answer", about: ["teacher_person_id"], hides: ["change_id", "added_class_ids"], .deleted),
         KeptTable("planned_teacher", about: ["person_id"], hides: ["change_id"], .deleted),
+        KeptTable("blocked_hour", about: ["teacher_id"], .deleted),
         KeptTable("study_group_teacher", about: ["person_id"], hides: ["ended_by_change", "taken_with_change"], .kept(classJournal)),
         // Why a mark is not the proposed one is between teacher and deputy head.
         KeptTable("result", about: ["person_id"], signed: ["set_by"], hides: ["reason"], .blanked("reason = null")),

@@ -1,10 +1,11 @@
 import Foundation
 import Postgres
 
-/// Erases a teacher's name from the saved name mappings of imports and from the stored copies of published days.
+/// Erases a teacher from the curriculum, the saved name mappings of imports and the stored copies of published days.
 package enum EraseTeacher {
     package static func run(_ person: UUID, in tx: borrowing Transaction) throws {
         try tx.execute("delete from timetable_name where kind = 'teacher' and lower(meaning) = \(person.uuidString.lowercased())")
+        try tx.execute("update curriculum_item set teacher_ids = array_remove(teacher_ids, \(person)) where \(person) = any(teacher_ids)")
         try tx.execute(
             """
             update busy_times set times = (

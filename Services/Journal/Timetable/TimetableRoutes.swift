@@ -19,6 +19,7 @@ package enum TimetableRoutes {
         addLines(to: &book, database, outbox)
         addYear(to: &book, database, outbox)
         addHandovers(to: &book, database, outbox)
+        SchoolCurriculumRoutes.add(to: &book, database)
         CurriculumForms(database: database, outbox: outbox, closedPeriods: closedPeriods).addRoutes(to: &book)
         HomePeriodForms(database: database, outbox: outbox).addRoutes(to: &book)
     }

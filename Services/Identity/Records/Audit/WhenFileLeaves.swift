@@ -40,6 +40,7 @@ extension NamedPaper {
         case .payoutOrder: "payment order to a family"
         case .certificateRegister: "register of certificates"
         case .tripPapers: "consents or list of a trip"
+        case .teachersLoad: "teachers' load"
         case .refusedRows: "rows of a list that were not loaded"
         }
     }

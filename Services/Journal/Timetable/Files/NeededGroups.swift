@@ -26,13 +26,18 @@ struct NeededGroups: Sendable {
         known.filter { $0.subject == subject && $0.classIDs.contains(schoolClass) }
     }
 
+    /// Returns the identifier that a subgroup gets when it is created.
+    static func newID(_ title: String, of schoolClass: UUID, learning subject: String) -> UUID {
+        .derived(from: schoolClass, "group \(subject) \(title)")
+    }
+
     /// The group of this title, which is made if there is none.
     mutating func find(_ title: String, of schoolClass: UUID, learning subject: String) -> UUID {
         if let same = division(of: schoolClass, for: subject).first(where: { $0.title.lowercased() == title.lowercased() }) {
             return same.id
         }
         let group = New(
-            id: .derived(from: schoolClass, "group \(subject) \(title)"), schoolClass: schoolClass, subject: subject, title: title)
+            id: Self.newID(title, of: schoolClass, learning: subject), schoolClass: schoolClass, subject: subject, title: title)
         if !new.contains(group) { new.append(group) }
         return group.id
     }

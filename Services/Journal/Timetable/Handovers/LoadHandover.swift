@@ -41,6 +41,11 @@ struct LoadHandover: Sendable, Equatable {
         try rows("school_id = \(school) and from_on >= \(day) and undone_at is null", in: tx)
     }
 
+    /// Returns a school's handovers that begin on a day or later, undone ones included, the oldest first.
+    static func all(at school: UUID, since day: Day, in tx: borrowing Transaction) throws -> [LoadHandover] {
+        try rows("school_id = \(school) and from_on >= \(day)", in: tx)
+    }
+
     func insert(by person: UUID, at now: Date, in tx: borrowing Transaction) throws {
         try tx.execute(
             """

@@ -9,15 +9,16 @@ enum PlanningStep: CaseIterable, Sendable {
     func tabs(_ school: UUID, _ visit: Visit) -> LinkRow {
         LinkRow(
             visit.tr("Steps of composing a timetable"),
-            Self.allCases.map { .init($0.title(visit), $0.address(school), isCurrent: $0 == self) })
+            Self.allCases.map { .init($0.title(visit), $0.address(school, year: visit.query(PlanningYear.input)), isCurrent: $0 == self) })
     }
 
-    func address(_ school: UUID) -> String {
+    /// - Parameter year: the school year that is planned; nil for the default one.
+    func address(_ school: UUID, year: Int? = nil) -> String {
         switch self {
-        case .curriculum: Routes.address("/journal/schools/{school}/planning/curriculum", school)
-        case .load: Routes.address("/journal/schools/{school}/planning/load", school)
-        case .wishes: Routes.address("/journal/schools/{school}/planning/wishes", school)
-        case .draft: Routes.address("/journal/schools/{school}/planning/draft", school)
+        case .curriculum: Routes.address("/journal/schools/{school}/planning/curriculum", school, query: ["year": year])
+        case .load: Routes.address("/journal/schools/{school}/planning/load", school, query: ["year": year])
+        case .wishes: Routes.address("/journal/schools/{school}/planning/wishes", school, query: ["year": year])
+        case .draft: Routes.address("/journal/schools/{school}/planning/draft", school, query: ["year": year])
         case .check: Routes.address("/journal/schools/{school}/planning/check", school)
         }
     }

@@ -1,0 +1,223 @@
+import Directory
+import Foundation
+import Kernel
+import Lists
+import Postgres
+import Tables
+
+/// Replaces the curriculum of the classes that a table names, whole or not at all.
+///
+/// Teachers, subgroups, rooms, doubles and blocks stay as they are if no row of the table has any.
+struct ImportCurriculum {
+    private struct Refusal: Error {
+        let why: Sentence
+    }
+
+    private let table: Table
+    private let context: CurriculumContext
+    private let index: NameIndex
+    private let appointed: AppointedTeachers
+    /// The keys of the columns that have a value in some row.
+    private let filled: Set<String>
+    private var subjects: KnownSpellings
+    private var rooms: KnownSpellings
+    private var account: CellAccount = CellAccount()
+    private var items: [CurriculumItem] = []
+    private var places: [CurriculumItem.Key: Int] = [:]
+    /// The number of items of each class that has a row of its own.
+    private var counts: [UUID: Int] = [:]
+    private var unknownTeachers: [String] = []
+
+    init(_ table: Table, _ context: CurriculumContext, in tx: borrowing Transaction) throws {
+        self.table = table
+        self.context = context
+        index = try NameIndex(context.school, in: tx)
+        appointed = try AppointedTeachers(context, in: tx)
+        filled = Set(table.places.keys.filter { key in table.rows.contains { !$0[key].isEmpty } })
+        subjects = KnownSpellings(context.subjects + Kernel.SchoolSubjects.usual)
+        rooms = KnownSpellings(context.rooms)
+    }
+
+    mutating func run(in tx: borrowing Transaction) throws -> ListOutcome {
+        guard table.rows.count <= CurriculumList.maximumRows else {
+            return ListOutcome([], isNews: false, bad: [], remarks: [CurriculumList.tooLong.sentence])
+        }
+        let bad: [ListOutcome.BadRow] = readRows()
+        let new: [CurriculumItem] = completed()
+        let old: [CurriculumItem] = context.curriculum.displaced(by: new, in: Set(counts.keys))
+        let same: Set<CurriculumItem> = Set(old).intersection(new)
+        let changed: [CurriculumItem] = new.filter { !same.contains($0) }
+        let ids: Set<UUID> = Set(new.map(\.id))
+        let gone: [CurriculumItem] = old.filter { !ids.contains($0.id) }
+        let isWhole: Bool = bad.isEmpty && table.damage.isEmpty
+        let isNews: Bool = isWhole && !(changed.isEmpty && gone.isEmpty)
+        if isNews { try context.curriculum.replace(gone, with: changed, in: tx) }
+        var remarks: [Sentence] = isWhole ? warnings(changed, gone: gone) : []
+        if !isWhole { remarks.append(Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")) }
+        if isWhole, !isNews { remarks.append(Sentence("All of this is so already.")) }
+        return ListOutcome(
+            [.init("new or changed rows", changed.count), .init("unchanged rows", same.count), .init("removed rows", gone.count)],
+            isNews: isNews, bad: bad, remarks: remarks, account: account, stored: changed.map(shown))
+    }
+
+    private mutating func readRows() -> [ListOutcome.BadRow] {
+        let isByTeachers: Bool = table.places.min { $0.value < $1.value }?.key == "teacher"
+        var teacher: String = ""
+        var bad: [ListOutcome.BadRow] = []
+        for row in table.rows {
+            if isByTeachers, row["teacher"].isEmpty, !teacher.isEmpty {
+                account.guess(CurriculumList.teacherAbove)
+            } else {
+                teacher = row["teacher"]
+            }
+            do throws(Refusal) { try read(row, teacher: teacher) } catch {
+                bad.append(.init(line: row.line, why: error.why, subject: "\(row["class"]) \(row["subject"])".shortenedCell))
+            }
+        }
+        return bad
+    }
+
+    private mutating func read(_ row: Table.Row, teacher: String) throws(Refusal) {
+        guard let sets = ListedClasses(classes: context.groups.classes).read(row["class"]) else {
+            throw Refusal(why: Sentence("The school has no class «%@».", row["class"]))
+        }
+        guard let halfHours = CurriculumItem.halfHours(row["hours"]) else {
+            throw Refusal(why: Sentence("Write whole or half hours up to %@, such as 3 or 0.5.", "\(CurriculumItem.maximumHours)"))
+        }
+        guard !row["subject"].isEmpty else { throw Refusal(why: Sentence("The row names no subject.")) }
+        for (key, limit) in [("subject", 120), ("group", 80), ("block", 80), ("rooms", 400), ("teacher", 400)] where row[key].count > limit
+        {
+            throw Refusal(why: Sentence("«%@» may have up to %@ characters.", table.title(of: key) ?? key, "\(limit)"))
+        }
+        guard let doubles = ["": 0, "нет": 0, "да": 1][row["doubles"].folded] ?? Int(row["doubles"]), (0...halfHours / 4).contains(doubles)
+        else { throw Refusal(why: Sentence("Write how many double lessons a week has. Each takes two hours.")) }
+        for set in sets where set.count == 1 { counts[set[0], default: 0] += 0 }
+        guard halfHours > 0 else { return account.skip(row: row.line, cells: row.cells, why: Sentence("It has no hours.")) }
+        let meant: String? = index.said[.init(kind: .subject, text: row["subject"])].flatMap { $0.isEmpty ? nil : $0 }
+        let subject: String = subjects.adopt(meant ?? row["subject"])
+        let group: String = ["весь класс", "все", "-", "—"].contains(row["group"].folded) ? "" : row["group"]
+        let shares: [String] = group.isEmpty ? teacher.components(separatedBy: "/") : [teacher.replacing("/", with: ",")]
+        if shares.count > 1 { account.guess(Sentence("Teachers with a slash between them get a subgroup each.")) }
+        let ownRooms: [String] = row["rooms"].components(separatedBy: "/")
+        for classes in sets {
+            for (place, share) in shares.enumerated() {
+                let listed: [String] = CurriculumItem.names(in: ownRooms.count == shares.count ? ownRooms[place] : row["rooms"])
+                let bare: CurriculumItem = CurriculumItem(
+                    classes: classes, subject: subject, groupTitle: shares.count > 1 ? "\(place + 1)" : group, halfHours: halfHours,
+                    rooms: listed.map { rooms.adopt($0) }, doubles: doubles, block: row["block"])
+                guard var item = context.groups.resolved(bare) else { continue }
+                item.teachers = CurriculumItem.names(in: share).compactMap { find($0, for: item) }.withoutRepeats
+                try add(item)
+            }
+        }
+    }
+
+    private mutating func add(_ item: CurriculumItem) throws(Refusal) {
+        if let place = places[item.key] {
+            // A group of several classes stands in the column of each.
+            guard item.classes.count == 1 || items[place].halfHours != item.halfHours else { return }
+            guard items[place].halfHours + item.halfHours <= CurriculumItem.maximumHours * 2 else {
+                throw Refusal(why: Sentence("With the rows above, the subject has more than %@ hours.", "\(CurriculumItem.maximumHours)"))
+            }
+            items[place].halfHours += item.halfHours
+            items[place].doubles += item.doubles
+            items[place].rooms = (items[place].rooms + item.rooms).withoutRepeats
+            return account.guess(Sentence("%@ comes several times, so its hours are added up.", title(item)))
+        }
+        guard counts[item.classes[0]] ?? 0 < CurriculumItem.maximumCount else {
+            throw Refusal(why: Sentence("A class may have up to %@ rows.", "\(CurriculumItem.maximumCount)"))
+        }
+        guard items.count < CurriculumList.maximumRows else { throw Refusal(why: CurriculumList.tooLong.sentence) }
+        counts[item.classes[0]]? += 1
+        places[item.key] = items.count
+        items.append(item)
+    }
+
+    /// Finds a teacher on the staff, or among those whom the item has, which tells namesakes apart and keeps one who has left.
+    private mutating func find(_ name: String, for item: CurriculumItem) -> UUID? {
+        guard !["", "вакансия", "vacancy", "нет"].contains(name.foldedWords.joined()) else { return nil }
+        if case .one(let id) = index.teacher(name) { return id }
+        if let own = stored(like: item).flatMap(\.teachers).first(where: { context.names[$0]?.full == name }) { return own }
+        unknownTeachers.append(name)
+        return nil
+    }
+
+    private func stored(like item: CurriculumItem) -> [CurriculumItem] {
+        context.curriculum.items.filter { $0.classes == item.classes && $0.subject == item.subject && $0.groupTitle == item.groupTitle }
+    }
+
+    /// Returns the items with the identifiers of those that they replace, and with what the table does not speak of.
+    private mutating func completed() -> [CurriculumItem] {
+        var taken: Set<UUID> = []
+        return items.flatMap { divided($0) }.flatMap { listed -> [CurriculumItem] in
+            var item: CurriculumItem = listed
+            let alike: [CurriculumItem] = stored(like: item).filter { !taken.contains($0.id) }
+            if filled.isSubset(of: ["class", "subject", "hours", "group"]), alike.reduce(0, { $0 + $1.halfHours }) == item.halfHours {
+                taken.formUnion(alike.map(\.id))
+                return alike
+            }
+            let old: CurriculumItem? = alike.first { $0.teachers == item.teachers && $0.block == item.block } ?? alike.first
+            if !filled.contains("teacher") { item.teachers = old?.teachers ?? appointed.teachers(of: item) }
+            guard let old else { return [item] }
+            taken.insert(old.id)
+            item.id = old.id
+            item.groups = old.groups
+            if !filled.contains("rooms") { item.rooms = old.rooms }
+            if !filled.contains("doubles") { item.doubles = min(old.doubles, item.maximumDoubles) }
+            if !filled.contains("block") { item.block = old.block }
+            return [item]
+        }
+    }
+
+    /// Gives the hours of a class to each of its subgroups in the subject, if the table has neither subgroups nor teachers.
+    private mutating func divided(_ item: CurriculumItem) -> [CurriculumItem] {
+        guard filled.isDisjoint(with: ["group", "teacher"]), item.classes.count == 1, stored(like: item).isEmpty else { return [item] }
+        let planned: [CurriculumItem] = context.curriculum.items(of: item.classes[0]).filter { $0.subject == item.subject }
+        let existing: [CurriculumItem] = context.groups.division(of: item.classes[0], for: item.subject).compactMap {
+            context.groups.resolved(.init(classes: $0.classIDs, subject: item.subject, groupTitle: $0.title, groups: [$0.id], halfHours: 1))
+        }
+        let parts: [CurriculumItem] = planned.isEmpty ? existing : planned
+        guard !parts.isEmpty else { return [item] }
+        account.guess(Sentence("The table names no subgroups, so each present group of a subject gets the hours of its class."))
+        return parts.compactMap { part in
+            var own: CurriculumItem = item
+            own.id = .v7()
+            own.classes = part.classes
+            own.groupTitle = part.groupTitle
+            own.groups = part.groups
+            return places.updateValue(0, forKey: own.key) == nil ? own : nil
+        }
+    }
+
+    private func warnings(_ changed: [CurriculumItem], gone: [CurriculumItem]) -> [Sentence] {
+        let known: Set<String> = Set(context.subjects)
+        let founded: [CurriculumItem] = changed.filter { !$0.groupTitle.isEmpty && $0.groups.contains { context.groups.part($0) == nil } }
+        let whole: [CurriculumItem] = items.filter(\.groupTitle.isEmpty)
+        let shared: [String] = Dictionary(grouping: whole.filter(\.block.isEmpty), by: title).filter { $0.value.count > 1 }.keys.sorted()
+        let fresh: [String] = known.isEmpty ? [] : changed.map(\.subject).filter { !known.contains($0) }
+        let sentences: [Sentence] = [
+            Sentence("These names fit no teacher, or several, so their hours are vacant: %@", Self.list(unknownTeachers)),
+            Sentence("These subjects are new to the school. Check that none is another name of one that it has: %@", Self.list(fresh)),
+            Sentence("These subgroups will be created with the timetable: %@", Self.list(founded.map(title))),
+            Sentence("The hours of several teachers add up here. If they teach subgroups, fill in «Подгруппа»: %@", Self.list(shared)),
+            Sentence("Not in the table, and so removed: %@", Self.list(gone.map(title))),
+        ]
+        return sentences.filter { $0.values != [""] }
+    }
+
+    private static func list(_ names: [String]) -> String {
+        let all: [String] = names.withoutRepeats
+        return all.prefix(20).joined(separator: "; ") + (all.count > 20 ? " …" : "")
+    }
+
+    private func title(_ item: CurriculumItem) -> String { "\(item.subject) (\(context.groups.learners(of: item)))" }
+
+    private func shown(_ item: CurriculumItem) -> ListOutcome.Stored {
+        ListOutcome.Stored([
+            ("Class", context.groups.learners(of: item)), ("Subject", item.subject), ("Hours a week", CurriculumItem.text(item.halfHours)),
+            ("Teacher", item.teachers.compactMap { context.names[$0]?.full }.joined(separator: ", ")),
+            ("Rooms", item.rooms.joined(separator: ", ")), ("Double lessons a week", item.doubles > 0 ? "\(item.doubles)" : ""),
+            ("Block of subjects", item.block),
+        ])
+    }
+}
