@@ -17,6 +17,7 @@ package enum TimetableRoutes {
         }
         TimetableImporter(database: database, outbox: outbox).addRoutes(to: &book)
         addLines(to: &book, database, outbox)
+        CheckRoutes.add(to: &book, database)
         addYear(to: &book, database, outbox)
         addHandovers(to: &book, database, outbox)
         SchoolCurriculumRoutes.add(to: &book, database)

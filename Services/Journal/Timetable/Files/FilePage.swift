@@ -30,6 +30,8 @@ struct FilePage: Page {
     let hasLeft: Bool
     let clashes: [String]
     let hasClashes: Bool
+    /// What the check finds in the weeks of the file's classes.
+    let topics: [CheckReport.Topic]
     let newGroups: [String]
     let hasNewGroups: Bool
     let parts: [ClassPart]
@@ -59,13 +61,13 @@ extension FilePage {
         let id = file.upload.id
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
-        let (names, matched, difference, planner) = try await database.read { tx in
+        let (names, matched, difference, checked) = try await database.read { tx in
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let difference = try ReplaceLines(
                 school: school, homes: matched.homes, newLines: matched.newLines, from: from
             ).difference(at: visit.today, in: tx)
-            return (names, matched, difference, try Planner(school, in: tx))
+            return (names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx))
         }
         title = visit.tr("New timetable")
         detail = "\(file.upload.fileName), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
@@ -83,9 +85,10 @@ extension FilePage {
                 .map { $0.trimmingCharacters(in: .whitespaces) }.filter { !$0.isEmpty }.joined(separator: ": ")
         }
         hasLeft = !left.isEmpty
-        let words = LineWords(planner, matched, visit)
-        clashes = words.clashes(matched.newLines, from: from)
+        let words = LineWords(checked.planner, matched, visit)
+        clashes = words.clashes(matched.newLines, from: from, sharedRooms: checked.sharedRooms)
         hasClashes = !clashes.isEmpty
+        topics = checked.topics(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in
                 "\(words.className(schoolClass)) \(subject): \(groups.map(\.title).sorted().joined(separator: ", "))"

@@ -64,14 +64,14 @@ struct LineWords {
     /// Teachers who would be in two places at once, and rooms that two classes would need (LS-12).
     ///
     /// - Parameter first: the day from which the lines are to hold.
-    func clashes(_ newLines: [ReplaceLines.NewLine], from first: Day) -> [String] {
+    func clashes(_ newLines: [ReplaceLines.NewLine], from first: Day, sharedRooms: Set<String> = []) -> [String] {
         var found: [String] = []
         let sorted: [ReplaceLines.NewLine] = newLines.sorted { $0.number < $1.number }
         for (weekday, all) in Dictionary(grouping: sorted, by: \.weekday).sorted(by: { $0.key < $1.key }) {
             for (index, one) in all.enumerated() {
                 for other in all.dropFirst(index + 1) where one.weeks.meets(other.weeks) {
                     let teachers: [UUID] = one.teachers.filter(other.teachers.contains)
-                    let rooms: [String] = one.rooms.filter(other.rooms.contains)
+                    let rooms: [String] = one.rooms.filter { other.rooms.contains($0) && !sharedRooms.contains($0) }
                     guard !teachers.isEmpty || !rooms.isEmpty,
                         !planner.timetable.sitTogether(
                             .init(subject: one.subject, teachers: one.teachers, rooms: one.rooms), of: classes(of: one.group),

@@ -21,11 +21,13 @@ package struct LineClashes: Sendable {
     private let individualHours: [GroupHour]
     /// The pupils of each subgroup, by group ID.
     private let members: [UUID: Set<UUID>]
+    private let roomCapacities: [String: Int]
 
     /// - Parameter day: the first day to check; lines that ended before it are ignored.
     package init(_ timetable: SchoolTimetable, from day: Day, in transaction: borrowing Transaction) throws {
         self.timetable = timetable
         first = day
+        roomCapacities = try RoomCapacities.of(school: timetable.school, in: transaction)
         individualHours = GroupHour.all(for: .individual, timetable, from: day)
         lines = try TimetableLine.of(school: timetable.school, in: transaction).filter { $0.until.map { day <= $0 } ?? true }
         let learners = try transaction.records(
@@ -59,10 +61,12 @@ package struct LineClashes: Sendable {
     ///   - old: the ID of the line that `line` replaces.
     package func of(_ line: TimetableLine, learning part: SchoolTimetable.Part?, insteadOf old: UUID? = nil) -> [Clash] {
         let classes = part?.classIDs ?? [line.group]
-        let ofLines: [Clash] = held(with: line, of: classes, insteadOf: old).flatMap { other -> [Clash] in
+        let others: [TimetableLine] = held(with: line, of: classes, insteadOf: old)
+        let full: [String] = line.rooms.filter { room in others.count { $0.rooms.contains(room) } >= roomCapacities[room] ?? 1 }
+        let ofLines: [Clash] = others.flatMap { other -> [Clash] in
             let isTogether = timetable.sitTogether(line.content, of: classes, other.content, of: timetable.classes(of: other.group))
             let teachers = isTogether ? [] : line.teachers.filter(other.teachers.contains)
-            let rooms = isTogether ? [] : line.rooms.filter(other.rooms.contains)
+            let rooms = isTogether ? [] : full.filter(other.rooms.contains)
             let isBoth = meet(part, classes, timetable.part(other.group), timetable.classes(of: other.group))
             return teachers.map { .teacher($0, other) } + rooms.map { .room($0, other) } + (isBoth ? [.pupils(other)] : [])
         }

@@ -2,6 +2,7 @@ import Directory
 import Events
 import Foundation
 import Kernel
+import Lists
 import Postgres
 import Web
 
@@ -56,6 +57,10 @@ struct WeekLessonsPage: Page {
     let files: String
     /// A warning that the week has a lesson number 0, before the first (LS-9).
     let warning: String?
+    /// What the check finds in the class's week; nil if it finds nothing.
+    let findings: Folded<String>?
+    /// The address of the check of the whole timetable.
+    let check: String
     let unstaffed: [UnstaffedLoad]
     let adding: [Field]
     let subjects: [String]
@@ -75,6 +80,7 @@ extension WeekLessonsPage {
         /// The lines of the chosen class that have not ended.
         let lines: [TimetableLine]
         let clashes: LineClashes
+        let checked: CheckedTimetable
         let groups: [GroupRecord]
         let unstaffed: [UnstaffedLoad]
 
@@ -87,6 +93,7 @@ extension WeekLessonsPage {
             let first = max(today, planner.timetable.calendar.firstDay(ofYearWith: today))
             lines = try TimetableLine.of(school: school, only: chosen.id, in: tx).filter { first <= $0.until ?? first }
             clashes = try LineClashes(planner.timetable, from: first, in: tx)
+            checked = try CheckedTimetable(planner, on: first, today: today, in: tx)
             groups = try planner.groups(of: chosen.id, in: tx)
             unstaffed = try UnstaffedLoad.all(planner.timetable, today: today, in: tx)
         }
@@ -147,6 +154,9 @@ extension WeekLessonsPage {
         files = Routes.address("/journal/schools/{school}/timetable-files", school)
         let isEarly = read.lines.contains { $0.number == 0 }
         warning = isEarly ? visit.tr("A lesson 0 stands in the week: lessons should not begin before the first.") : nil
+        let warnings: [String] = read.checked.warnings(about: chosen.id, lines: read.lines, visit)
+        findings = warnings.isEmpty ? nil : Folded(warnings, shown: 3, visit)
+        check = PlanningStep.check.address(school)
         let learners =
             [(chosen.id, chosen.name.text)]
             + read.groups.map { ($0.id, $0.kind.takesWholeClasses ? $0.title : "\(chosen.name.text), \($0.subject ?? ""): \($0.title)") }

@@ -19,7 +19,7 @@ enum PlanningStep: CaseIterable, Sendable {
         case .load: Routes.address("/journal/schools/{school}/planning/load", school, query: ["year": year])
         case .wishes: Routes.address("/journal/schools/{school}/planning/wishes", school, query: ["year": year])
         case .draft: Routes.address("/journal/schools/{school}/planning/draft", school, query: ["year": year])
-        case .check: Routes.address("/journal/schools/{school}/planning/check", school)
+        case .check: Routes.address("/journal/schools/{school}/planning/check", school, query: ["year": year])
         }
     }
 

@@ -7,14 +7,18 @@ import Postgres
 /// A school's classes, bells, subgroups and norms on a day, from which timetable lines become a ``SchoolWeek``.
 struct WeekFrame: Sendable {
     let timetable: SchoolTimetable
-    let day: Day
+    private(set) var day: Day
     let norms: WeekNorms
-    /// The lines that hold on the day.
-    let lines: [TimetableLine]
+    /// The school's lines of any dates.
+    let allLines: [TimetableLine]
     private let records: [ClassRecord]
     private let school: SchoolRecord?
     private let subjects: SubjectSettings
-    private let pupilSets: [UUID: [Set<UUID>]]
+    private var pupilSets: [UUID: [Set<UUID>]]
+
+    /// The lines that hold on the day.
+    var lines: [TimetableLine] { allLines.filter { $0.holds(on: day) } }
+    var hasBuildings: Bool { school?.buildings.isEmpty == false }
 
     /// Reads the frame with at most four statements.
     ///
@@ -25,7 +29,7 @@ struct WeekFrame: Sendable {
         self.school = try Directory.school(school, in: tx)
         timetable = snapshot.timetable()
         subjects = snapshot.subjects
-        lines = snapshot.lines.filter { $0.holds(on: day) }
+        allLines = snapshot.lines
         records = classes
         norms = try WeekNorms.of(school: school, in: tx)
         let calendar: SchoolCalendar = snapshot.calendar
@@ -49,6 +53,13 @@ struct WeekFrame: Sendable {
         return Dictionary(grouping: rows, by: \.0).mapValues { $0.map { Set($0.1) } }
     }
 
+    /// Returns the frame with the lines and bells of another day, on which the subgroups' pupils count as unknown.
+    func moved(to other: Day) -> WeekFrame {
+        var moved: WeekFrame = self
+        if other != day { (moved.day, moved.pupilSets) = (other, [:]) }
+        return moved
+    }
+
     /// Returns a lesson without a place, with the points and the kind that its subject has in the grade of its first class.
     func lesson(_ subject: String, of group: UUID, classes: [UUID], isWhole: Bool) -> SchoolWeek.Lesson {
         let grade: Int? = classes.first.flatMap { timetable.grades[$0] }
@@ -62,8 +73,10 @@ struct WeekFrame: Sendable {
     ///
     /// The subgroups of a class that learn at one hour are tied. Ties and meetings are numbered below the count of the lines.
     ///
-    /// - Parameter homes: the classes of the subgroups that the timetable does not have yet.
-    func lessons(of lines: [TimetableLine], homes: [UUID: [UUID]] = [:]) -> [SchoolWeek.Lesson] {
+    /// - Parameters:
+    ///   - homes: the classes of the subgroups that the timetable does not have yet.
+    ///   - sharedRooms: the rooms with a stated capacity, in which each teacher's lesson takes a place.
+    func lessons(of lines: [TimetableLine], homes: [UUID: [UUID]] = [:], sharedRooms: Set<String> = []) -> [SchoolWeek.Lesson] {
         let present: Set<UUID> = Set(records.map(\.id))
         // Reading a subject's name is slow, and a group has each subject several times.
         var known: [UUID: [String: SchoolWeek.Lesson]] = [:]
@@ -83,7 +96,10 @@ struct WeekFrame: Sendable {
         for hour in Dictionary(grouping: found.indices, by: { found[$0].present?.hour }).values {
             link(hour.filter { found[$0].division != nil }, by: \.tie, in: &found) { $0.classes.contains(where: $1.classes.contains) }
             for room in Dictionary(grouping: hour, by: { found[$0].roomChoices }).values {
-                link(room, by: \.meeting, in: &found, where: sitTogether)
+                link(room, by: \.meeting, in: &found) { one, other in
+                    let sharesRoom: Bool = !one.roomChoices.isEmpty && sharedRooms.isDisjoint(with: one.roomChoices)
+                    return (sharesRoom || one.teachers.contains(where: other.teachers.contains)) && sitTogether(one, other)
+                }
             }
         }
         return found
@@ -109,9 +125,7 @@ struct WeekFrame: Sendable {
 
     /// Whether two lessons with one number and the same rooms are held together, by the rule of the timetable's editor.
     private func sitTogether(_ one: SchoolWeek.Lesson, _ other: SchoolWeek.Lesson) -> Bool {
-        guard let hour = one.present?.hour, !one.roomChoices.isEmpty || one.teachers.contains(where: other.teachers.contains) else {
-            return false
-        }
+        guard let hour = one.present?.hour else { return false }
         let contents: [LessonChange.Content] = [one, other].map { .init(subject: $0.subject, teachers: $0.teachers, rooms: $0.roomChoices) }
         return timetable.sitTogether(contents[0], of: one.classes, contents[1], of: other.classes)
             && timetable.overlap((hour.number, one.classes), (hour.number, other.classes), onEvery: hour.weekday, from: day, until: day + 6)

@@ -1,0 +1,55 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+@testable import JournalCore
+
+/// Today is Friday, 20 November 2026.
+@Suite("Warnings about a timetable", .serialized, .database(JournalService.migrations)) struct TimetableCheckTests {
+    private let divided: DividedClass = DividedClass()
+
+    @Test("TT-1: a long day is named in the preview, the editor and the check, is saved all the same, and follows the school's norms")
+    func longMonday() async throws {
+        try await divided.open()
+        try await divided.school.serve { [school = divided.school] client in
+            let deputy = try await school.reader(school.director, client)
+            let root = "/journal/schools/\(school.school.text)"
+            func expect(_ address: String, says text: String, _ isSaid: Bool = true) async throws {
+                let page = try await deputy.get(address)
+                #expect(page.status == .ok && page.body.replacing("\u{A0}", with: " ").contains(text) == isSaid, "\(address): \(text)")
+            }
+            let list = (["класс;день;урок;предмет"] + (1...9).map { "7Б;пн;\($0);Биология" }).joined(separator: "\n")
+            let sent = try await deputy.post(
+                "\(root)/timetable-files", ["from": "2026-11-23"], file: "file", named: "a.csv", Data(list.utf8))
+            let preview = try #require(sent.location)
+            try await expect(preview, says: "7 «Б», понедельник: 9 уроков при норме 7.")
+            try await expectEqual(deputy.post(preview, ["from": "2026-11-23", "take": "yes"]).status, .seeOther)
+            let tenth = ["group": school.schoolClass.text, "from": "2026-11-30", "weekday": "1", "number": "10", "subject": "История"]
+            let editor = try #require(try await deputy.post("\(root)/timetable-lines", tenth).location)
+            try await expect(editor, says: "С 30 ноября — 7 «Б», понедельник: 10 уроков при норме 7.")
+            try await expect("\(root)/planning/check", says: "при норме", false)
+            let (check, norms) = ("\(root)/planning/check?day=2026-11-30", "\(root)/planning/norms")
+            try await expect(check, says: "понедельник 69, вторник 0")
+
+            let biology = NormsForms.ofGrade.points(of: "Биология", at: school.school).name
+            let refused = try await deputy.post("\(norms)/grade", ["grade": "7", "daily": "0", biology: "19"])
+            #expect(refused.status == .unprocessableContent && refused.body.contains("value=\"19\""))
+            try await expectEqual(deputy.post("\(norms)/grade", ["grade": "7", "daily": "8", biology: "1"]).status, .seeOther)
+            try await expectEqual(deputy.post(norms, ["light": "1", "latest": "7:00"]).status, .unprocessableContent)
+            try await expectEqual(deputy.post(norms, ["light": "1", "latest": "10:00"]).status, .seeOther)
+            for text in ["10 уроков при норме 8", "понедельник 15,", "без облегчённого дня", "позже 10:00"] {
+                try await expect(check, says: text)
+            }
+            try await expect("\(norms)?grade=7", says: "По умолчанию: 7.")
+            try await expectEqual(deputy.post("\(norms)/grade", ["grade": "7", "daily": "", biology: ""]).status, .seeOther)
+            try await expectEqual(
+                school.database.read { try WeekNorms.of(school: school.school, in: $0) }, WeekNorms(latestEnd: 600, lightWeekdays: [1]))
+        }
+    }
+}
