@@ -92,7 +92,7 @@ struct JournalRoutes {
         book.page("/journal/groups/{group}/register", .enterLessons, about: .group(parameter: "group"), inputs: RegisterPage.query) {
             try await RegisterPage(for: $0, database)
         }
-        TimetableRoutes.add(to: &book, database, outbox) { try ClosedPeriodTitles.of($0, $1, in: $2) }
+        TimetableRoutes.add(to: &book, database, outbox, pages) { try ClosedPeriodTitles.of($0, $1, in: $2) }
         NewYearRoutes.add(to: &book, database, outbox)
         SubstitutionRoutes.add(to: &book, database, outbox)
         for door in ListDoor.ofYear { door.add(to: &book, database, outbox, pages) }

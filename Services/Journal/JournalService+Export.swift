@@ -41,7 +41,7 @@ extension JournalService {
             """,
             .papers: "report_copy archive_year archive_class archive_volume archive_removal contract_funding",
             .unfinished: """
-            waiting_line timetable_file control_work_request study_application course_sign_up
+            waiting_line timetable_file timetable_draft timetable_run control_work_request study_application course_sign_up
             club_answer planned_teacher year_change new_class interrupted_member suspended_seat
             """,
             .teaching: """

@@ -11,11 +11,14 @@ package enum TimetableRoutes {
     /// Returns the titles of the closed periods that contain some days, each given with its class.
     package typealias FindClosed = @Sendable ([Day: UUID], Visit, borrowing Transaction) throws -> [String]
 
-    package static func add(to book: inout RouteBook, _ database: Database, _ outbox: Outbox, closedPeriods: @escaping FindClosed) {
+    package static func add(
+        to book: inout RouteBook, _ database: Database, _ outbox: Outbox, _ pages: Pages, closedPeriods: @escaping FindClosed
+    ) {
         book.page("/journal/timetable", .seeTimetable, about: .oneself, inputs: TimetablePage.inputs) {
             try await TimetablePage(for: $0, database)
         }
         TimetableImporter(database: database, outbox: outbox).addRoutes(to: &book)
+        DraftForms(database: database, outbox: outbox).addRoutes(to: &book, pages)
         addLines(to: &book, database, outbox)
         CheckRoutes.add(to: &book, database)
         addYear(to: &book, database, outbox)

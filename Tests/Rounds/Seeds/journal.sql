@@ -23,6 +23,10 @@ select put('study_group', 'id', own(2)::text, 'kind', 'club', 'subject', 'Шах
 -- served: made_at is not null and attempts = 1 from school_export where id = own()
 select put('school_export', 'year', '2026', 'asked_at', '2026-11-27'), put('term', 'starts_on', '2026-09-01', 'ends_on', '2026-12-28');
 
+-- round ComposerRound fails in timetable_run
+-- served: outcome is not null and attempts = 1 from timetable_run where id = own()
+select put('timetable_run');
+
 -- round StandingRound fails in term_standing
 -- served: count(*) = 0 from term_standing where school_id = own()
 select put('term_standing', 'better', '0', 'among', '1', 'has_other_schools', 'false');

@@ -43,6 +43,8 @@ struct FilePage: Page {
     let alarm: String?
     let address: String
     let bring: String
+    /// The address of the draft that is shown; nil for a file.
+    let draft: String?
     /// The address of the page that asks what ambiguous columns mean; nil if there are none.
     let columns: String?
     /// Where the columns of a list are chosen otherwise, while none is in doubt.
@@ -70,7 +72,8 @@ extension FilePage {
             return (names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx))
         }
         title = visit.tr("New timetable")
-        detail = "\(file.upload.fileName), \(visit.trn(file.timetable.lessons.count, "%d lesson", "%d lessons"))"
+        let count: Int = file.timetable.composed?.lines.count ?? file.timetable.lessons.count
+        detail = "\(file.upload.fileName), \(visit.trn(count, "%d lesson", "%d lessons"))"
         func field(_ name: NameIndex.Name, _ count: Int?) -> Field {
             NameFields.field(name, count, names, matched, form)
         }
@@ -108,6 +111,7 @@ extension FilePage {
         alarm = errors["names"]
         address = Routes.address("/journal/schools/{school}/timetable-files/{file}", school, id)
         bring = Routes.address("/journal/schools/{school}/timetable-files", school)
+        draft = file.timetable.composed.map { DraftPage.address(school, PlanningYear(of: $0.day)) }
         account = AccountView(file.timetable.account, visit)
         foldedNames = Folded(self.names, shown: 2, visit)
         foldedLeft = Folded(left, shown: 2, visit)

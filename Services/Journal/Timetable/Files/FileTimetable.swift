@@ -38,6 +38,8 @@ struct FileTimetable: Codable, Sendable, Equatable {
     var left: [Left] = []
     /// Whether a list has columns that can be read in two ways. Its account names them.
     var hasDoubts: Bool?
+    /// The lines of a draft, which stand in place of ``lessons``; nil for a file.
+    var composed: ComposedTimetable?
     /// The storage of ``account``; nil in uploads that were stored without one.
     private var keptAccount: CellAccount?
 

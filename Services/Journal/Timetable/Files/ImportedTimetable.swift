@@ -10,7 +10,7 @@ struct ImportedTimetable: Sendable {
     struct Settings: Sendable {
         /// The day from which the timetable is to hold.
         var from: Day
-        /// Whether the upload holds a ``FileTimetable`` as JSON in place of the file, as earlier versions stored it.
+        /// Whether the upload holds a ``FileTimetable`` as JSON in place of a file: a draft, or an upload of an earlier version.
         var isParsed = false
 
         var text: String { from.iso + (isParsed ? Self.parsedMark : "") }

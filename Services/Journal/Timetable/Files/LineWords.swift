@@ -21,12 +21,15 @@ struct LineWords {
 
     private func classes(of group: UUID) -> [UUID] { homes[group] ?? planner.timetable.classes(of: group) }
 
+    /// Returns the weeks in which a lesson is held; nil for every week.
+    static func weeks(_ weeks: WeekMask, _ visit: Visit) -> String? {
+        weeks == .everyWeek ? nil : weeks.text == "10" ? visit.tr("odd weeks") : weeks.text == "01" ? visit.tr("even weeks") : weeks.text
+    }
+
     private func words(
         _ group: UUID, _ weekday: Int, _ number: Int, _ subject: String, _ teachers: [UUID], _ rooms: [String], _ weeks: WeekMask
     ) -> String {
-        let cycle =
-            weeks == .everyWeek
-            ? nil : weeks.text == "10" ? visit.tr("odd weeks") : weeks.text == "01" ? visit.tr("even weeks") : weeks.text
+        let cycle: String? = Self.weeks(weeks, visit)
         let parts = [subject, groups[group]?.title ?? planner.timetable.part(group)?.title, cycle] + teachers.map(planner.name) + rooms
         return "\(visit.format.weekday(number: weekday)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
     }

@@ -20,6 +20,8 @@ struct MatchedTimetable: Sendable {
     private var known: [Taught: [UUID]] = [:]
     /// Whether the file names no teachers, so that the present ones go on.
     let namesNoTeachers: Bool
+    /// The day whose teachers a draft names; nil for a file.
+    let composedFor: Day?
     /// The names that could not be resolved, each with the number of its lessons.
     private(set) var unknown: [NameIndex.Name: Int] = [:]
     /// The number of lessons whose class is unknown.
@@ -32,7 +34,8 @@ struct MatchedTimetable: Sendable {
     init(_ file: FileTimetable, _ names: NameIndex, school: UUID, in transaction: borrowing Transaction) throws {
         groups = try NeededGroups(school, in: transaction)
         // A table that hangs in the hall says what is learned, not always with whom: whoever teaches it now goes on.
-        namesNoTeachers = file.lessons.allSatisfy(\.teachers.isEmpty)
+        namesNoTeachers = file.composed == nil && file.lessons.allSatisfy(\.teachers.isEmpty)
+        composedFor = file.composed?.day
         if namesNoTeachers {
             // After a change of year those are the teachers who were accepted for it.
             let accepted = try transaction.rows(
@@ -51,6 +54,21 @@ struct MatchedTimetable: Sendable {
             }
         }
         for lesson in file.lessons { add(lesson, names) }
+        if let composed = file.composed { add(composed) }
+    }
+
+    private mutating func add(_ composed: ComposedTimetable) {
+        // The school may have made one of the draft's new subgroups meanwhile.
+        var found: [UUID: UUID] = [:]
+        for new in composed.newGroups { found[new.id] = groups.find(new.title, of: new.schoolClass, learning: new.subject) }
+        for line in composed.lines {
+            let group: UUID = found[line.group] ?? line.group
+            homes[group] = composed.homes[line.group] ?? [group]
+            newLines.append(
+                ReplaceLines.NewLine(
+                    group: group, weekday: line.weekday, number: line.number, subject: line.subject, rooms: line.rooms,
+                    teachers: line.teachers, weeks: line.weeks))
+        }
     }
 
     private mutating func ask<Value: Sendable & Equatable>(
@@ -111,8 +129,12 @@ struct TakeTimetable {
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try matched.groups.make(school: school, from: from, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
+        let earlier: [TimetableLine] = try TimetableLine.of(school: school, in: transaction)
         try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from).run(at: today, in: transaction)
         if matched.namesNoTeachers { try HandOverLoad.repeatUntilReturn(at: school, from: from, today: today, in: transaction) }
+        if let day = matched.composedFor {
+            try HandOverLoad.repeatChanges(after: day, at: school, replacing: earlier, from: from, in: transaction)
+        }
         try FollowTimetable(school: school).run(at: now, in: transaction)
     }
 }

@@ -7,7 +7,7 @@ import Postgres
 /// The subgroups that an imported timetable needs: the existing ones, and those to be created.
 struct NeededGroups: Sendable {
     /// A part of a class that has no group yet.
-    struct New: Sendable, Hashable {
+    struct New: Codable, Sendable, Hashable {
         let id: UUID
         let schoolClass: UUID
         let subject: String
@@ -49,7 +49,9 @@ struct NeededGroups: Sendable {
         for group in new {
             let isNew = try StudyGroups.found(
                 group.id, .subgroup, group.title, group.subject, classes: [group.schoolClass], school: school, in: transaction)
-            guard isNew else { continue }
+            // A closed subgroup of this title has the same identifier, and lessons of a closed group would reach no pupil.
+            let reopened: Int = try transaction.execute("update study_group set ended = false where id = \(group.id) and ended")
+            guard isNew || reopened > 0 else { continue }
             founded.insert(group.id)
             try transaction.execute(
                 """

@@ -22,15 +22,15 @@ struct TimetableImporter: Importer {
     ).checked(.tr("Choose a file.")) { file, _ in !file.content.isEmpty }
     static let from = Input.holdsFrom
     static let take = Input.yesWhenSent("take")
+    private static let path: String = "/journal/schools/{school}/timetable-files"
 
     var endpoint: ImportEndpoint {
-        let path = "/journal/schools/{school}/timetable-files"
-        var endpoint = ImportEndpoint(path, parameter: "file", .manageTimetable, file: Self.file)
+        var endpoint = ImportEndpoint(Self.path, parameter: "file", .manageTimetable, file: Self.file)
         endpoint.query = ImportTimetablePage.query
         endpoint.uploadInputs = Self.file.and(Self.from)
         endpoint.loadInputs = NameFields.meaning.and(Self.from).and(Self.take)
         endpoint.life = ImportedTimetable.life
-        endpoint.adoption = { ImportedTimetable.adoption(of: $0, at: path, $1) }
+        endpoint.adoption = { ImportedTimetable.adoption(of: $0, at: Self.path, $1) }
         return endpoint
     }
 
@@ -52,6 +52,15 @@ struct TimetableImporter: Importer {
             return ReceivedFile(sent, about: about, asksForColumns: true)
         }
         return ReceivedFile(sent, about: about)
+    }
+
+    /// Stores a draft as if it had been uploaded, and returns the address of its preview.
+    func offer(_ draft: FileTimetable, from: Day, _ visit: Visit, in tx: borrowing Transaction) throws -> String {
+        let school: UUID = try visit.uuid("school")
+        let id: UUID = try ImportedList.keep(
+            FormFile(name: visit.tr("Composed draft"), content: JSONEncoder().encode(draft)), at: Self.path, school,
+            about: ImportedTimetable.Settings(from: from, isParsed: true).text, by: visit.viewer.personID, now: visit.now, in: tx)
+        return endpoint.address(of: id, at: school)
     }
 
     func columns(of upload: ImportedList, _ visit: Visit) async throws -> ColumnChoice {
@@ -81,6 +90,10 @@ struct TimetableImporter: Importer {
                 } else {
                     try await parse(upload.content, upload.fileName, visit)
                 }
+            let school = try visit.uuid("school")
+            if let composed = timetable.composed, try await !database.read({ try composed.isCurrent(at: school, in: $0) }) {
+                throw UploadRefused(visit.tr("Classes, groups or teachers have changed. Open the draft and show its changes again."))
+            }
             return ImportedTimetable(upload: upload, settings: settings, timetable: timetable)
         } catch let refused as FileTimetable.Refused {
             throw UploadRefused(Self.words(refused, visit))

@@ -32,6 +32,33 @@ struct HandOverLoad {
         }
     }
 
+    /// Repeats the handovers and returns that come after a day, in new lines that name the teachers of that day.
+    ///
+    /// - Parameters:
+    ///   - earlier: the lines that were replaced. They say which subjects change hands.
+    ///   - from: the first day of the new lines.
+    static func repeatChanges(
+        after day: Day, at school: UUID, replacing earlier: [TimetableLine], from: Day, in tx: borrowing Transaction
+    ) throws {
+        for handover in try LoadHandover.standing(at: school, since: PlanningYear(of: day).first, in: tx) {
+            var change: LoadHandover = handover
+            if handover.from <= day {
+                guard let until = handover.until, day <= until else { continue }
+                change = LoadHandover(
+                    id: handover.id, school: school, teacher: handover.successor, successor: handover.teacher, from: until + 1,
+                    until: nil, groups: handover.groups, offers: [])
+            }
+            let first: Day = max(from, change.from)
+            guard change.includes(first) else { continue }
+            let given: [TimetableLine] = earlier.filter { $0.teachers.contains(change.successor) && $0.holds(on: first) }
+            let lines: [TimetableLine] = try TimetableLine.of(school: school, in: tx).filter { line in
+                change.groups.contains(line.group) && line.teachers.contains(change.teacher) && line.holds(on: first)
+                    && given.contains { $0.group == line.group && $0.subject == line.subject }
+            }
+            try split(lines, by: change, in: tx)
+        }
+    }
+
     /// Cuts each line into the teacher's days before, the successor's days and the teacher's days after the return.
     private static func split(_ lines: [TimetableLine], by handover: LoadHandover, in tx: borrowing Transaction) throws {
         let ids: [UUID] = lines.map(\.id)

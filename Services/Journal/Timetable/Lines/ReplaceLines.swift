@@ -5,7 +5,7 @@ import Postgres
 /// Classes get new lessons of the week from a day on. What was before that day stays as it was.
 struct ReplaceLines {
     /// A lesson of the week as it is to be.
-    struct NewLine: Sendable, Hashable {
+    struct NewLine: Codable, Sendable, Hashable {
         let group: UUID
         let weekday: Int
         let number: Int

@@ -1,0 +1,197 @@
+import Directory
+import Foundation
+import Kernel
+import Lists
+import Postgres
+import Web
+
+/// Where a timetable is composed: what stands in its way, the run's progress, and the draft with its pins and moves.
+struct DraftPage: Page {
+    /// A lesson that the page names outside the grid.
+    struct NamedLesson: Encodable, Sendable {
+        let name: String
+        let link: String?
+    }
+
+    /// The lesson that is being moved.
+    struct Chosen: Encodable, Sendable {
+        let id: String
+        let name: String
+        /// Where it stands; nil without a place.
+        let place: String?
+        let isPinned: Bool
+        let back: String
+    }
+
+    /// The draft, with the week of one class or teacher.
+    struct Shown: Encodable, Sendable {
+        let heading: String
+        let summary: String
+        let isBroken: Bool
+        let version: String
+        /// Whether the timetable has exactly these lessons from the draft's first day.
+        let isInForce: Bool
+        let mayUndo: Bool
+        let unplaced: Folded<NamedLesson>?
+        /// The lessons that FET could not take.
+        let setAside: Folded<NamedLesson>?
+        let owner: String
+        let ownerName: String
+        let owners: Field
+        let isWeekPinned: Bool
+        /// The label of the button that removes every pin; nil without pins.
+        let unpinAll: String?
+        let chosen: Chosen?
+        let grid: DraftGrid
+        let report: CheckReport
+    }
+
+    private struct Reading: Sendable {
+        let sheet: DraftWeek
+        let planner: Planner
+        let run: ComposerRun?
+        /// The timetable's lines on the draft's first day.
+        let lines: [TimetableLine]
+
+        var isInForce: Bool {
+            let own: Set<ReplaceLines.NewLine> = Set(sheet.lines)
+            let byGroup: [UUID: [TimetableLine]] = Dictionary(grouping: lines, by: \.group)
+            return own.count == lines.count && own.allSatisfy { byGroup[$0.group]?.contains(where: $0.isSame) ?? false }
+        }
+    }
+
+    static let template: String = "planning/draft"
+    let title: String
+    let section: String = "timetable"
+    let steps: LinkRow
+    let years: LinkRow
+    let year: Int
+    let address: String
+    let alarm: String?
+    let isInstalled: Bool
+    private(set) var noCurriculum: String?
+    let curriculum: String
+    let wishes: String
+    let progress: RunProgress?
+    /// What became of the last run, unless it simply finished.
+    private(set) var outcome: String?
+    private(set) var obstacles: Folded<String>?
+    private(set) var draft: Shown?
+    let fields: [Field]
+    /// Whether there is a timetable from which a draft can begin.
+    let mayCopy: Bool
+
+    static func address(_ school: UUID, _ year: PlanningYear, owner: UUID? = nil, lesson: UUID? = nil) -> String {
+        Routes.address("/journal/schools/{school}/planning/draft", school, query: ["year": year.number, "of": owner, "lesson": lesson])
+    }
+
+    init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
+        let school: UUID = try visit.uuid("school")
+        let sent: FormReader? = errors == nil ? nil : try await visit.formReader()
+        let year: PlanningYear = DraftInputs.year(sent, visit)
+        let typedDay: Day? = sent?[DraftInputs.from]
+        let read: Reading = try await database.read { try Self.read(school, year, from: typedDay, visit, in: $0) }
+        let sheet: DraftWeek = read.sheet
+        let isOfSettings: Bool = sent?.has(DraftInputs.from) ?? false
+        let form: FormRenderer = try await FormRenderer(for: visit, errors: isOfSettings ? errors : nil)
+        title = visit.tr("Composing the timetable")
+        steps = PlanningStep.draft.tabs(school, visit)
+        years = year.tabs(visit) { Self.address(school, $0) }
+        self.year = year.number
+        address = Routes.address("/journal/schools/{school}/planning/draft", school)
+        alarm = errors.map { $0["form"] ?? $0[DraftInputs.from] ?? visit.tr("Nothing was changed: the form is not filled in correctly.") }
+        isInstalled = FETProgram.installed() != nil
+        curriculum = Routes.address("/journal/schools/{school}/planning/curriculum", school, query: ["year": year.number])
+        wishes = Routes.address("/journal/schools/{school}/planning/wishes", school, query: ["year": year.number])
+        progress = read.run.flatMap { RunProgress($0, visit) }
+        mayCopy = sheet.week.lessons.contains { $0.present != nil && $0.pinned == nil }
+        fields = [
+            form.field(DraftInputs.from, sheet.draft.from), mayCopy ? form.field(DraftInputs.keepsPresent, sheet.draft.keepsPresent) : nil,
+            isInstalled ? form.field(DraftInputs.seconds, 60) : nil,
+        ].compactMap(\.self)
+        guard progress == nil else { return }
+        guard !sheet.curriculum.isEmpty else {
+            noCurriculum = visit.tr("There is no curriculum for %@ yet.", year.title)
+            return
+        }
+        let words: DraftWords = DraftWords(sheet, read.planner, visit)
+        if !sheet.draft.places.isEmpty {
+            draft = Self.shown(read, owner: sent?[DraftInputs.owner] ?? visit.query(DraftInputs.owner), words)
+        }
+        guard draft?.chosen == nil else { return }
+        // A draft that keeps every rule proves that nothing is in the way.
+        if draft?.isBroken != false || isOfSettings {
+            let found: [String] = WeekObstacle.all(in: sheet.problem).map { words.sentences.sentence($0) }
+            obstacles = found.isEmpty ? nil : Folded(found, shown: 3, visit)
+        }
+        outcome =
+            switch read.run?.year == year ? read.run?.outcome : nil {
+            case .stopped: visit.tr("Composing was stopped. If it had found a variant by then, that is the draft.")
+            case .failed: visit.tr("Composing failed three times. Try again, or ask the server's administrator to read Journal's log.")
+            default: nil
+            }
+    }
+
+    private static func read(_ school: UUID, _ year: PlanningYear, from typed: Day?, _ visit: Visit, in tx: borrowing Transaction) throws
+        -> Reading
+    {
+        let planner: Planner = try Planner(school, in: tx)
+        let calendar: SchoolCalendar = planner.timetable.calendar
+        let first: Day = calendar.firstDay(ofYearWith: year.first)
+        let stored: TimetableDraft = try TimetableDraft.of(school: school, year, in: tx) ?? TimetableDraft(school: school, from: first)
+        var draft: TimetableDraft = stored.current(on: visit.today)
+        // Lessons have begun, and families have their week.
+        if stored.from < visit.today { draft.keepsPresent = true }
+        draft.from = typed ?? draft.from
+        return try Reading(
+            sheet: DraftWeek(draft, in: tx), planner: planner, run: ComposerRun.latest(at: school, in: tx),
+            lines: planner.timetable.lines(inYearWith: draft.from).filter { $0.holds(on: draft.from) })
+    }
+
+    private static func shown(_ read: Reading, owner asked: UUID?, _ words: DraftWords) -> Shown? {
+        let visit: Visit = words.visit
+        let sheet: DraftWeek = read.sheet
+        let named: Set<UUID> = Set(sheet.week.lessons.flatMap { $0.classes + $0.teachers })
+        let all: [(value: UUID?, title: String)] =
+            sheet.week.classes.map { ($0.id, $0.name) } + read.planner.staff.map { ($0.id, $0.name.full) }
+        let owners: [(value: UUID?, title: String)] = all.filter { $0.value.map(named.contains) ?? false }
+        guard let entry = owners.first(where: { $0.value == asked }) ?? owners.first, let owner = entry.value else { return nil }
+        let own: [Int] = sheet.lessons(of: owner)
+        let chosen: Int? = sheet.movable(visit.query(DraftInputs.lesson)).flatMap { own.contains($0) ? $0 : nil }
+        func list(where belongs: (Int) -> Bool) -> Folded<NamedLesson>? {
+            let lessons: [NamedLesson] = sheet.ids.indices.filter(belongs).map { NamedLesson(name: words.title($0), link: words.link($0)) }
+            return lessons.isEmpty ? nil : Folded(lessons, shown: 3, visit)
+        }
+        return Shown(
+            heading: visit.tr("Draft from %@", visit.format.date(sheet.draft.from, thisYear: visit.today.year)), summary: summary(words),
+            isBroken: !words.check.brokenRules.isEmpty, version: sheet.draft.version.text, isInForce: read.isInForce,
+            mayUndo: sheet.draft.earlierPlaces != nil, unplaced: list { sheet.placement[$0] == nil },
+            setAside: list { read.run?.setAside.contains(sheet.ids[$0]) ?? false }, owner: owner.text, ownerName: entry.title,
+            owners: FormRenderer(for: visit, typed: nil).field(DraftInputs.owner, owner, among: owners),
+            isWeekPinned: own.allSatisfy { sheet.pins.contains($0) || sheet.placement[$0] == sheet.week.lessons[$0].pinned },
+            unpinAll: sheet.pins.isEmpty ? nil : visit.tr("Remove all pins (%@)", sheet.pins.count),
+            chosen: chosen.map { lesson in
+                Chosen(
+                    id: sheet.ids[lesson].text, name: words.title(lesson), place: sheet.placement[lesson].map { words.name($0.hour) },
+                    isPinned: sheet.pins.contains(lesson), back: address(sheet.draft.school, sheet.draft.year, owner: owner) + "#week")
+            }, grid: DraftGrid(of: owner, chosen: chosen, words), report: CheckReport(words.check, words.sentences))
+    }
+
+    private static func summary(_ words: DraftWords) -> String {
+        let visit: Visit = words.visit
+        let score: WeekCheck.Score = words.check.score
+        let classes: Int = words.check.classes.count
+        let warnings: Int = words.check.findings.count { !$0.kind.isRule }
+        let sentences: [String?] = [
+            words.check.brokenRules.isEmpty ? visit.tr("Every lesson has a place, and no rule is broken.") : nil,
+            score.unplaced == 0 ? nil : visit.tr("Lessons still without a place: %@.", score.unplaced),
+            score.brokenRules == 0 ? nil : visit.tr("Rules broken: %@.", score.brokenRules),
+            warnings == 0 ? nil : visit.tr("Warnings about hours and norms: %@.", warnings),
+            visit.tr(
+                "Teachers' windows: %@. Classes with a light day: %@ of %@.", score.teacherWindows, classes - score.classesWithoutLightDay,
+                classes),
+            score.movedLessons == 0 ? nil : visit.tr("Lessons moved from the present timetable: %@.", score.movedLessons),
+        ]
+        return sentences.compactMap(\.self).joined(separator: " ")
+    }
+}
