@@ -101,7 +101,7 @@ PAGES = {
     None: ["/identity/sign-in", "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
            *(f"/notifier/help/guides/{guide}"
-             for guide in ("year-change", "orders", "meal-month", "certificates", "archive", "roll-call"))],
+             for guide in ("year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call"))],
 }
 
 # What a reader with a keyboard or a screen reader would stumble over.

@@ -2,7 +2,7 @@ import Web
 
 /// A guide to one long job of the staff. Its words stand in `Views/help/guides`.
 enum Guide: CaseIterable, Sendable {
-    case yearChange, orders, mealMonth, certificates, archive, rollCall
+    case yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
 
     /// Returns the guides to the work that is done in these sections of the menu.
     static func all(for menu: Set<String>) -> [Guide] { allCases.filter { !menu.isDisjoint(with: $0.sections) } }
@@ -13,6 +13,7 @@ enum Guide: CaseIterable, Sendable {
         case .orders: "/notifier/help/guides/orders"
         case .mealMonth: "/notifier/help/guides/meal-month"
         case .certificates: "/notifier/help/guides/certificates"
+        case .timetable: "/notifier/help/guides/timetable"
         case .archive: "/notifier/help/guides/archive"
         case .rollCall: "/notifier/help/guides/roll-call"
         }
@@ -24,6 +25,7 @@ enum Guide: CaseIterable, Sendable {
         case .orders: visit.tr("Orders, certificates and the alphabetical book")
         case .mealMonth: visit.tr("A month of meals, from rates to payment")
         case .certificates: visit.tr("Certificates: the register and the money")
+        case .timetable: visit.tr("Composing a timetable")
         case .archive: visit.tr("Keeping the archive of journals")
         case .rollCall: visit.tr("The roll call after an alarm")
         }
@@ -36,6 +38,7 @@ enum Guide: CaseIterable, Sendable {
         case .orders: ["orders"]
         case .mealMonth: ["month"]
         case .certificates: ["certificate-desk", "certificate-money", "certificate-terms", "applications"]
+        case .timetable: ["substitutions"]
         case .archive: ["periods"]
         case .rollCall: ["roll-call"]
         }
@@ -51,6 +54,7 @@ struct GuidePage: Page {
     let isOrders: Bool
     let isMealMonth: Bool
     let isCertificates: Bool
+    let isTimetable: Bool
     let isArchive: Bool
     let isRollCall: Bool
 
@@ -60,6 +64,7 @@ struct GuidePage: Page {
         isOrders = guide == .orders
         isMealMonth = guide == .mealMonth
         isCertificates = guide == .certificates
+        isTimetable = guide == .timetable
         isArchive = guide == .archive
         isRollCall = guide == .rollCall
     }

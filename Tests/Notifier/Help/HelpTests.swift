@@ -56,6 +56,7 @@ import Testing
             .orders: ["ru": "Как отменить приказ или строку", "en": "Cancelling an order or a line"],
             .mealMonth: ["ru": "Что находит проверка", "en": "What the check finds"],
             .certificates: ["ru": "Как оплачивается договор", "en": "How a contract is paid"],
+            .timetable: ["ru": "От черновика к расписанию", "en": "From a draft to the timetable"],
             .archive: ["ru": "Исправления и редакции", "en": "Corrections and editions"],
             .rollCall: ["ru": "Как подготовить телефон", "en": "Prepare each telephone"],
         ]
