@@ -120,6 +120,10 @@ import Testing
             }
             try await check("Ветрова", on: today)
 
+            try await expect(!deputy.get(root + "/curriculum").body.contains("в расписании иначе"))
+            _ = try await school.database.execute("update timetable_line set teacher_ids = \([school.biologist]) where subject = 'История'")
+            try await expect(deputy.get(root + "/curriculum").body.contains("в расписании иначе"))
+
             let rights: RightsChanged = RightsChanged(personID: school.biologist, version: 2, roles: [], children: [])
             try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
             try await expect(deputy.get(root + "/load").body.contains("(не преподаёт)"))
@@ -205,6 +209,11 @@ import Testing
                 ),
                 ("\t5 А\t5-б\nМузыка\t1\t2 Ветрова А.П.\nИЗО\t1\t1 (Неизвестная)", "вакансиями: Неизвестная", ["ИЗО 1", "Муз 2 Ветрова"]),
                 ("Предмет;5;\n;А;Б\nМузыка;1;3", "Убираются из плана", ["Муз 3 Ветрова"]),
+                (
+                    "<table><tr><td>Предмет<td>5А<td colspan=2>5Б<tr><td>Музыка<td colspan=3>1<tr><td>ИЗО<td>1<td colspan=2>2</table>",
+                    "предметы по классам", ["ИЗО 2", "Муз 1 Ветрова"]
+                ),
+                ("Класс;Предмет;Часы\n5А, 5Б;Химия;много", "до половины", ["ИЗО 2", "Муз 1 Ветрова"]),
                 ("ФИО;Предмет;5А;5Б\nЧужих;Химия;;2\n;Физика;1;1", "по учителям", ["Физ 1 Чужих", "Хим 2 Чужих"]),
                 ("Класс;Предмет;Часы\n5Б;Химия;1\n5Я;Химия;1\n5Б;Право;102", "нет класса «5Я»", ["Физ 1 Чужих", "Хим 2 Чужих"]),
                 (

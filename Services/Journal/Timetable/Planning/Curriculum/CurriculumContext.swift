@@ -66,6 +66,18 @@ struct CurriculumContext: Sendable {
     /// Whether an item has no teacher, or one who has left.
     func isVacant(_ item: CurriculumItem) -> Bool { item.teachers.isEmpty || !item.teachers.allSatisfy(staffIDs.contains) }
 
+    /// Returns the subjects that this year's timetable gives a class with other teachers or groups than its curriculum does.
+    func subjectsTaughtOtherwise(to schoolClass: UUID, today: Day) -> [String] {
+        guard year == PlanningYear(of: today) else { return [] }
+        let items: [String: [CurriculumItem]] = Dictionary(grouping: curriculum.items(of: schoolClass), by: \.subject)
+        let own: Set<UUID> = Set(timetable.partIDs(of: schoolClass) + [schoolClass])
+        let differing: [TimetableLine] = lines.filter { line in
+            guard own.contains(line.group), line.holds(on: day), let planned = items[line.subject] else { return false }
+            return !planned.contains { $0.groups.contains(line.group) && line.teachers.allSatisfy($0.teachers.contains) }
+        }
+        return Set(differing.map(\.subject)).sorted()
+    }
+
     /// Returns the weekdays that the school has chosen for a class; by default Monday to Friday and the other days of its timetable.
     func weekdays(of schoolClass: UUID) -> [Int] {
         curriculum.weekdays[schoolClass] ?? weekdays(of: schoolClass, in: lines.filter { $0.weekday > 5 && $0.holds(on: day) })

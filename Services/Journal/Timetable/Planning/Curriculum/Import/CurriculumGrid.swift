@@ -60,6 +60,7 @@ struct CurriculumGrid {
                 continue
             }
             let row: Sheet.Row = spread[index]
+            let written: Sheet.Row = sheet.rows[index]
             index += 1
             var values: [String: String] = header.places.mapValues { row[$0] }
             let subject: String = values["subject"] ?? ""
@@ -71,8 +72,12 @@ struct CurriculumGrid {
                 if row[column].isEmpty, !teacher.isEmpty { account.guess(CurriculumList.teacherAbove) } else { teacher = row[column] }
                 values["teacher"] = teacher
             }
-            // A heading that is merged across the table stands in every cell of its row.
-            for (column, name) in header.classes where row[column] != subject { add(row[column], of: name, values, line: row.number) }
+            // A merged cell counts once for each class that it covers, in its first row.
+            var last: (cell: String, name: String)?
+            for (column, name) in header.classes where !written[column].isEmpty || last?.cell == row[column] && last?.name != name {
+                add(row[column], of: name, values, line: row.number)
+                last = (row[column], name)
+            }
             used.formUnion((header.places.values + header.classes.map(\.column)).map { .init(row: row.number, column: $0) })
             guard rows.count <= Self.maximumCells else { throw CurriculumList.tooLong }
         }
@@ -106,7 +111,7 @@ struct CurriculumGrid {
     private static func header(_ rows: ArraySlice<Sheet.Row>) -> Header? {
         guard let top = rows.first, !top.cells.isEmpty else { return nil }
         let words: [[String]] = top.cells.prefix(6).map { $0.utf8.count < 200 ? $0.foldedWords : [] }
-        let titled: Int? = words.lastIndex { !subjectTitles.isDisjoint(with: $0) }
+        let titled: Int? = words.lastIndex { $0.count <= 6 && !subjectTitles.isDisjoint(with: $0) }
         let isBare: Bool =
             ["", "класс", "классы"].contains(top[0].folded) && (1...2).allSatisfy { className(top[$0])?.last?.isLetter == true }
         guard let subject = titled ?? (isBare ? 0 : nil) else { return nil }
@@ -115,6 +120,7 @@ struct CurriculumGrid {
             header.places[key] = words.firstIndex { !titles.isDisjoint(with: $0) || $0 == ["ф", "и", "о"] && key == "teacher" }
         }
         var names: [Int: String] = [:]
+        var dropped: Set<Int> = []
         for (depth, row) in rows.prefix(4).enumerated() {
             guard ["", "класс", "классы", top[subject].folded].contains(row[subject].folded) else { break }
             for column in row.cells.indices where column > subject {
@@ -124,17 +130,22 @@ struct CurriculumGrid {
                     names[column] = name
                 } else if cell.count == 1, cell.allSatisfy(\.isLetter), let above, Int(above) != nil {
                     names[column] = above + cell
-                } else if cell.foldedWords.contains("год") {
-                    names[column] = nil
+                } else if isNotWeekly(cell.foldedLine) {
+                    dropped.insert(column)
                 }
             }
             header.height = depth + 1
         }
-        header.classes = names.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        header.classes = names.filter { !dropped.contains($0.key) }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
         // The hours of a row such as «Предмет по выбору» must not be taken for grades.
         let grades: [Int] = header.classes.compactMap { Int($0.name) }
         let isRow: Bool = words[subject].contains("выбору") || Set(grades).count < grades.count && grades.first ?? 0 < 5
         return names.isEmpty || isRow ? nil : header
+    }
+
+    /// Whether a title is that of a year's hours or of a subject's level.
+    private static func isNotWeekly(_ title: String) -> Bool {
+        title == "год" || title.hasPrefix("уровень") || (title.contains("в год") || title.contains("за год")) && !title.contains("недел")
     }
 
     private static func className(_ cell: String) -> String? {

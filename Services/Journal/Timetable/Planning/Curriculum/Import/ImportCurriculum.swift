@@ -27,6 +27,8 @@ struct ImportCurriculum {
     /// The number of items of each class that has a row of its own.
     private var counts: [UUID: Int] = [:]
     private var unknownTeachers: [String] = []
+    /// The mistakes in rows that name several classes. Among the refused rows, the preview would blame the cell of the classes.
+    private var mistakes: [Sentence] = []
 
     init(_ table: Table, _ context: CurriculumContext, in tx: borrowing Transaction) throws {
         self.table = table
@@ -49,11 +51,12 @@ struct ImportCurriculum {
         let changed: [CurriculumItem] = new.filter { !same.contains($0) }
         let ids: Set<UUID> = Set(new.map(\.id))
         let gone: [CurriculumItem] = old.filter { !ids.contains($0.id) }
-        let isWhole: Bool = bad.isEmpty && table.damage.isEmpty
+        let isWhole: Bool = bad.isEmpty && mistakes.isEmpty && table.damage.isEmpty
         let isNews: Bool = isWhole && !(changed.isEmpty && gone.isEmpty)
         if isNews { try context.curriculum.replace(gone, with: changed, in: tx) }
         var remarks: [Sentence] = isWhole ? warnings(changed, gone: gone) : []
         if !isWhole { remarks.append(Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")) }
+        remarks += mistakes.prefix(20)
         if isWhole, !isNews { remarks.append(Sentence("All of this is so already.")) }
         return ListOutcome(
             [.init("new or changed rows", changed.count), .init("unchanged rows", same.count), .init("removed rows", gone.count)],
@@ -71,7 +74,12 @@ struct ImportCurriculum {
                 teacher = row["teacher"]
             }
             do throws(Refusal) { try read(row, teacher: teacher) } catch {
-                bad.append(.init(line: row.line, why: error.why, subject: "\(row["class"]) \(row["subject"])".shortenedCell))
+                let subject: String = "\(row["class"]) \(row["subject"])".shortenedCell
+                if row.refusal(of: "class") == nil {
+                    bad.append(.init(line: row.line, why: error.why, subject: subject))
+                } else {
+                    mistakes += [Sentence("Row %@ (%@) has a mistake:", "\(row.line)", subject), error.why]
+                }
             }
         }
         return bad

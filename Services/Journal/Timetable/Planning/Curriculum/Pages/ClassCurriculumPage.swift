@@ -28,6 +28,8 @@ struct ClassCurriculumPage: Page {
     let classID: String
     let total: SchoolCurriculumPage.Row
     let extracurricular: String?
+    /// The subjects whose teachers or groups composing would change.
+    let taughtOtherwise: String
     let rows: [Row]
     /// The choice of a class to copy; nil once the class has subjects of its own, or while no other class has any.
     let source: Field?
@@ -55,6 +57,7 @@ extension ClassCurriculumPage {
         addAddress = CurriculumItemPage.address(nil, of: home.id, context)
         classID = home.id.text
         total = SchoolCurriculumPage.Row(home, context, norms, visit)
+        taughtOtherwise = context.subjectsTaughtOtherwise(to: home.id, today: visit.today).joined(separator: ", ")
         let extra: Int = context.halfHours(of: home.id, extracurricular: true)
         extracurricular = extra > 0 ? visit.tr("Extracurricular hours, which the norm does not count: %@.", visit.weeklyHours(extra)) : nil
         let staff: [(value: [UUID], title: String)] = context.staffChoices(visit)

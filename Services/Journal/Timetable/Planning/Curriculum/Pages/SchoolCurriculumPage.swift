@@ -93,6 +93,8 @@ extension SchoolCurriculumPage.Row {
         address = ClassCurriculumPage.address(record.id, context.school, context.year)
         let hours: String = items.isEmpty ? visit.tr("no hours yet") : visit.tr("%@ of %@ h", visit.weeklyHours(halfHours), limit)
         summary = hours + ", " + visit.trn(days, "%d day", "%d days")
-        warnings = (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
+        warnings =
+            (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
+            + (context.subjectsTaughtOtherwise(to: record.id, today: visit.today).isEmpty ? [] : [visit.tr("differs from the timetable")])
     }
 }
