@@ -116,6 +116,26 @@ import Web
         }
     }
 
+    @Test("HW-2: a task for one pupil is nobody else's, and his page shows the mark that the gradebook holds") func own() async throws {
+        try await setTask()
+        try await school.serve { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            _ = try await teacher.post(school.lesson + "/homework", ["text": "Доклад", "pupil": school.masha.text])
+            _ = try await teacher.post(school.lesson, ["homework": "§ 13", "cell-\(school.masha.text)": "4/5"])
+            try await school.database.execute("update homework_task set needs_submission = true")
+            let extra: UUID = try #require(try await school.database.rows("select id from homework_task", as: UUID.self).first)
+            try await school.database.execute("insert into assignment_mark values (\(extra), \(school.masha), \(task), 1)")
+            for pupil in [school.masha, school.egor] {
+                let reader: Browser = try await school.reader(pupil, client, isPupil: true)
+                let address: String = Assignment.address(extra, of: pupil)
+                let isHis: Bool = pupil == school.masha
+                try await expectEqual(reader.get("/journal/children/\(pupil.text)/diary").body.contains(address), isHis)
+                try await expectEqual(reader.post(address, ["text": "Готово"]).status, isHis ? .seeOther : .notFound)
+                try await expectEqual(reader.get(address).body.contains(">4/5<"), isHis)
+            }
+        }
+    }
+
     @Test("HW-9: the quota stops files, a closed period stops work, and 30 days later only the files go") func retention() async throws {
         try await setTask()
         try await school.database.execute("update submission_setting set quota_bytes = 10")

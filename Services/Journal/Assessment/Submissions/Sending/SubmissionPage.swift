@@ -39,6 +39,8 @@ struct SubmissionPage: Page {
     let state: Submission.State
     let tag: Tag
     let isLate: Bool
+    /// What the gradebook now holds in the cell that the review has filled.
+    let mark: String?
     /// Whether what is sent now counts as late.
     let isOverdue: Bool
     let isSaved: Bool
@@ -61,10 +63,10 @@ struct SubmissionPage: Page {
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
         let inputs: SubmissionForm.Fields = SubmissionForm.inputs
         let chosen: [UUID]? = form.reader?[inputs.stored]
-        let (own, versions, ofTask) = try await database.read { tx -> (PupilAssignment, [Version], [AttachedFile]) in
+        let (own, versions, ofTask, given) = try await database.read { tx -> (PupilAssignment, [Version], [AttachedFile], String?) in
             let own: PupilAssignment = try PupilAssignment(for: visit, in: tx)
             let ofTask: [AttachedFile] = try AttachedFile.on([own.task.id], in: tx)[own.task.id] ?? []
-            return (own, try Self.versions(of: own.work, chosen: chosen, visit, in: tx), ofTask)
+            return (own, try Self.versions(of: own.work, chosen: chosen, visit, in: tx), ofTask, try Self.mark(for: own, in: tx))
         }
         let pupil: UUID = own.child.id
         let task: Assignment = own.task
@@ -83,6 +85,7 @@ struct SubmissionPage: Page {
         state = own.work?.state ?? .notHandedIn
         tag = state.familyTag(visit)
         isLate = own.work?.isLate(for: own.deadline) ?? false
+        mark = given
         isOverdue = !isLate && own.work?.reviews.isEmpty != false && own.deadline.map { visit.now > $0.moment } == true
         isSaved = visit.isAsked(Input.saved) && state == .handedIn
         latest = versions.first
@@ -98,6 +101,13 @@ struct SubmissionPage: Page {
         address = Assignment.address(task.id, of: pupil)
         uploadAddress = Routes.address("/journal/children/{child}/assignments/{assignment}/files", pupil, task.id)
         diary = Routes.address("/journal/children/{child}/diary", pupil, query: ["week": (own.deadline?.day ?? task.lesson.day).monday])
+    }
+
+    private static func mark(for own: PupilAssignment, in tx: borrowing Transaction) throws -> String? {
+        let pupil: UUID = own.child.id
+        let cell: SQL = "select lesson_id, place from assignment_mark where task_id = \(own.task.id) and person_id = \(pupil)"
+        guard let (lesson, place) = try tx.first(cell, as: UUID.self, Int.self) else { return nil }
+        return try LessonCells.of([lesson], only: pupil, in: tx)[lesson]?[pupil]?.marks[place]?.value
     }
 
     /// Returns the newest version and the reviewed ones, newest first.

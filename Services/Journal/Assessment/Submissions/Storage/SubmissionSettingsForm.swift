@@ -22,6 +22,7 @@ struct SubmissionSettingsForm: Sendable {
         let (isEnabled, gigabytes) = try await visit.formReader().read(Self.inputs.isEnabled, Self.inputs.quota)
         let settings: SubmissionSettings = SubmissionSettings(isEnabled: isEnabled, quota: gigabytes * SubmissionSettings.gigabyte)
         try await database.transaction { try settings.save(for: school, in: $0) }
+        try await SweepSubmittedFiles.measure(school, database)
         return .seeOther(Routes.address("/journal/schools/{school}/submissions", school, query: ["saved": 1]))
     }
 }

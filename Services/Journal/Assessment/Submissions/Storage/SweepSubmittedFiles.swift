@@ -40,12 +40,17 @@ package struct SweepSubmittedFiles: ScheduledJob {
             deleted = try await database.transaction { try $0.execute(deletion) }
             total += deleted
         }
+        try await Self.measure(school, database)
+        return total
+    }
+
+    /// Gives the operator a school's figures.
+    static func measure(_ school: UUID, _ database: Database) async throws {
         let (used, quota) = try await database.read { tx in
             try (SubmittedFile.bytes(at: school, in: tx), SubmissionSettings.of(school: school, in: tx).quota)
         }
         Gauge(label: "journal_submission_bytes", dimensions: [("school", school.text)]).record(used)
         Gauge(label: "journal_submission_quota_bytes", dimensions: [("school", school.text)]).record(quota)
-        return total
     }
 
     /// Returns the tasks that were withdrawn or whose period closed long enough ago. Work sent during a reopening gets its own 30 days.
