@@ -17,7 +17,7 @@ from testing.series import Series
 from testing.trials import TRIALS
 
 #: Long walks that are not part of everything; the trial `Browser` has them.
-LONG_IN_BROWSER = ["Tests/Browser/test_pages.py", "Tests/Browser/test_reach.py"]
+LONG_IN_BROWSER = ["Tests/Browser/test_pages.py", "Tests/Browser/test_reach.py", "Tests/Browser/test_uploads.py"]
 #: Tests that start an installation of their own, from the six programs.
 INSTALLED = {"Browser": parts.browser, "Released": parts.released} | {trial.name: trial.installed for trial in TRIALS if trial.installed}
 #: The other trials that have a command of their own.
