@@ -21,14 +21,24 @@ import Web
             let deputy = try await school.reader(school.director, client)
             let root = "/journal/schools/\(school.school.text)"
             func expect(_ address: String, says text: String, _ isSaid: Bool = true) async throws {
-                let page = try await deputy.get(address)
+                // The first request after a change reloads the timetable's cache.
+                _ = try await deputy.get("/journal/timetable")
+                let log = StatementLog()
+                let page = try await log.noting { try await deputy.get(address) }
+                #expect((1...25).contains(log.statements.count), "\(address)")
                 #expect(page.status == .ok && page.body.replacing("\u{A0}", with: " ").contains(text) == isSaid, "\(address): \(text)")
             }
+            try await expectEqual(deputy.post("\(root)/planning/curriculum/proposal", [:]).status, .seeOther)
+            try await expect("\(root)/planning/check", says: "в учебном плане", false)
+            let wish = ["teacher": school.biologist.text, "blocked": "2-0-0"]
+            try await expectEqual(deputy.post("\(root)/planning/wishes", wish).status, .seeOther)
+            try await expect("\(root)/timetable-lines", says: "Английский язык (1 группа) стоит вопреки пожеланию учителя")
             let list = (["класс;день;урок;предмет"] + (1...9).map { "7Б;пн;\($0);Биология" }).joined(separator: "\n")
             let sent = try await deputy.post(
                 "\(root)/timetable-files", ["from": "2026-11-23"], file: "file", named: "a.csv", Data(list.utf8))
             let preview = try #require(sent.location)
             try await expect(preview, says: "7 «Б», понедельник: 9 уроков при норме 7.")
+            try await expect(preview, says: "Биология: в расписании 9 ч, в учебном плане")
             try await expectEqual(deputy.post(preview, ["from": "2026-11-23", "take": "yes"]).status, .seeOther)
             let tenth = ["group": school.schoolClass.text, "from": "2026-11-30", "weekday": "1", "number": "10", "subject": "История"]
             let editor = try #require(try await deputy.post("\(root)/timetable-lines", tenth).location)
