@@ -29,6 +29,16 @@ package struct Planner: Sendable {
         names = Dictionary(staff.map { ($0.id, $0.name.initials) }, uniquingKeysWith: { $1 }).merging(teachers) { $1 }
     }
 
+    /// Makes a planner from what the caller has read. Only the given staff may teach.
+    init(_ timetable: SchoolTimetable, classes: [ClassRecord], staff: [PersonRecord], in transaction: borrowing Transaction) throws {
+        school = timetable.school
+        self.timetable = timetable
+        self.classes = classes
+        self.staff = staff
+        named = []
+        names = try TeacherNames(of: timetable, in: transaction).byID.merging(staff.map { ($0.id, $0.name.initials) }) { known, _ in known }
+    }
+
     func day(_ day: Day, in transaction: borrowing Transaction) throws -> SchoolDay {
         try days(day...day, in: transaction)[0]
     }

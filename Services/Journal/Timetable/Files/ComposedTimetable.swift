@@ -12,12 +12,15 @@ struct ComposedTimetable: Codable, Sendable, Equatable {
     let homes: [UUID: [UUID]]
     let newGroups: [NeededGroups.New]
 
-    /// Whether its classes and groups still exist, and its teachers may still teach.
+    /// Whether the lines that it would add have groups that still exist and teachers who may still teach.
     func isCurrent(at school: UUID, in tx: borrowing Transaction) throws -> Bool {
-        let planner: Planner = try Planner(school, in: tx)
-        let classes: Set<UUID> = Set(planner.classes.map(\.id))
-        let groups: Set<UUID> = classes.union(try Directory.groups(ofSchool: school, in: tx).map(\.id))
+        let context: CurriculumContext = try CurriculumContext(school, on: day, in: tx)
+        let classes: Set<UUID> = Set(context.groups.classes.map(\.id))
+        let groups: Set<UUID> = classes.union(context.groups.parts.map(\.id))
             .union(newGroups.filter { classes.contains($0.schoolClass) }.map(\.id))
-        return lines.allSatisfy { groups.contains($0.group) } && Set(lines.flatMap(\.teachers)).allSatisfy(planner.mayTeach)
+        return lines.allSatisfy { line in
+            groups.contains(line.group) && context.staffIDs.isSuperset(of: line.teachers)
+                || context.lines.contains { $0.holds(on: day) && line.isSame(as: $0) }
+        }
     }
 }

@@ -122,6 +122,8 @@ import Testing
                 try await expectEqual(own.lines(on: day).filter { $0.subject == "Биология" }.flatMap(\.teachers), [teacher, teacher])
             }
 
+            try await own.plan(own.otherClass, "Алгебра", "1", own.namesake)
+            try await own.compose(["aim": "keep", "anyway": "yes"])
             let preview: String = try await own.send(own.address + "/preview")
             let gone: RightsChanged = RightsChanged(personID: own.namesake, version: 2, roles: [], children: [], ended: false)
             try await school.database.transaction { _ = try Directory.apply([Told(gone)], in: $0) }

@@ -14,9 +14,11 @@ struct CurriculumWeek: Sendable {
     let homes: [UUID: [UUID]]
     /// Whether the school has no curriculum for that year.
     let isEmpty: Bool
+    let context: CurriculumContext
 
     init(school: UUID, from day: Day, in tx: borrowing Transaction) throws {
         let context: CurriculumContext = try CurriculumContext(school, on: day, in: tx)
+        self.context = context
         let curriculum: SchoolCurriculum = context.curriculum
         let today: Day = try Directory.zone(of: school, in: tx).day(of: Date())
         let frame: WeekFrame = try WeekFrame(school: school, classes: context.groups.classes, on: day, today: today, in: tx)

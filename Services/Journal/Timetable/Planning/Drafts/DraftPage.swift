@@ -135,17 +135,18 @@ struct DraftPage: Page {
     private static func read(_ school: UUID, _ year: PlanningYear, from typed: Day?, _ visit: Visit, in tx: borrowing Transaction) throws
         -> Reading
     {
-        let planner: Planner = try Planner(school, in: tx)
-        let calendar: SchoolCalendar = planner.timetable.calendar
-        let first: Day = calendar.firstDay(ofYearWith: year.first)
-        let stored: TimetableDraft = try TimetableDraft.of(school: school, year, in: tx) ?? TimetableDraft(school: school, from: first)
+        let stored: TimetableDraft =
+            try TimetableDraft.of(school: school, year, in: tx)
+            ?? TimetableDraft(school: school, from: SchoolCalendar.of(school: school, in: tx).firstDay(ofYearWith: year.first))
         var draft: TimetableDraft = stored.current(on: visit.today)
         // Lessons have begun, and families have their week.
         if stored.from < visit.today { draft.keepsPresent = true }
         draft.from = typed ?? draft.from
+        let sheet: DraftWeek = try DraftWeek(draft, in: tx)
+        let context: CurriculumContext = sheet.curriculum.context
         return try Reading(
-            sheet: DraftWeek(draft, in: tx), planner: planner, run: ComposerRun.latest(at: school, in: tx),
-            lines: planner.timetable.lines(inYearWith: draft.from).filter { $0.holds(on: draft.from) })
+            sheet: sheet, planner: Planner(context.timetable, classes: context.groups.classes, staff: context.staff, in: tx),
+            run: ComposerRun.latest(at: school, in: tx), lines: context.lines.filter { $0.holds(on: draft.from) })
     }
 
     private static func shown(_ read: Reading, owner asked: UUID?, _ words: DraftWords) -> Shown? {
