@@ -43,7 +43,7 @@ def test_instructions_lead_to_pages_that_open_and_videos_play(visitor, who):
     ("guard", ["roll-call"]),
     ("accountant", ["meal-month", "certificates"]),
     ("curator", ["year-change", "orders", "timetable", "roll-call"]),
-    ("director", ["year-change", "orders", "meal-month", "timetable", "archive", "roll-call"]),
+    ("director", ["handing-in", "year-change", "orders", "meal-month", "timetable", "archive", "roll-call"]),
     ("registerKeeper", ["certificates"]),
 ])
 def test_each_role_finds_the_guides_to_its_work(visitor, who, guides):

@@ -45,7 +45,8 @@ PAGES = {
         "/notifier/help", "/notifier/help/videos", "/notifier/help/questions"],
     "pupil": ["/", "/journal/diary", "/journal/timetable", "/journal/results", "/canteen/meals", "/access/attendance", "/identity/profile",
               "/notifier/messages/new", "/notifier/subscription", "/journal/tests", "/journal/courses"],
-    "class-teacher": ["/", "/journal/gradebook", "/journal/quizzes", "/identity/invitations", "/identity/consents", "/identity/classes/{class}/consents", "/canteen/meals",
+    "class-teacher": ["/", "/journal/gradebook", "/journal/reviews",
+                      "/journal/quizzes", "/identity/invitations", "/identity/consents", "/identity/classes/{class}/consents", "/canteen/meals",
                       "/journal/classes/{class}/results", "/journal/classes/{class}/control-works", "/journal/classes/{class}/report", "/journal/my-class",
                       "/journal/classes/{class}/register", "/journal/children/{child}/earlier-marks", "/journal/children/{child}/written-marks", "/journal/classes/{class}/missed", "/journal/classes/{class}/releases", "/journal/classes/{class}/papers", "/access/class-books"],
     "subjectTeacher": ["/", "/journal/gradebook", "/journal/report", "/access/my-books", "/ledger/my-account"],
@@ -101,7 +102,7 @@ PAGES = {
     None: ["/identity/sign-in", "/identity/registration", "/identity/recovery", "/identity/kiosk", "/notifier/parts", "/notifier/rules",
            "/notifier/schools", "/notifier/schools/{school}", "/notifier/help",
            *(f"/notifier/help/guides/{guide}"
-             for guide in ("year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call"))],
+             for guide in ("handing-in", "year-change", "orders", "meal-month", "certificates", "timetable", "archive", "roll-call"))],
 }
 
 # What a reader with a keyboard or a screen reader would stumble over.

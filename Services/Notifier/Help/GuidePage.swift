@@ -2,13 +2,14 @@ import Web
 
 /// A guide to one long job of the staff. Its words stand in `Views/help/guides`.
 enum Guide: CaseIterable, Sendable {
-    case yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
+    case handingIn, yearChange, orders, mealMonth, certificates, timetable, archive, rollCall
 
     /// Returns the guides to the work that is done in these sections of the menu.
     static func all(for menu: Set<String>) -> [Guide] { allCases.filter { !menu.isDisjoint(with: $0.sections) } }
 
     var address: String {
         switch self {
+        case .handingIn: "/notifier/help/guides/handing-in"
         case .yearChange: "/notifier/help/guides/year-change"
         case .orders: "/notifier/help/guides/orders"
         case .mealMonth: "/notifier/help/guides/meal-month"
@@ -21,6 +22,7 @@ enum Guide: CaseIterable, Sendable {
 
     func title(for visit: Visit) -> String {
         switch self {
+        case .handingIn: visit.tr("Work that is handed in through the diary")
         case .yearChange: visit.tr("The change of year, step by step")
         case .orders: visit.tr("Orders, certificates and the alphabetical book")
         case .mealMonth: visit.tr("A month of meals, from rates to payment")
@@ -34,6 +36,7 @@ enum Guide: CaseIterable, Sendable {
     /// The sections of the menu in which the guide's work is done.
     private var sections: Set<String> {
         switch self {
+        case .handingIn: ["gradebook"]
         case .yearChange: ["year-change"]
         case .orders: ["orders"]
         case .mealMonth: ["month"]
@@ -50,6 +53,7 @@ struct GuidePage: Page {
     static let template = "help/guide"
     let title: String
     let section = ""
+    let isHandingIn: Bool
     let isYearChange: Bool
     let isOrders: Bool
     let isMealMonth: Bool
@@ -60,6 +64,7 @@ struct GuidePage: Page {
 
     init(_ guide: Guide, for visit: Visit) {
         title = guide.title(for: visit)
+        isHandingIn = guide == .handingIn
         isYearChange = guide == .yearChange
         isOrders = guide == .orders
         isMealMonth = guide == .mealMonth

@@ -52,6 +52,7 @@ import Testing
 
     @Test("SE-23: each guide has its own words, in Russian and in English") func guidesInBothLanguages() async throws {
         let topics: [Guide: [String: String]] = [
+            .handingIn: ["ru": "Как проверить работы класса", "en": "Going through a class"],
             .yearChange: ["ru": "Девять шагов", "en": "The nine steps"],
             .orders: ["ru": "Как отменить приказ или строку", "en": "Cancelling an order or a line"],
             .mealMonth: ["ru": "Что находит проверка", "en": "What the check finds"],
