@@ -1,4 +1,4 @@
--- revision 7
+-- revision 8
 -- Gives a school's timetable a new stamp whenever a table that `TimetableSnapshot` reads changes, in the transaction of the change.
 --
 -- A stamp is random, so neither a rollback nor a restore brings an old one back with other data. Writers never wait for each other here:
@@ -55,7 +55,7 @@ create or replace trigger stamps_timetable after insert or update or delete on p
 create or replace trigger stamps_timetable after insert or update or delete on programme_time for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update of applied_on, scheduled_on, ended or delete on year_change
     for each row execute function stamp_timetable();
-create or replace trigger stamps_timetable after insert or update of school_id, grade, ended or delete on directory_class
+create or replace trigger stamps_timetable after insert or update of school_id, grade, letter, ended or delete on directory_class
     for each row execute function stamp_timetable();
 create or replace trigger stamps_timetable after insert or update or delete on study_group_teacher
     for each row execute function stamp_timetable();
