@@ -92,8 +92,10 @@ def test_a_teacher_sets_the_marks_of_a_period_by_keyboard(visitor, demo, family)
     fill = page.get_by_role("button", name=re.compile("выставить предложенные"))
     # In the holidays the period is over, and everybody has his mark already; in its first days nobody has enough marks.
     if fill.count():
+        shown = {cell.get_attribute("id"): cell.get_attribute("placeholder") for cell in page.locator("[data-proposed]").all()}
         with page.expect_navigation():
             fill.click()
+        assert shown and shown == {cell: page.locator(f"#{cell}").input_value() + "?" for cell in shown}
     for cell in cells.all():
         if not cell.input_value():
             expect(page.locator("main .notice", has_text="останутся пустыми")).to_contain_text(cell.get_attribute("aria-label"))
