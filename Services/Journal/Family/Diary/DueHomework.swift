@@ -48,6 +48,7 @@ struct DueHomework: Sendable {
         let key: LessonKey
         let subject: String
         let given: Given?
+        let hasFiles: Bool
 
         /// Whether this lesson is later than `other` and has the same group and subject.
         func follows(_ other: Held) -> Bool {
@@ -87,7 +88,7 @@ struct DueHomework: Sendable {
         let (held, tasks) = try read(pupil, in: schoolClass, from: from, to: to, Array(taught), timetable, in: transaction)
         let turn = CarriedHomework.turn(before: from...to, timetable.calendar)
         let carried = try turn.map { try CarriedHomework.of([pupil], over: $0, timetable, in: transaction) } ?? []
-        let withFiles: [UUID] = tasks.map(\.id) + carried.map(\.id) + held.compactMap(\.given?.task.lesson)
+        let withFiles: [UUID] = tasks.map(\.id) + carried.map(\.id) + held.filter(\.hasFiles).compactMap(\.given?.task.lesson)
         let files = link == nil ? [:] : try AttachedFile.on(withFiles, in: transaction)
         let extra = tasks.map { id, given in
             var given = given
@@ -210,7 +211,8 @@ struct DueHomework: Sendable {
             """
             select id, day, number, subject, homework, due_on, group_id, coalesce(homework = (
                 select done.homework from homework_done as done where done.person_id = \(pupil) and done.lesson_id = given.id), false) as is_done,
-                null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id, \(HandIn.column(of: pupil, "given")) as hand_in
+                null::boolean as is_for_all, null::timestamptz as set_at, id as lesson_id, \(HandIn.column(of: pupil, "given")) as hand_in,
+                exists (select from attached_file where thing_id = given.id offset 0) as has_files
             from (
                 \(columns) where \(isOwn) and day >= \(from) and day < \(to)
                 union all
@@ -225,7 +227,7 @@ struct DueHomework: Sendable {
             ) given
             union all
             select id, day, number, subject, body, due_on, group_id, false, is_for_all, set_at, lesson_id,
-                \(HandIn.column(of: pupil, "homework_task"))
+                \(HandIn.column(of: pupil, "homework_task")), false
             from homework_task
             where \(ExtraHomework.mayBeDue(for: pupil, in: schoolClass, from: from, to: to))
             order by day, number, set_at, id
@@ -245,7 +247,7 @@ struct DueHomework: Sendable {
                 let task = try Task(subject: subject, text: text, given: key.day, lesson: row["id"], isDone: row["is_done"], handIn: handIn)
                 return try Given(lesson: key, due: row["due_on"], task: task)
             }
-            held.append(Held(key: key, subject: subject, given: given))
+            held.append(try Held(key: key, subject: subject, given: given, hasFiles: row["has_files"]))
         }
         return (held, extra)
     }

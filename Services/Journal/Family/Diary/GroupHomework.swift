@@ -14,6 +14,7 @@ struct GroupHomework: Sendable {
         /// Nil if the group does not meet on that day.
         let meeting: UUID?
         var task: DueHomework.Task
+        let mayHaveFiles: Bool
     }
 
     /// How many days may lie between two meetings for the homework of the first to be due at the second.
@@ -36,10 +37,11 @@ struct GroupHomework: Sendable {
             select id, class_id, day, number, homework, due_on, null::boolean as is_for_all, exists (
                 select from homework_done done
                 where done.person_id = \(pupil) and done.lesson_id = lesson.id and done.homework = lesson.homework) as is_done,
-                \(HandIn.column(of: pupil, "lesson")) as hand_in
+                \(HandIn.column(of: pupil, "lesson")) as hand_in,
+                exists (select from attached_file where thing_id = lesson.id offset 0) as may_have_files
             from lesson where \(isNear) and homework is not null
             union all
-            select id, class_id, day, number, body, due_on, is_for_all, false, \(HandIn.column(of: pupil, "homework_task"))
+            select id, class_id, day, number, body, due_on, is_for_all, false, \(HandIn.column(of: pupil, "homework_task")), true
             from homework_task
             where \(isNear) and (is_for_all or exists (select from homework_task_pupil where task_id = id and person_id = \(pupil)))
             order by day, number, is_for_all nulls first, id
@@ -55,10 +57,10 @@ struct GroupHomework: Sendable {
             let task: DueHomework.Task = try DueHomework.Task(
                 subject: days.title(of: group, on: day), text: row["homework"], given: key.day, lesson: isForAll == nil ? id : nil,
                 isDone: row["is_done"], isOwn: isForAll == false, handIn: HandIn(id, state: row["hand_in"]))
-            return Due(id: id, day: day, meeting: meeting?.id, task: task)
+            return try Due(id: id, day: day, meeting: meeting?.id, task: task, mayHaveFiles: row["may_have_files"])
         }
         all = found.compactMap(\.self)
-        guard let visit, !all.isEmpty else { return }
+        guard let visit, all.contains(where: \.mayHaveFiles) else { return }
         let files: [UUID: [AttachedFile]] = try AttachedFile.on(all.map(\.id), in: tx)
         for (place, due) in all.enumerated() {
             all[place].task.files = (files[due.id] ?? []).map {
