@@ -62,7 +62,7 @@ struct SoleSubstituteOffer: Encodable, Sendable, Equatable {
             if capable.contains(person.id) { details.append(visit.tr("teaches this subject")) }
             if isOneDay { details.append(visit.tr("other lessons that day: %@", own)) }
             var left: [String] = cover.left.prefix(maximumListed).map { lesson, _ in
-                let hour: String = "\(planner.ordinal(lesson.meeting, on: lesson.day.day)) \(planner.who(lesson.meeting))"
+                let hour: String = "\(planner.who(lesson.meeting)) \(planner.time(lesson.meeting.hour, on: lesson.day.day))"
                 return isOneDay ? hour : "\(visit.format.date(lesson.day.day)), \(hour)"
             }
             if cover.left.count > maximumListed { left.append("…") }

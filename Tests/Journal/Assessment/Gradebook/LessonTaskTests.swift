@@ -117,6 +117,7 @@ import Web
             for sent in [form, ["unshare": school.schoolClass.text]] {
                 let page: String = try await teacher.plainPage(teacher.post(school.lesson, sent).location ?? "")
                 #expect(page.contains("остаётся тема «Корень»") && page.contains("остаётся задание «§ 5, 6»"))
+                #expect(page.contains("Копии этого урока там нет") == (sent == form))
             }
             let foreign: UUID = LessonKey(classID: colleagues, day: try #require(Day("2026-11-23")), number: 3).lessonID
             for group in [colleagues, parallel] {

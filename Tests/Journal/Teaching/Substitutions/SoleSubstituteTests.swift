@@ -37,7 +37,7 @@ import Web
             let absence: [String: String] = ["teacher": school.biologist.text, "from": "2026-11-13", "until": "2026-12-04"]
             let page: String = try #require(try await deputy.post(root + "/absent-teachers", absence).location)
             let offer: String = try await deputy.plainPage(page)
-            #expect(offer.contains("может провести 2 из 5") && offer.contains("Останутся без замены: 25 ноября, 2."))
+            #expect(offer.contains("может провести 2 из 5") && offer.contains("Останутся без замены: 25 ноября, 7"))
             try await expectEqual(deputy.post(page, ["substitute": school.mother.text]).status, .unprocessableContent)
             for _ in 1...2 {
                 let after: String = try await deputy.plainPage(deputy.post(page, ["substitute": school.stranger.text]).location ?? "")

@@ -24,6 +24,8 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         var differences: [String] = []
         /// The address of that lesson; nil if there is nothing to say about it.
         var address: String?
+        /// Whether the teacher has pressed for this class, so that a saved page says what came of it.
+        var wasChosen: Bool = false
     }
 
     struct Sharing: Encodable, Sendable, Equatable {
@@ -104,6 +106,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         }
         var row: Row = Row(group: target.id, title: target.title, lessons: choices)
         guard let shown else { return row }
+        row.wasChosen = classes.chosen(in: target) == shown
         let there: LessonTask = classes.task(of: shown)
         let source: LessonTask = classes.source
         let hasTopic: Bool = there.hasTopic(from: origin)
