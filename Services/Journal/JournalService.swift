@@ -22,7 +22,11 @@ import Web
     static let bundle = Bundle.module
     static let borrowedMigrations = [AttachedFile.migrations, ListTables.migrations]
 
-    static func main() async { await run() }
+    static func main() async {
+        // By default glibc keeps freed blocks of up to 32 MB in each thread's arena, and a class's uploads would fill them all.
+        LargeBlocks.returnWhenFreed()
+        await run()
+    }
 
     static func hearings(_ parts: Parts) -> [Hearing] { [
         DirectoryParts.hearing(

@@ -1,5 +1,6 @@
 """Journal's memory while a whole class hands in unshrunk photos at the same moment."""
 
+import json
 import os
 import re
 import urllib.request
@@ -16,7 +17,7 @@ def number_after(label: str, file: Path) -> int:
 
 
 def test_memory_stays_under_the_limit_of_the_service(demo: Demo, family: list[dict[str, str]]) -> None:
-    """HW-5: each sends two originals of nearly 10 MB without scripts, and all are taken."""
+    """HW-5: each sends two originals of nearly 10 MB without scripts, and looks at one of them."""
     pupils = demo.ask(f"""
         select p.id, p.roster_number from identity.person p join identity.pupil u on u.person_id = p.id
         where u.class_id = (select class_id from identity.pupil where person_id = '{family[0]["id"]}') and not p.ended
@@ -33,12 +34,14 @@ def test_memory_stays_under_the_limit_of_the_service(demo: Demo, family: list[di
     def send(pupil: str) -> int:
         request = urllib.request.Request(f"{address}/journal/children/{pupil}/assignments/{task}", body, headers)
         with browsers[pupil].open(request, timeout=120) as answer:
-            return int(answer.status)
+            files = json.load(answer)["latest"]["files"]
+        with browsers[pupil].open(address + files[0]["address"], timeout=120) as picture:
+            return len(picture.read())
 
     status = Path("/proc") / (demo.file.parent / "pids" / "journal").read_text().strip() / "status"
     before = number_after("VmRSS:", status) >> 10
     with ThreadPoolExecutor(len(browsers)) as pool:
-        assert set(pool.map(send, browsers)) == {200}
+        assert set(pool.map(send, browsers)) == {len(photo)}
     peak = number_after("VmHWM:", status) >> 10
     print(f"{len(pupils)} pupils: {before} MB before, at most {peak} MB")
     assert demo.ask(f"select count(*) from journal.submission_file where task_id = '{task}'") == [[str(2 * len(pupils))]]

@@ -71,7 +71,9 @@ import Web
             for _ in 1...2 { try await expectEqual(mother.post(work, ["token": "b", "stored": id]).status, .seeOther) }
             try await expectEqual(count("submission_version"), [1])
             try await expectEqual(mother.bytes(file), SamplePhotos.cleanJPEG)
-            let page: String = try await mother.get(work).body
+            let log: StatementLog = StatementLog()
+            let page: String = try await log.noting { try await mother.get(work).body }
+            #expect(log.statements.count < 15, "a mark takes one more")
             #expect(page.contains("Отправлено родителем") && page.contains("<img src=\"\(file)\""))
             for person in [school.biologist, school.classTeacher, school.director] {
                 try await expectEqual(school.reader(person, client).bytes(ofStaff), SamplePhotos.cleanJPEG)

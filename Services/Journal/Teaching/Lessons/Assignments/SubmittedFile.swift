@@ -58,7 +58,8 @@ struct SubmittedFile: Sendable, Equatable, Identifiable {
             return try .bytes(row["content"], type: type)
         }.first
         guard let found else { throw Problem.notFound }
-        return found
+        // The proxy takes the file at once, so that it does not stay in this process while a slow telephone reads it.
+        return HTTPField.Name("X-Accel-Buffering").map { found.with($0, "yes") } ?? found
     }
 
     /// Notes which files of a work belong to its newest version or to a reviewed one.
