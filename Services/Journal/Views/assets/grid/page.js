@@ -2,8 +2,7 @@
 
 import { find } from "../../../../../Shared/Web/Assets/elements.js";
 import "../keypad/backlog.js";
-import { advise, focusQuestion, panel, phrases, showNotices } from "./notices.js";
-import { endPaste, hasPasted } from "./paste.js";
+import { advise, endPaste, focusQuestion, hasPasted, panel, phrases, showNotices } from "./notices.js";
 import { isSending, isWaiting, keepHolding, queues, release, save, startSaving, undo } from "./saving.js";
 import { book, cellOf, cells, enter, fillField, form, labelOf, rows, showOpenLesson, words } from "./table.js";
 import { continued, tidied, wholeEntry } from "./typing.js";
@@ -32,9 +31,13 @@ const needsEnter = (cell) => !cell.was && cell.text !== "" && cell !== resumed;
 /** @param {Cell} cell */
 const below = (cell, step = 1) => rows[cell.row + step]?.[cell.column];
 
-/** @param {Cell} cell */
-function commit(cell) {
-  if (!cell.field || !isEdited(cell)) return;
+/**
+ * @param {Cell} cell
+ * @param {boolean} [isConfirmed] Whether the teacher also means an absence that the lesson has only offered.
+ */
+function commit(cell, isConfirmed) {
+  const isOffered = !form.dataset.typed && !cell.isShut && !cell.text;
+  if (!cell.field || !(isEdited(cell) || (isConfirmed && isOffered))) return;
   const text = tidied(cell.field.value);
   fillField(cell, text);
   // An offered absence that is erased leaves nothing to save.
@@ -60,7 +63,7 @@ function moveOnIfWhole(cell) {
   const text = cell.field && wholeEntry(cell.field.value, "ones" in words);
   if (!cell.field || !text || needsEnter(cell)) return;
   cell.field.value = text;
-  commit(cell);
+  commit(cell, true);
   const next = below(cell);
   resumed = next ? undefined : cell;
   enter(next);
@@ -146,7 +149,7 @@ function takeKey(cell, event) {
     // Whoever ends each mark with Enter, as in a spreadsheet, must not skip a pupil.
     release();
   } else if (key === "Enter") {
-    commit(cell);
+    commit(cell, true);
     advise();
     const next = below(cell, shiftKey ? -1 : 1);
     if (next || shiftKey) enter(next);

@@ -62,7 +62,7 @@ export const cellOf = (field) => cells.find((cell) => cell.field === field);
 export const labelOf = (cell) => `${cell.name}, ${cell.day}`;
 
 /**
- * Scrolls a cell out from under the columns that stay in view.
+ * Scrolls a cell out from under the columns and notices that stay in view.
  * @param {Cell} cell
  */
 function uncover({ box, who }) {
@@ -71,6 +71,8 @@ function uncover({ box, who }) {
   const isBefore = /** @type {HTMLTableCellElement} */ (box).cellIndex < open.cellIndex;
   const edge = isBefore ? open.getBoundingClientRect().left : book.getBoundingClientRect().right;
   book.scrollLeft += Math.min(0, own.left - names.right) || Math.max(0, own.right - edge);
+  const state = find(form, ".grid-state");
+  if (!state.hidden) scrollBy(0, Math.max(0, own.bottom - state.getBoundingClientRect().top));
 }
 
 /**
