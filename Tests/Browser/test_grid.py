@@ -107,6 +107,7 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
     """An empty cell of the spreadsheet changes nothing, and a column that is too long or has a heading is not pasted at all."""
     page = open_book(visitor("class-teacher"), "Музыка")
     before = values(page)
+    first = "4+" if before[20] == "5-" else "5-"
 
     def paste(text: str) -> None:
         page.locator(CELLS).nth(20).evaluate(
@@ -120,10 +121,10 @@ def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: A
         paste(misfit)
         expect(page.locator(".grid-state")).to_contain_text("Ничего не вставлено")
     for answer in ("Escape", "Enter"):
-        paste("5-\r\n4\r\n\r\n3 за доску\r\n")
+        paste(f"{first}\r\n4\r\n\r\n3 за доску\r\n")
         expect(page.locator("main tbody .who").nth(23)).to_contain_text("3 за доску")
         assert values(page) == before
         page.keyboard.press(answer)
     settle(page)
     page.reload()
-    assert values(page)[20:24] == ["5-", "4", before[22], "3 за доску"]
+    assert values(page)[20:24] == [first, "4", before[22], "3 за доску"]
