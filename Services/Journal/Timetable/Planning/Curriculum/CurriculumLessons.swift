@@ -82,15 +82,14 @@ struct CurriculumLessons {
         var votes: [SchoolWeek.Hour: Int] = [:]
         for lesson in own {
             for line in starts(of: lesson, in: bundle) {
-                votes[line.hour, default: 0] += Set(line.teachers) == Set(lesson.teachers) ? 3 : 2
+                let held: [TimetableLine] = (unmatched[lesson.group]?[lesson.subject] ?? []).filter { $0.isPart(of: lesson, from: line) }
+                votes[line.hour, default: 0] += 3 + held.count { Set($0.teachers) == Set(lesson.teachers) }
             }
         }
         for index in own.indices {
             let lesson: Lesson = own[index]
             guard let line = starts(of: lesson, in: bundle).max(by: { votes[$0.hour] ?? 0 < votes[$1.hour] ?? 0 }) else { continue }
-            unmatched[lesson.group]?[lesson.subject]?.removeAll {
-                $0.weekday == line.weekday && $0.weeks == line.weeks && (line.number..<line.number + lesson.length).contains($0.number)
-            }
+            unmatched[lesson.group]?[lesson.subject]?.removeAll { $0.isPart(of: lesson, from: line) }
             own[index].weeks = line.weeks
             own[index].present = SchoolWeek.Place(hour: line.hour, rooms: line.rooms)
             // The composer gives a lesson one room, and uses only the days of its class.
@@ -124,4 +123,9 @@ struct CurriculumLessons {
 
 extension TimetableLine {
     fileprivate var hour: SchoolWeek.Hour { SchoolWeek.Hour(weekday: weekday, number: number) }
+
+    /// Whether it is one of the hours of a lesson that begins with the line `first`.
+    fileprivate func isPart(of lesson: SchoolWeek.Lesson, from first: TimetableLine) -> Bool {
+        weekday == first.weekday && weeks == first.weeks && (first.number..<first.number + lesson.length).contains(number)
+    }
 }

@@ -15,7 +15,9 @@ struct CurriculumProposal {
     }
 
     private let context: CurriculumContext
-    /// The lines of each class that has a week.
+    /// The weeks of all classes, in which joint lessons are found.
+    private let lines: [TimetableLine]
+    /// The lines of each proposed class that has a week.
     let weeks: [UUID: [TimetableLine]]
 
     init(for classes: [UUID], _ context: CurriculumContext) {
@@ -23,20 +25,28 @@ struct CurriculumProposal {
         let days: Range<Day> = PlanningYear(number: context.year.number - 1).first..<(context.year.last + 1)
         let recent: [TimetableLine] = context.lines.filter { $0.holds(within: days) }
         var weeks: [UUID: [TimetableLine]] = [:]
-        for schoolClass in classes {
+        for schoolClass in context.groups.classes.map(\.id) {
             let own: [TimetableLine] = recent.filter { context.timetable.classes(of: $0.group).contains(schoolClass) }
             let next: Day? = own.compactMap(\.from).filter { $0 > context.day }.min()
             let day: Day? = own.contains { $0.holds(on: context.day) } ? context.day : next ?? own.compactMap(\.until).max()
             weeks[schoolClass] = day.map { day in own.filter { $0.holds(on: day) } }
         }
-        self.weeks = weeks
+        lines = context.groups.classes.flatMap { weeks[$0.id] ?? [] }
+        self.weeks = weeks.filter { classes.contains($0.key) }
     }
 
     /// Stores the proposal in place of what its classes have.
     func store(in tx: borrowing Transaction) throws {
+        guard !weeks.isEmpty else { return }
         let curriculum: SchoolCurriculum = context.curriculum
         let lessons: [Lesson] = allLessons(try AppointedTeachers(context, in: tx))
-        let new: [CurriculumItem] = Dictionary(grouping: lessons, by: \.item.key).values.map(Self.sum)
+        let all: [CurriculumItem] = Dictionary(grouping: lessons, by: \.item.key).values.map(Self.sum)
+        // What these classes learn with another class is proposed for that one too.
+        let linked: [[CurriculumItem]] = all.connectedComponents { one, other in
+            one.groups.contains(where: other.groups.contains) && one.subject == other.subject
+                || !one.block.isEmpty && one.block == other.block
+        }
+        let new: [CurriculumItem] = linked.filter { $0.flatMap(\.classes).contains { weeks[$0] != nil } }.flatMap(\.self)
         try curriculum.replace(curriculum.displaced(by: new, in: Set(weeks.keys)), with: new, in: tx)
         for (schoolClass, lines) in weeks where curriculum.weekdays[schoolClass] == nil {
             let weekdays: [Int] = context.weekdays(of: schoolClass, in: lines)
@@ -59,8 +69,7 @@ struct CurriculumProposal {
 
     /// Returns all lessons in the order of the week. Different subjects that must stay at one hour get a block.
     private func allLessons(_ appointed: AppointedTeachers) -> [Lesson] {
-        let lines: [TimetableLine] = context.groups.classes.flatMap { weeks[$0.id] ?? [] }.withoutRepeats
-        let byHour: [Int: [TimetableLine]] = Dictionary(grouping: lines) { $0.weekday * 100 + $0.number }
+        let byHour: [Int: [TimetableLine]] = Dictionary(grouping: lines.withoutRepeats) { $0.weekday * 100 + $0.number }
         var blocks: [Set<CurriculumItem.Key>: String] = [:]
         var taken: Set<String> = Set(context.curriculum.items.filter { $0.classes.contains { weeks[$0] == nil } }.map(\.block))
         var all: [Lesson] = []
