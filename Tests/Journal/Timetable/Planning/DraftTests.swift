@@ -73,7 +73,7 @@ import Testing
             let refused: Browser.Seen = try await own.deputy.post(own.address, ["from": DraftSchool.monday.iso])
             let reasons: String = refused.body.components(separatedBy: "id=\"obstacles\"").dropFirst().joined().lowercased()
             #expect(refused.status == .unprocessableContent)
-            #expect(["понедельник", "1-й урок", "громова"].allSatisfy { reasons.contains($0) } && !reasons.contains("ветрова"))
+            #expect(["понедельник, урок 1:", "громова"].allSatisfy { reasons.contains($0) } && !reasons.contains("ветрова"))
             try await expectEqual(own.round.round(), 0)
             try await own.compose(["anyway": "yes"])
             try await expectEqual(own.page().draft?.isBroken, true)
