@@ -87,7 +87,7 @@ PAGES = {
         "/journal/schools/{school}/substitution-hours", "/journal/schools/{school}/timetable-files", "/journal/schools/{school}/school-year",
         "/journal/schools/{school}/mark-lists", "/journal/schools/{school}/school-year/class-hours",
         *(f"/journal/schools/{{school}}/planning/{page}"
-          for page in ("curriculum", "curriculum/class?class={class}", "curriculum/item", "curriculum-lists", "load", "wishes")),
+          for page in ("curriculum", "curriculum/class?class={class}", "curriculum/item", "curriculum-lists", "load", "wishes", "draft")),
         "/journal/schools/{school}/home-periods", "/journal/schools/{school}/home-periods/new",
         "/journal/schools/{school}/home-periods/new?one=1", "/journal/schools/{school}/curricula",
         "/journal/schools/{school}/curricula/{child}", "/journal/schools/{school}/curricula/{child}/subject",
