@@ -7,18 +7,21 @@ extension AttemptWriter {
         let counted: [Int]
         let uncounted: [Int]
         let days: [[Int]]
+        /// The fewest lessons of a day in an even week.
+        let shortest: Int
     }
 
     /// Chooses how long each day of a class may be, and narrows the starts of its activities to that.
     mutating func openTracks(of own: WeekResources.ClassActivities) -> [OpenTrack] {
-        let rung: [SchoolWeek.Hour: Int] = activities.slots[own.schoolClass.id] ?? [:]
+        let rung: [SchoolWeek.Hour: Int] = (activities.slots[own.schoolClass.id] ?? [:]).filter { shown.contains($0.value) }
+        let weekdays: [Int] = own.schoolClass.days.map(\.weekday)
         let ordinary: Set<Int> = Set(rung.filter { $0.key.number > 0 }.values)
-        for member in own.members { starts[member].formIntersection(ordinary) }
+        for member in included(own.members) { starts[member].formIntersection(ordinary) }
         let limit: Int = norms.dailyLimit(grade: own.schoolClass.grade)
         let hasSportDay: Bool = norms.hasSportDay(grade: own.schoolClass.grade)
         let sport: [Int] = own.members.filter { hasSportDay && activities[$0].lessons.contains { activities.index[$0].isSport } }
-        let week: [[Int]] = daysToLengthen(grid.days(of: rung.values), sport: sport)
-        let tracks: [OpenTrack] = own.tracks.map { open($0, in: week, ordinary: ordinary, limit: limit) }
+        let week: [[Int]] = daysToLengthen(grid.days(of: rung.filter { weekdays.contains($0.key.weekday) }.values), sport: sport)
+        let tracks: [OpenTrack] = own.tracks.map { open($0, in: week, of: own.schoolClass, ordinary: ordinary) }
         if !attempt.concessions.contains(.dailyLimit), let long = tracks.flatMap(\.days).first(where: { $0.count > limit }) {
             let there: Int? = sport.first { !acceptedSlots(of: [$0]).isDisjoint(with: long) }
             let movable: Int? = sport.first { attempt.free.contains($0) && !starts[$0].isDisjoint(with: long) }
@@ -36,9 +39,9 @@ extension AttemptWriter {
         }
         let counted: [Int] = competing(track.counted)
         guard !counted.isEmpty else { return }
-        let open: Set<Int> = Set(track.days.joined())
+        let open: Set<Int> = acceptedSlots(of: counted).union(track.days.joined())
         noteOpen(open, for: counted)
-        if attempt.concessions.contains(.pupilWindows) {
+        if attempt.concessions.contains(.pupilWindows) || hours(of: counted) == open.count {
             file.addResource(of: counted, open: open)
         } else {
             file.addPupils(of: counted, open: open)
@@ -46,24 +49,27 @@ extension AttemptWriter {
         guard isEven else { return }
         // The first hours of every day are filled if the later ones take no more than the rest.
         let weekly: Int = hours(of: counted)
-        let shortest: Int = max(0, weekly / max(1, track.days.count) - 1)
-        let later: [Int] = track.days.flatMap { $0.dropFirst(shortest) }
-        limit(counted, in: later, to: weekly - (open.count - later.count))
+        let later: [Int] = track.days.flatMap { $0.dropFirst(track.shortest) }
+        if open.count - weekly > track.days.map(\.count).reduce(.max, min) - track.shortest {
+            limit(counted, in: later, to: weekly - (open.count - later.count))
+        }
     }
 
     mutating func spreadSubjects(of own: WeekResources.ClassActivities) {
         let isConceded: Bool = attempt.concessions.contains(.subjectOnceADay)
         for members in own.subjects.map(included) where members.count > 1 && !attempt.free.isDisjoint(with: members) {
             let days: [[Int]] = grid.days(of: usableSlots(of: members))
-            let acceptedDays: [Int] = members.compactMap { attempt.accepted[$0].map(grid.weekday) }
             let counts: Bool = activities[members[0]].lessons.contains { activities.index[$0].counts }
-            if members.count <= days.count, Set(acceptedDays).count == acceptedDays.count {
-                file.spreadOverDays(members, weight: isConceded || !counts ? Self.reluctance : 100)
-            } else if counts {
-                let share: Int = (hours(of: members) + days.count - 1) / max(1, days.count)
-                let most: Int = members.map { activities[$0].length }.reduce(share, max)
-                for day in days { limit(members, in: day, to: isConceded ? most + 1 : most) }
+            // A subject with more lessons than days goes round the week several times.
+            var rounds: [[Int]] = []
+            for member in members.sorted(by: { activities[$0].length > activities[$1].length }) {
+                let day: Int? = attempt.accepted[member].map(grid.weekday)
+                let round: Int? = rounds.firstIndex { round in
+                    round.count < days.count && (day == nil || !round.contains { attempt.accepted[$0].map(grid.weekday) == day })
+                }
+                if let round { rounds[round].append(member) } else { rounds.append([member]) }
             }
+            for round in rounds where round.count > 1 { file.spreadOverDays(round, weight: isConceded || !counts ? Self.reluctance : 100) }
         }
     }
 
@@ -77,7 +83,10 @@ extension AttemptWriter {
         return shuffled.sorted { rank($0) < rank($1) }
     }
 
-    private mutating func open(_ track: WeekResources.Track, in week: [[Int]], ordinary: Set<Int>, limit: Int) -> OpenTrack {
+    private mutating func open(_ track: WeekResources.Track, in week: [[Int]], of schoolClass: SchoolWeek.SchoolClass, ordinary: Set<Int>)
+        -> OpenTrack
+    {
+        let limit: Int = norms.dailyLimit(grade: schoolClass.grade)
         let counted: [Int] = included(track.counted)
         let taken: Set<Int> = acceptedSlots(of: counted)
         let early: Set<Int> = Set(week.flatMap { $0.prefix($0.lastIndex(where: taken.contains) ?? 0) })
@@ -87,11 +96,18 @@ extension AttemptWriter {
         if counted.allSatisfy({ attempt.accepted[$0] != nil }) { closed.formUnion(early) }
         let days: [[Int]] = week.map { $0.filter { taken.contains($0) || ordinary.contains($0) && !closed.contains($0) } }
         let weekly: Int = taken.count + hours(of: counted.filter { attempt.accepted[$0] == nil })
-        let even: Int = weekly / max(1, days.count) + (weekly % max(1, days.count) > 1 ? 2 : 1)
-        let usual: Int = attempt.concessions.contains(.evenDays) ? limit : min(limit, even)
-        var lengths: [Int] = days.map { max(min(usual, $0.count), ($0.lastIndex(where: taken.contains) ?? -1) + 1) }
+        let mean: (quotient: Int, remainder: Int) = hours(of: track.counted).quotientAndRemainder(
+            dividingBy: max(1, schoolClass.days.count))
+        let even: Int = min(limit, mean.quotient + (mean.remainder > 1 ? 2 : 1))
+        let usual: Int = attempt.keepsDayLengths ? 0 : attempt.concessions.contains(.evenDays) ? limit : even
+        let light: LightDay? = attempt.lightDays.first { $0.schoolClass == schoolClass.id }
+        var lengths: [Int] = days.map { day in
+            let most: Int = day.first.map(grid.weekday) == light?.weekday ? light?.lessons ?? usual : usual
+            return max(min(usual, most, day.count), (day.lastIndex(where: taken.contains) ?? -1) + 1)
+        }
         while lengths.reduce(0, +) < weekly {
-            guard let day = days.indices.filter({ lengths[$0] < days[$0].count }).min(by: { lengths[$0] < lengths[$1] }) else { break }
+            let longer: [Int] = days.indices.filter { lengths[$0] < days[$0].count }
+            guard let day = longer.min(by: { lengths[$0] < lengths[$1] }) else { break }
             lengths[day] += 1
         }
         let strict: [[Int]] = zip(days, lengths).map { Array($0.prefix($1)) }
@@ -102,6 +118,6 @@ extension AttemptWriter {
             starts[member] = starts[member].filter { slots.contains($0) && slots.contains($0 + last) }
             if open != strict { strictStarts[member].formIntersection(strict.joined()) }
         }
-        return OpenTrack(counted: counted, uncounted: track.uncounted, days: open)
+        return OpenTrack(counted: counted, uncounted: track.uncounted, days: open, shortest: max(0, mean.quotient - 1))
     }
 }

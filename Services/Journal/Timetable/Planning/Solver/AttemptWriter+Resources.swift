@@ -15,7 +15,11 @@ extension AttemptWriter {
     mutating func write(_ exclusive: WeekResources.Exclusive) {
         let members: [Int] = competing(exclusive.members)
         guard !members.isEmpty else { return }
-        let open: Set<Int> = usableSlots(of: members)
+        var open: Set<Int> = usableSlots(of: members)
+        if let teacher = exclusive.teacher, attempt.withShortDaysKept.contains(teacher), acceptedWindows(of: members, in: open) == 0 {
+            let taken: Set<Int> = acceptedSlots(of: members)
+            open = taken.union(grid.days(of: open).filter { $0.count(where: taken.contains) > 3 }.joined())
+        }
         noteOpen(open, for: members)
         let sites: [Site] = sites(of: members)
         for (place, site) in sites.enumerated() {
@@ -30,7 +34,10 @@ extension AttemptWriter {
             guard let day = home(of: member)?.days.first else { return nil }
             return activities.slots[activities[member].classes[0]]?[SchoolWeek.Hour(weekday: day.weekday, number: day.firstNumber)]
         }
-        if shifts.count > 1 { file.addResource(of: members, open: open, avoidsSingleLessons: avoidsSingles) }
+        if shifts.count > 1 {
+            let most: Int? = attempt.waitChanges[teacher].map { max(0, acceptedWindows(of: members, in: open) + $0) }
+            file.addResource(of: members, open: open, mostWindows: most, avoidsSingleLessons: avoidsSingles)
+        }
         for shift in shifts where !attempt.free.isDisjoint(with: shift) {
             let own: Set<Int> = shifts.count > 1 ? usableSlots(of: shift) : open
             let accepted: Int = acceptedWindows(of: shift, in: own)
@@ -42,6 +49,17 @@ extension AttemptWriter {
         }
     }
 
+    /// Has the classes that mostly learn with one teacher placed early.
+    ///
+    /// FET takes them for easy and leaves them to the end, when other teachers' lessons already cut windows into their days.
+    mutating func hastenClassTeachers() {
+        let own: [[Int]] = resources.classes.map(\.members).filter { members in
+            members.grouped { activities.index[activities[$0].lessons[0]].teachers }.contains { 2 * $0.count > members.count }
+        }
+        let members: [Int] = attempt.free.intersection(own.joined()).sorted()
+        if members.count > 1 { file.placeInOneGo(members) }
+    }
+
     /// Counts the open slots that stay empty between the accepted slots of a day.
     func acceptedWindows(of members: [Int], in open: Set<Int>) -> Int {
         grid.days(of: acceptedSlots(of: members)).map { ($0[0]...$0[$0.count - 1]).count(where: open.contains) - $0.count }.reduce(0, +)
@@ -50,7 +68,10 @@ extension AttemptWriter {
     mutating func writeRoomPools() {
         var next: Int = activities.all.count
         for pool in resources.pools where !attempt.free.isDisjoint(with: pool.members) {
-            let claims: [Int] = included(pool.members).grouped { $0 }.flatMap { $0.prefix(pool.capacity) }
+            let needs: [[Int]] = included(pool.members).grouped { $0 }
+            // Where all need as many rooms, as the two groups of each class do, those rooms count as one.
+            let unit: Int = Set(needs.map(\.count)).count == 1 ? min(needs[0].count, pool.capacity) : 1
+            let claims: [Int] = needs.flatMap { $0.prefix(unit > 1 ? 1 : pool.capacity) }
             var members: [Int] = claims
             // FET counts activities, so one that needs a second room gets an empty companion.
             for place in claims.indices.dropFirst() where claims[place] == claims[place - 1] {
@@ -59,7 +80,7 @@ extension AttemptWriter {
                 members[place] = next
                 next += 1
             }
-            let shares: [Int: Int] = shares(of: pool.capacity, among: claims)
+            let shares: [Int: Int] = shares(of: pool.capacity / unit, among: claims)
             for slots in shares.keys.sorted().grouped(by: { shares[$0] }) { file.limit(members, in: slots, atOnce: shares[slots[0]] ?? 0) }
         }
     }

@@ -10,6 +10,8 @@ struct AttemptWriter {
 
     let activities: WeekActivities
     let resources: WeekResources
+    /// The slots of the days that the file has.
+    let shown: Set<Int>
     var attempt: ComposerAttempt
     var random: ComposerRandom
     var file: FETFile
@@ -28,7 +30,10 @@ struct AttemptWriter {
         self.resources = resources
         attempt = asked
         random = ComposerRandom(state: seed)
-        file = FETFile(days: activities.grid.weekdays.count, width: activities.grid.width)
+        let grid: SlotGrid = activities.grid
+        let days: [Int] = grid.weekdays.indices.filter { asked.weekdays?.contains(grid.weekdays[$0]) ?? true }
+        shown = Set(days.flatMap { $0 * grid.width..<($0 + 1) * grid.width })
+        file = FETFile(days: days, width: grid.width)
         strictStarts = activities.all.map(\.wishedStarts)
         starts = asked.concessions.contains(.wishes) ? activities.all.map(\.starts) : strictStarts
         for tie in activities.ties where !attempt.free.isDisjoint(with: tie) { attempt.free.formUnion(tie) }
@@ -36,6 +41,7 @@ struct AttemptWriter {
             attempt.accepted[member] = activity.pinned
             attempt.free.remove(member)
         }
+        attempt.accepted = attempt.accepted.map { $0.flatMap { shown.contains($0) ? $0 : nil } }
         let tracks: [OpenTrack] = resources.classes.flatMap { openTracks(of: $0) }
         for case (let member, let slot?) in attempt.accepted.enumerated() { starts[member].insert(slot) }
         leaveOutSurplus(of: tracks.flatMap { [$0.counted, $0.counted + $0.uncounted] } + resources.exclusives.map(\.members))
@@ -43,12 +49,15 @@ struct AttemptWriter {
         for member in members { file.addActivity(member, length: activities[member].length) }
         for track in tracks { write(track) }
         for own in resources.classes { spreadSubjects(of: own) }
-        for day in attempt.lightDays {
-            let slots: [Int] = (activities.slots[day.schoolClass] ?? [:]).filter { $0.key.weekday == day.weekday }.values.sorted()
-            for (members, most) in day.limits { limit(members, in: slots, to: most) }
+        for day in attempt.lightDays where days.count > 1 && asked.weekdays?.contains(day.weekday) != false {
+            for (members, most) in day.limits {
+                let slots: [Int] = usableSlots(of: included(members)).filter { grid.weekday(of: $0) == day.weekday }.sorted()
+                limit(members, in: slots, to: most, isNew: day.aim == .certain)
+            }
         }
         for exclusive in resources.exclusives { write(exclusive) }
         writeRoomPools()
+        hastenClassTeachers()
         for tie in activities.ties.map(included) where tie.count > 1 { file.startTogether(tie) }
         for member in members { writeStarts(of: member) }
     }
@@ -83,10 +92,11 @@ struct AttemptWriter {
         for member in members where attempt.free.contains(member) { implied[member] = implied[member]?.intersection(open) ?? open }
     }
 
-    /// Limits how many of some slots some activities fill.
-    mutating func limit(_ members: [Int], in slots: [Int], to most: Int) {
-        guard most < slots.count, !slots.isEmpty, !attempt.free.isDisjoint(with: members) else { return }
-        file.limit(included(members), in: slots, toSlots: max(most, acceptedSlots(of: members).intersection(slots).count))
+    /// Limits how many of some slots some activities fill. Only those that cannot move widen a new limit.
+    mutating func limit(_ members: [Int], in slots: [Int], to most: Int, isNew: Bool = false) {
+        guard most < min(slots.count, hours(of: included(members))), !slots.isEmpty, !attempt.free.isDisjoint(with: members) else { return }
+        let taken: Set<Int> = acceptedSlots(of: members.filter { !isNew || !attempt.free.contains($0) })
+        file.limit(included(members), in: slots, toSlots: max(most, taken.intersection(slots).count))
     }
 
     private mutating func leaveOutSurplus(of rivals: [[Int]]) {

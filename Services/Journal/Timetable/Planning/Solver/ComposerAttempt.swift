@@ -15,12 +15,20 @@ struct ComposerAttempt: Sendable {
     var free: Set<Int>
     /// The slots that the free activities should have if they can.
     var preferred: [Int?] = []
+    /// The only weekdays that FET is shown, which makes a run much quicker; nil for all.
+    var weekdays: Set<Int>?
+    /// Whether every day of a class stays as long as it is in the accepted slots.
+    var keepsDayLengths: Bool = false
     var concessions: Set<Concession> = []
     var lightDays: [LightDay] = []
     /// The most windows of any teacher.
     var mostWindows: Int?
     /// How many windows some teachers may gain over the accepted slots, or must lose if the number is negative.
     var windowChanges: [UUID: Int] = [:]
+    /// The same for all their empty hours, with those between the shifts.
+    var waitChanges: [UUID: Int] = [:]
+    /// The teachers whose short days keep their hours. Such days make room for the others' long ones, and FET seldom finds them again.
+    var withShortDaysKept: Set<UUID> = []
     /// The teachers who must have no day with a single lesson.
     var withoutSingleLessons: Set<UUID> = []
 }

@@ -3,7 +3,7 @@ import Foundation
 /// Decides what FET is asked next: first for whole timetables, then for a better part of the best one while the rest stands still.
 struct ComposerSearch {
     /// The number of attempts in a row without an improvement after which the search ends.
-    private static let patience: Int = 60
+    private static let patience: Int = 150
 
     private let trials: ComposerTrials
     private let movable: [Int]
@@ -11,6 +11,8 @@ struct ComposerSearch {
     private var activities: WeekActivities { trials.activities }
     private var best: ComposerTrials.Judged { trials.best }
     private var blank: ComposerAttempt { ComposerAttempt(accepted: activities.all.map(\.pinned), free: Set(movable)) }
+    private var budget: Double { Double(trials.composer.processorSeconds) }
+    private var isEarly: Bool { trials.used < budget / 6 }
     private var keepsPresent: Bool { trials.composer.keepsPresent && movable.contains { trials.present[$0] != nil } }
 
     init(_ trials: ComposerTrials) {
@@ -42,15 +44,18 @@ struct ComposerSearch {
         func add(_ weight: Int, if isNeeded: Bool, _ step: @escaping () throws -> Void) {
             if isNeeded { found += repeatElement(step, count: weight) }
         }
-        add(8, if: !broken.isEmpty) { try mend(some(broken, count: number(1...(broken.count + 2) / 3)), of: best, reach: number(1...3)) }
+        add(isEarly ? 48 : 12, if: !broken.isEmpty) {
+            try mend(some(broken, count: number(1...(broken.count + 2) / 3)), of: best, reach: number(1...3))
+        }
         add(1, if: score.movedLessons > 0, moveBack)
         guard !keepsPresent else {
             add(1, if: score.movedLessons > 0) { try mend(faults(of: present), of: present, reach: number(0...3)) }
             return found
         }
-        add(4, if: score.classesWithoutLightDay > 0, lightenDays)
-        add(8, if: score.teacherWindows > 0, closeWindows)
+        add(isEarly ? 16 : 1, if: score.classesWithoutLightDay > 0, lightenDays)
+        add(24, if: score.teacherWindows > 0, closeWindows)
         add(1, if: score.singleLessonDays > 0, joinSingleLessons)
+        add(2, if: best.check.teachers.contains { $0.hoursBetweenShifts > 0 }, shortenWaits)
         return found
     }
 
@@ -60,31 +65,35 @@ struct ComposerSearch {
     private func placeAll() throws {
         var attempt: ComposerAttempt = blank
         let isImpossible: Bool = WeekObstacle.all(in: activities.index.week).contains { $0.kind != .pinned }
-        if try trials.run(attempt, share: isImpossible ? 0.02 : 0.08) != nil { return }
+        if try trials.run(attempt, seconds: isImpossible ? 1 : 1 + budget / 20) != nil { return }
         attempt.concessions = [.evenDays]
-        for share in isImpossible ? [0.02] : [0.08, 0.25] where try trials.run(attempt, share: share) != nil { return }
+        for seconds in isImpossible ? [1] : [budget / 12, budget / 4] where try trials.run(attempt, seconds: seconds) != nil { return }
         if keepsPresent { attempt.preferred = trials.present }
         var isPlaced: Bool = false
         for concession in ComposerAttempt.Concession.allCases.dropFirst() {
             attempt.concessions = [concession]
-            if try trials.run(attempt, share: 0.04) != nil { isPlaced = true }
+            if try trials.run(attempt, seconds: 0.5 + budget / 40) != nil { isPlaced = true }
         }
         for count in 2...ComposerAttempt.Concession.allCases.count where !isPlaced {
             attempt.concessions = Set(ComposerAttempt.Concession.allCases.prefix(count))
-            isPlaced = try trials.run(attempt, share: 0.04) != nil
+            isPlaced = try trials.run(attempt, seconds: 0.5 + budget / 40) != nil
         }
     }
 
-    /// Asks for light days in all classes and ever fewer windows, until FET finds no timetable soon.
+    /// Asks for light days in most classes and for few windows, or failing that for one of the two.
     private func tightenAll() throws {
-        var attempt: ComposerAttempt = blank
-        attempt.lightDays = best.check.classes.enumerated().compactMap { lightDay(of: $1, turn: $0, keeping: nil) }
-        for most in [3, 1, 0]
-        where best.check.score.classesWithoutLightDay > 0 || best.check.teachers.contains(where: { $0.windows > most }) {
-            attempt.mostWindows = most
-            if try trials.run(attempt, share: 0.06) != nil { continue }
-            guard most == 3 else { return }
-            attempt.lightDays = []
+        let score: WeekCheck.Score = best.check.score
+        guard score.classesWithoutLightDay > best.check.classes.count / 5 || score.teacherWindows > 2 * best.check.teachers.count else {
+            return
+        }
+        for (hasLightDays, mostWindows) in [(true, 2), (true, 3), (true, nil), (false, 2)] {
+            var attempt: ComposerAttempt = blank
+            let turn: Int = number(0...59)
+            if hasLightDays {
+                attempt.lightDays = best.check.classes.enumerated().compactMap { lightDay(of: $1, turn: turn + $0, .likely) }
+            }
+            attempt.mostWindows = mostWindows
+            if try trials.run(attempt, seconds: 1 + budget / 40) != nil { return }
         }
     }
 
@@ -106,7 +115,7 @@ struct ComposerSearch {
         var attempt: ComposerAttempt = ComposerAttempt(accepted: judged.starts, free: faulty.union(others), concessions: [.evenDays])
         for member in faulty { attempt.accepted[member] = nil }
         if keepsPresent { attempt.preferred = trials.present }
-        try trials.run(attempt, share: reach < 3 ? 0.01 : 0.03)
+        try trials.run(attempt, seconds: reach < 3 ? 0.5 : 2)
     }
 
     /// Returns more activities the greater the reach is: none, those of the same classes, those of the same teachers too, or all.
@@ -125,42 +134,53 @@ struct ComposerSearch {
         let moved: [Int] = movable.filter { best.starts[$0] != nil && best.starts[$0] != trials.present[$0] }
         let chosen: Set<Int> = Set(some(moved, count: number(1...3)))
         let free: Set<Int> = number(0...2) == 0 ? Set(moved) : neighbours(of: chosen, reach: 1)
-        var attempt: ComposerAttempt = keepingMerits(freeing: free.contains)
+        var attempt: ComposerAttempt = keepingMerits(on: Set(activities.grid.weekdays), freeing: free.contains)
         if keepsPresent { attempt = ComposerAttempt(accepted: best.starts, free: attempt.free, concessions: [.evenDays]) }
         attempt.preferred = trials.present
-        try trials.run(attempt, share: 0.01)
+        try trials.run(attempt, seconds: 0.5)
     }
 
     // MARK: Light days, windows and single lessons
 
     private func lightenDays() throws {
         let heavy: [ClassMeasures] = best.check.classes.filter { !$0.hasLightDay }
-        let possible: [LightDay] = heavy.compactMap { lightDay(of: $0, turn: number(0...59), keeping: nil) }
-        let days: [LightDay] = some(possible, count: number(1...4))
-        let own: Set<Int> = Set(movable.filter { member in days.contains { activities[member].classes.contains($0.schoolClass) } })
-        guard !own.isEmpty else { return }
-        var attempt: ComposerAttempt = keepingMerits(freeing: neighbours(of: own, reach: number(1...2)).contains)
-        attempt.lightDays += days
-        for member in own { attempt.accepted[member] = nil }
+        guard let day = some(heavy.compactMap { lightDay(of: $0, turn: number(0...59), .certain) }, count: 1).first else { return }
+        var attempt: ComposerAttempt = keepingMerits(around: day.weekday, otherDays: number(1...2))
+        attempt.lightDays.append(day)
         attempt.withoutSingleLessons = []
-        try trials.run(attempt, share: 0.01)
+        // A light day is worth new windows, but only while there is time to close them again.
+        for lesson in activities.index.lessonsOfClass[day.schoolClass] ?? [] where isEarly {
+            for teacher in activities.index[lesson].teachers { attempt.windowChanges[teacher] = 1 }
+        }
+        try trials.run(attempt, seconds: 0.8)
     }
 
     private func closeWindows() throws {
         guard let weekday = some(best.check.teachers.flatMap(\.windowWeekdays), count: 1).first else { return }
-        var attempt: ComposerAttempt = keepingMerits(around: weekday, otherDays: number(0...1))
         let waiting: [TeacherMeasures] = best.check.teachers.filter { $0.windowWeekdays.contains(weekday) }
-        for teacher in some(waiting, count: number(1...(waiting.count + 1) / 2)) { attempt.windowChanges[teacher.id] = -1 }
+        let isOneDay: Bool = number(0...2) == 0
+        var attempt: ComposerAttempt = keepingMerits(around: weekday, otherDays: isOneDay ? 0 : 1)
+        for teacher in some(waiting, count: number(1...(waiting.count + 3) / 4)) { attempt.windowChanges[teacher.id] = -1 }
         attempt.withoutSingleLessons = []
-        try trials.run(attempt, share: 0.01)
+        if number(0...2) > 0 { attempt.withShortDaysKept = Set(attempt.windowChanges.keys) }
+        try trials.run(attempt, seconds: isOneDay ? 0.3 : 1.5)
     }
 
     private func joinSingleLessons() throws {
         guard let teacher = some(best.check.teachers.filter { $0.singleLessonDays > 0 }, count: 1).first else { return }
-        let weekdays: Set<Int> = Set(teacher.singleLessonWeekdays + some(activities.grid.weekdays, count: 2))
+        let weekdays: Set<Int> = Set(teacher.singleLessonWeekdays + some(activities.grid.weekdays, count: number(1...2)))
         var attempt: ComposerAttempt = keepingMerits(on: weekdays)
         attempt.withoutSingleLessons.insert(teacher.id)
-        try trials.run(attempt, share: 0.02)
+        try trials.run(attempt, seconds: 1)
+    }
+
+    /// Brings teachers' lessons of the two shifts closer together.
+    private func shortenWaits() throws {
+        var attempt: ComposerAttempt = keepingMerits(on: Set(some(activities.grid.weekdays, count: 2)))
+        let waiting: [TeacherMeasures] = best.check.teachers.filter { $0.hoursBetweenShifts > 0 }
+        attempt.waitChanges = attempt.windowChanges
+        for teacher in some(waiting, count: number(1...6)) { attempt.waitChanges[teacher.id] = -number(1...3) }
+        try trials.run(attempt, seconds: 1)
     }
 
     private func keepingMerits(around weekday: Int, otherDays: Int) -> ComposerAttempt {
@@ -168,16 +188,20 @@ struct ComposerSearch {
     }
 
     private func keepingMerits(on weekdays: Set<Int>) -> ComposerAttempt {
-        keepingMerits { best.starts[$0].map { weekdays.contains(activities.grid.weekday(of: $0)) } ?? false }
+        var attempt: ComposerAttempt = keepingMerits(on: weekdays) {
+            best.starts[$0].map { weekdays.contains(activities.grid.weekday(of: $0)) } ?? false
+        }
+        attempt.weekdays = weekdays
+        attempt.keepsDayLengths = weekdays.count == 1
+        return attempt
     }
 
     /// Returns an attempt at a part of the best timetable that loses no light day and adds no window or single lesson.
-    private func keepingMerits(freeing isFree: (Int) -> Bool) -> ComposerAttempt {
+    private func keepingMerits(on weekdays: Set<Int>, freeing isFree: (Int) -> Bool) -> ComposerAttempt {
         var attempt: ComposerAttempt = ComposerAttempt(
             accepted: best.starts, free: Set(movable.filter { best.starts[$0] != nil && isFree($0) }))
-        attempt.lightDays = best.check.classes.filter(\.hasLightDay).compactMap {
-            lightDay(of: $0, turn: number(0...59), keeping: best.starts)
-        }
+        let atRisk: [ClassMeasures] = best.check.classes.filter { !$0.days.contains { $0.isLight && !weekdays.contains($0.weekday) } }
+        attempt.lightDays = atRisk.compactMap { lightDay(of: $0, turn: number(0...59), .kept(best.starts, weekdays: weekdays)) }
         for teacher in best.check.teachers {
             attempt.windowChanges[teacher.id] = 0
             // FET would not know that a single lesson beside a club is none.
@@ -188,11 +212,13 @@ struct ComposerSearch {
     }
 
     /// Returns limits for one of the days that a class should have light, or for one of those that are light in a timetable to keep.
-    private func lightDay(of measures: ClassMeasures, turn: Int, keeping starts: [Int?]?) -> LightDay? {
+    private func lightDay(of measures: ClassMeasures, turn: Int, _ aim: LightDay.Aim) -> LightDay? {
         let weekdays: [Int] = activities.index.week.norms.lightWeekdays
-        let days: [ClassMeasures.DayLoad] = measures.days.filter { starts == nil ? weekdays.contains($0.weekday) : $0.isLight }
+        let days: [ClassMeasures.DayLoad] = measures.days.filter {
+            if case .kept = aim { $0.isLight } else { weekdays.contains($0.weekday) }
+        }
         guard !days.isEmpty, let own = trials.resources.classes.first(where: { $0.schoolClass.id == measures.id }) else { return nil }
-        return LightDay(days[turn % days.count], of: measures, keeping: starts, own, activities, random: &trials.random)
+        return LightDay(days[turn % days.count], of: measures, aim, own, activities, random: &trials.random)
     }
 
     private func number(_ range: ClosedRange<Int>) -> Int { Int.random(in: range, using: &trials.random) }

@@ -58,15 +58,15 @@ final class ComposerTrials {
 
     /// Runs FET once.
     ///
-    /// - Parameter share: the most time that it may take, as a share of the whole. A small school gets less.
+    /// - Parameter seconds: the most processor time that it may take for every 700 activities in the file.
     /// - Returns: the timetable, if every free activity has a place in it.
-    @discardableResult func run(_ attempt: ComposerAttempt, share: Double) throws -> Judged? {
+    @discardableResult func run(_ attempt: ComposerAttempt, seconds: Double) throws -> Judged? {
         guard !isOver else { return nil }
         let writer: AttemptWriter = AttemptWriter(attempt, activities, resources, seed: random.next())
         guard !writer.attempt.free.isEmpty else { return nil }
-        let size: Double = Double(activities.all.count) / 700
-        let seconds: Double = min(remaining, max(0.05 + 0.25 * size, Double(composer.processorSeconds) * share * min(1, size)))
-        let answer: FETProgram.Answer = try composer.program.solve(writer.file, seed: random.next(), processorSeconds: max(0, seconds)) {
+        let size: Double = Double(writer.included(Array(activities.all.indices)).count) / 700
+        let limit: Double = min(remaining, 0.05 + seconds * size)
+        let answer: FETProgram.Answer = try composer.program.solve(writer.file, seed: random.next(), processorSeconds: max(0, limit)) {
             if ContinuousClock.now >= nextReport {
                 nextReport = .now + .seconds(1)
                 report(ComposerProgress(processorSeconds: used + $0, best: best.starts.contains { $0 != nil } ? best.placement : nil))
@@ -75,7 +75,7 @@ final class ComposerTrials {
         }
         childSeconds += answer.processorSeconds
         let starts: [Int?] = activities.all.indices.map {
-            writer.attempt.free.contains($0) ? answer.slots[$0] : writer.attempt.accepted[$0]
+            writer.attempt.free.contains($0) ? answer.slots[$0] : activities[$0].pinned ?? attempt.accepted[$0]
         }
         let isWhole: Bool = attempt.free.allSatisfy { starts[$0] != nil || activities[$0].starts.isEmpty }
         guard isWhole || starts.count(where: { $0 == nil }) <= best.starts.count(where: { $0 == nil }) else { return nil }
@@ -97,7 +97,7 @@ final class ComposerTrials {
         let clashes: Int = judged.check.findings.count { $0.kind.isConflict && $0.kind != .blockedHour }
         return [
             score.unplaced + clashes, score.brokenRules, composer.keepsPresent ? score.movedLessons : 0, score.classesWithoutLightDay,
-            score.teacherWindows, score.singleLessonDays, score.movedLessons,
+            score.teacherWindows, score.singleLessonDays, judged.check.teachers.map(\.hoursBetweenShifts).reduce(0, +), score.movedLessons,
         ]
     }
 

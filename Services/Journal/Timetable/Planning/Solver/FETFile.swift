@@ -5,35 +5,40 @@ import Tables
 ///
 /// A slot is `day * width + hour`, both counted from 0.
 struct FETFile: Sendable {
-    private let days: Int
+    /// The days of the grid that the file has.
+    private let days: [Int]
     private let width: Int
     /// The inner XML of each activity, by its index.
     private var activities: [Int: String] = [:]
     private var teachers: Int = 0
     private var pupilSets: Int = 0
+    private var options: String = ""
     private var constraints: String = ""
 
-    init(days: Int, width: Int) {
+    init(days: [Int], width: Int) {
         self.days = days
         self.width = width
         constrain("BasicCompulsoryTime", "")
     }
 
     var text: String {
-        func names(_ tag: String, _ count: Int) -> String { (0..<count).map { "<\(tag)><Name>\($0)</Name></\(tag)>" }.joined() }
+        func names(_ tag: String, _ numbers: some Sequence<Int>) -> String {
+            numbers.map { "<\(tag)><Name>\($0)</Name></\(tag)>" }.joined()
+        }
         return """
             <?xml version="1.0" encoding="UTF-8"?>
             <fet version="6.8.5"><Mode>Official</Mode>
-            <Days_List><Number_of_Days>\(days)</Number_of_Days>\(names("Day", days))</Days_List>
-            <Hours_List><Number_of_Hours>\(width)</Number_of_Hours>\(names("Hour", width))</Hours_List>
-            <Subjects_List>\(names("Subject", 1))</Subjects_List>
-            <Teachers_List>\(names("Teacher", teachers))</Teachers_List>
-            <Students_List>\(names("Year", pupilSets))</Students_List>
+            <Days_List><Number_of_Days>\(days.count)</Number_of_Days>\(names("Day", days))</Days_List>
+            <Hours_List><Number_of_Hours>\(width)</Number_of_Hours>\(names("Hour", 0..<width))</Hours_List>
+            <Subjects_List>\(names("Subject", [0]))</Subjects_List>
+            <Teachers_List>\(names("Teacher", 0..<teachers))</Teachers_List>
+            <Students_List>\(names("Year", 0..<pupilSets))</Students_List>
             <Activities_List>\(activities.sorted { $0.key < $1.key }.map { "<Activity>\($0.value)</Activity>\n" }.joined())</Activities_List>
             <Time_Constraints_List>\(constraints)</Time_Constraints_List>
             <Space_Constraints_List>
             <ConstraintBasicCompulsorySpace><Weight_Percentage>100</Weight_Percentage></ConstraintBasicCompulsorySpace>
-            </Space_Constraints_List></fet>
+            </Space_Constraints_List>
+            <Timetable_Generation_Options_List>\(options)</Timetable_Generation_Options_List></fet>
             """
     }
 
@@ -47,7 +52,7 @@ struct FETFile: Sendable {
             case .begins: content = ""
             case .text(let part): content += part
             case .ends("Activity"):
-                if let id = fields["Id"], let day = fields["Day"], let hour = fields["Hour"], day < days, hour < width {
+                if let id = fields["Id"], let day = fields["Day"], let hour = fields["Hour"], days.contains(day), hour < width {
                     found[id - 1] = day * width + hour
                 }
                 fields = [:]
@@ -98,6 +103,11 @@ struct FETFile: Sendable {
         }
     }
 
+    /// Makes FET place some activities as soon as it comes to the first of them. No activity may be named twice.
+    mutating func placeInOneGo(_ members: [Int]) {
+        options += "<GroupActivitiesInInitialOrder>\(list(members))</GroupActivitiesInInitialOrder>"
+    }
+
     mutating func startTogether(_ members: [Int]) { constrain("ActivitiesSameStartingTime", list(members)) }
 
     mutating func spreadOverDays(_ members: [Int], weight: Double) {
@@ -130,7 +140,7 @@ struct FETFile: Sendable {
     }
 
     private func closed(except open: Set<Int>) -> String {
-        times((0..<days * width).filter { !open.contains($0) }, "Not_Available_Time", prefix: "")
+        times(days.flatMap { $0 * width..<($0 + 1) * width }.filter { !open.contains($0) }, "Not_Available_Time", prefix: "")
     }
 
     private func times(_ slots: [Int], _ tag: String = "Selected_Time_Slot", prefix: String = "Selected_") -> String {

@@ -5,6 +5,15 @@ import Foundation
 /// FET cannot add points, but it can count lessons. So the hardest lesson of the day gets a ceiling, the second hardest another, and so
 /// on, and the ceilings add up to no more than a light day may have.
 struct LightDay: Sendable {
+    enum Aim: Sendable, Equatable {
+        /// Most days within the limits are light. FET keeps such limits for a whole school far sooner than the others.
+        case likely
+        case certain
+        /// The day is light with these slots of the activities, and must stay light while the lessons of some weekdays move.
+        case kept([Int?], weekdays: Set<Int>)
+    }
+
+    let aim: Aim
     let schoolClass: UUID
     let weekday: Int
     /// The points of each activity that counts.
@@ -12,16 +21,16 @@ struct LightDay: Sendable {
     /// One for each lesson of the day, in descending order.
     private var ceilings: [Int]
 
+    var lessons: Int { ceilings.count }
+
     /// For some sets of activities, the most hours that they may have on the day.
     var limits: [(members: [Int], most: Int)] {
         ([-1] + ceilings).withoutRepeats.map { floor in (points.filter { $0.value > floor }.keys.sorted(), ceilings.count { $0 > floor }) }
     }
 
     /// Chooses the ceilings; nil if even the easiest day that the class can have is not light.
-    ///
-    /// - Parameter starts: the slots of a timetable whose day, if it is light, keeps within the ceilings.
     init?(
-        _ day: ClassMeasures.DayLoad, of measures: ClassMeasures, keeping starts: [Int?]?, _ own: WeekResources.ClassActivities,
+        _ day: ClassMeasures.DayLoad, of measures: ClassMeasures, _ aim: Aim, _ own: WeekResources.ClassActivities,
         _ activities: WeekActivities, random: inout ComposerRandom
     ) {
         let index: WeekIndex = activities.index
@@ -41,16 +50,36 @@ struct LightDay: Sendable {
         schoolClass = measures.id
         weekday = day.weekday
         self.points = points
-        if let starts, day.isLight {
+        self.aim = aim
+        if case .kept(let starts, let weekdays) = aim {
             ceilings = hours(counted.filter { starts[$0].map(activities.grid.weekday) == day.weekday })
+            let near: [[Int]] = subjects.map { $0.filter { starts[$0].map(activities.grid.weekday).map(weekdays.contains) == true } }
+            let most: [Int] = zip(near, subjects).flatMap { $0.prefix(WeekIndex.dailyShare(of: $1.count, in: own.schoolClass)) }
+            raise(toSum: allowed, below: hours(most), among: hours(near.joined()), random: &random)
         } else {
             let limit: Int = index.week.norms.dailyLimit(grade: own.schoolClass.grade)
             let weekly: Int = measures.weeklyLessons
-            let lessons: Int = max(min(weekly - (days - 1) * limit, weekly / days), weekly * 9 / (10 * days))
+            let short: Int = max(min(weekly - (days - 1) * limit, weekly / days), weekly * 9 / (10 * days))
+            let lessons: Int = aim == .likely ? short : max(short, day.lessons - .random(in: 0...1, using: &random))
             ceilings = (daily + occasional.suffix(max(0, lessons - daily.count))).sorted(by: >)
             guard ceilings.reduce(0, +) <= allowed else { return nil }
+            if aim == .likely {
+                ceilings = Self.roughCeilings(above: ceilings, allowed: allowed, among: hours(counted))
+            } else {
+                raise(toSum: allowed, below: (daily + occasional).sorted(by: >), among: hours(counted), random: &random)
+            }
         }
-        raise(toSum: allowed, below: (daily + occasional).sorted(by: >), among: hours(counted), random: &random)
+    }
+
+    /// Returns ceilings that only tell hard lessons from easy ones, and make a day of average lessons of each kind light.
+    private static func roughCeilings(above easiest: [Int], allowed: Int, among week: [Int]) -> [Int] {
+        func mean(_ points: [Int]) -> Double { Double(points.reduce(0, +)) / Double(max(1, points.count)) }
+        let easy: [Int] = week.filter { Double($0) < mean(week) }
+        let hard: [Int] = week.dropLast(easy.count)
+        return easiest.enumerated().map { rank, least in
+            let expected: Double = Double(rank + 1) * mean(hard) + Double(easiest.count - rank - 1) * mean(easy)
+            return (expected <= Double(allowed) || hard.contains(least) ? hard : easy).first ?? least
+        }
     }
 
     /// Spends the spare points, first on the ceiling that an ordinary day would most likely exceed.

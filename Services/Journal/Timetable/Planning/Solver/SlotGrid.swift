@@ -11,12 +11,12 @@ struct SlotGrid: Sendable {
     private var offsets: [SchoolWeek.StudyDay: Int] = [:]
 
     init(_ classes: [SchoolWeek.SchoolClass]) {
-        let days: [SchoolWeek.StudyDay] = classes.flatMap(\.days)
+        let days: [SchoolWeek.StudyDay] = classes.flatMap { $0.days + $0.extraDays }
         weekdays = Set(days.map(\.weekday)).sorted()
         for weekday in weekdays {
             let own: [SchoolWeek.StudyDay] = days.filter { $0.weekday == weekday }
             var bands: [Band] = []
-            for bells in own.map(\.bells).withoutRepeats {
+            for bells in own.map(\.bells).withoutRepeats.sorted(by: { $0.first?.starts ?? 0 < $1.first?.starts ?? 0 }) {
                 let fits: [(Int, Int)] = bands.indices.compactMap { band in Self.offset(of: bells, in: bands[band]).map { (band, $0) } }
                 if let (band, offset) = fits.first { bands[band].append((bells, offset)) } else { bands.append([(bells, 0)]) }
             }
@@ -36,7 +36,7 @@ struct SlotGrid: Sendable {
     /// Returns the slot of each hour of a class.
     func slots(of schoolClass: SchoolWeek.SchoolClass) -> [SchoolWeek.Hour: Int] {
         var found: [SchoolWeek.Hour: Int] = [:]
-        for day in schoolClass.days {
+        for day in schoolClass.days + schoolClass.extraDays {
             guard let row = weekdays.firstIndex(of: day.weekday), let offset = offsets[day] else { continue }
             for bell in day.bells { found[SchoolWeek.Hour(weekday: day.weekday, number: bell.number)] = row * width + offset + bell.number }
         }
