@@ -247,7 +247,10 @@ let executables: [Target] = [
         swiftSettings: .strict),
     .executableTarget(
         name: "Benchmarks",
-        dependencies: ["Executors", "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", .jwt, .logging, .argumentParser],
+        dependencies: [
+            "Executors", "Kernel", "Events", "Postgres", "RabbitMQ", "Messaging", "Directory", "Web", "JournalCore", .jwt, .logging,
+            .argumentParser,
+        ],
         path: "Tests/Benchmarks/Swift", swiftSettings: .strict),
 ]
 

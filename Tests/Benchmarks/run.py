@@ -24,7 +24,7 @@ from context import Context
 HERE = Path(__file__).parent
 #: The evening is last: it leaves a city of guardians, whom the others would have to look through.
 MODULES = ["drivers", "messaging", "system", "drawing", "selling", "ledger", "canteen", "evening", "city", "turnstiles", "passages",
-           "navigator", "journal"]
+           "navigator", "journal", "composing"]
 SERVICES = ["Identity", "Ledger", "Canteen", "Access", "Journal", "Notifier"]
 
 

@@ -11,7 +11,7 @@ import Postgres
         commandName: "Benchmarks",
         subcommands: [
             Prepare.self, Say.self, PostgresUpdate.self, PostgresSelect.self, Publish.self, Consume.self, RelayOutbox.self,
-            Hop.self, Inbox.self, SessionCheck.self, PostgresRows.self,
+            Hop.self, Inbox.self, SessionCheck.self, PostgresRows.self, ComposeWeek.self,
         ])
 
     /// Everything runs where services run it.

@@ -1,0 +1,47 @@
+"""How good a timetable the composer finds in a minute of processor time. Journal's check judges the result, not FET."""
+
+from __future__ import annotations
+
+import json
+import statistics
+import subprocess
+from collections.abc import Callable
+
+from context import Context
+from made_up_week import GRADES, week
+from table import Row
+
+PRODUCTS = ["Benchmarks"]
+SECONDS, MOST_WINDOWS, LEAST_LIGHT_DAYS = 60, 5, 24
+#: The grades of the second shift in each school.
+SCHOOLS = {"one shift": (), "two shifts": (2, 3, 6, 7)}
+
+
+def composed(context: Context, second_shift: tuple[int, ...], seed: int) -> dict[str, float]:
+    """The figures of one run."""
+    command = [str(context.bin / "Benchmarks"), "compose-week", f"--seed={seed}", f"--seconds={SECONDS}"]
+    verdict = json.loads(subprocess.check_output(command, input=json.dumps(week(second_shift)), text=True))
+    score = verdict["score"]
+    return {
+        "broken rules": score["unplaced"] + score["brokenRules"], "windows": score["teacherWindows"],
+        "light days": len(GRADES) - score["classesWithoutLightDay"], "days with one lesson": score["singleLessonDays"],
+        "hours between shifts": verdict["hoursBetweenShifts"], "processor seconds": round(verdict["processorSeconds"], 1)}
+
+
+def composing(context: Context) -> list[Row]:
+    """A row for each school. Its goal is met if every seed meets it."""
+    goal = f"no broken rule, at most {MOST_WINDOWS} windows and at least {LEAST_LIGHT_DAYS} light days in {SECONDS} s"
+    rows = []
+    for name, second_shift in SCHOOLS.items():
+        runs = [composed(context, second_shift, seed) for seed in range(1, context.rounds + 1)]
+        met = all(
+            run["broken rules"] == 0 and run["windows"] <= MOST_WINDOWS and run["light days"] >= LEAST_LIGHT_DAYS
+            and run["processor seconds"] <= SECONDS for run in runs)
+        note = "; ".join(f"{figure} {', '.join(str(run[figure]) for run in runs)}" for figure in runs[0])
+        rows.append(Row(f"a timetable for {name}", "windows", statistics.median(run["windows"] for run in runs), goal, met, note=note))
+    return rows
+
+
+def benchmarks() -> dict[str, Callable[[Context], list[Row]]]:
+    """By name."""
+    return {"composing": composing}
