@@ -46,7 +46,7 @@
    */
   const isSentLater = (form) => form.matches("[data-copy] [data-later], [data-remembered] [data-later]");
   const longForms = () => [...document.forms].filter(isLong);
-  const writer = document.querySelector(".top .me")?.getAttribute("title");
+  const writer = script.dataset.writer ?? document.querySelector(".top .me")?.getAttribute("title");
   /** @param {HTMLFormElement} form */
   const keyOf = (form) => [writer, location.pathname + location.search, form.getAttribute("action"), longForms().indexOf(form)].join(" ");
 
