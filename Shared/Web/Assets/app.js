@@ -145,7 +145,8 @@ function follow(place, mayRenew) {
     else setTimeout(() => { clearTimeout(waiting); follow(place, true); }, 15000);
   });
   source.addEventListener(place.dataset.event || "change", (event) => {
-    if (!event.data) return location.reload();
+    // An open stream would come again, and break off the reload of a slow page.
+    if (!event.data) { source.close(); return location.reload(); }
     if ("patched" in place.dataset) {
       const { content } = Object.assign(document.createElement("template"), { innerHTML: event.data });
       for (const part of content.querySelectorAll("template[data-into]")) {
