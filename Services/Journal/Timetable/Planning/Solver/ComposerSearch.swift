@@ -25,6 +25,12 @@ struct ComposerSearch {
         if let earlier { trials.offer(activities.starts(in: earlier)) }
         guard !movable.isEmpty else { return }
         for reach in 0...3 where keepsPresent && !faults(of: best).isEmpty { try mend(faults(of: present), of: present, reach: reach) }
+        // One rule that cannot be kept must not make all lessons move for the sake of the others.
+        for fault in keepsPresent ? faults(of: best) : [] {
+            for reach in 2...3 where !trials.isOver && trials.used < budget / 3 && faults(of: best).contains(fault) {
+                try mend([fault], of: best, reach: reach)
+            }
+        }
         if !faults(of: best).isEmpty { try placeAll() }
         if !keepsPresent, faults(of: best).isEmpty { try tightenAll() }
         var idle: Int = 0
@@ -49,7 +55,7 @@ struct ComposerSearch {
         }
         add(1, if: score.movedLessons > 0, moveBack)
         guard !keepsPresent else {
-            add(1, if: score.movedLessons > 0) { try mend(faults(of: present), of: present, reach: number(0...3)) }
+            add(1, if: score.movedLessons > 0) { try mend(faults(of: present), of: present, reach: number(1...3)) }
             return found
         }
         add(isEarly ? 16 : 1, if: score.classesWithoutLightDay > 0, lightenDays)
