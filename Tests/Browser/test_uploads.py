@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import urllib.error
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -31,10 +32,16 @@ def test_memory_stays_under_the_limit_of_the_service(demo: Demo, family: list[di
     address = demo.facts["address"]
     headers = {"Origin": address, "Accept": "application/json", "Content-Type": "multipart/form-data; boundary=photo-boundary"}
 
-    def send(pupil: str) -> int:
+    def send(pupil: str, attempts: int = 4) -> int:
         request = urllib.request.Request(f"{address}/journal/children/{pupil}/assignments/{task}", body, headers)
-        with browsers[pupil].open(request, timeout=120) as answer:
-            files = json.load(answer)["latest"]["files"]
+        try:
+            with browsers[pupil].open(request, timeout=120) as answer:
+                files = json.load(answer)["latest"]["files"]
+        except urllib.error.HTTPError as refusal:
+            # On a busy machine the queue asks its last pupils to come again.
+            if refusal.code != 429 or attempts == 1:
+                raise
+            return send(pupil, attempts - 1)
         with browsers[pupil].open(address + files[0]["address"], timeout=120) as picture:
             return len(picture.read())
 
