@@ -22,12 +22,13 @@ def test_a_moved_lesson_stays_pinned_through_a_stopped_run(visitor, demo, size):
     cell = "link => [link.closest('tr').rowIndex, link.closest('td').cellIndex]"
     place = pinned.evaluate(cell)
 
+    page.get_by_text("Первый день и настройки").click()
     page.get_by_label("Что важнее").select_option("best")
     with page.expect_navigation():
         page.get_by_role("button", name="Составить").click()
     # Sent beside the page, which must notice the end by itself, whether or not the run has finished first.
     demo.send(demo.signed_in("director"), f"/journal/schools/{school}/planning/draft/stop", {})
     assert pinned.evaluate(cell) == place
-    submit(page, "Показать, что изменится")
+    submit(page, "Показать изменения")
     expect(page.get_by_role("link", name="К черновику")).to_be_visible()
     assert demo.ask(lines) == before
