@@ -26,7 +26,8 @@ extension NormsPage {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil) async throws {
         let school: UUID = try visit.uuid("school")
         let form: FormRenderer = try await FormRenderer(for: visit, errors: errors)
-        let (common, ofGrade): (CommonNormsInputs, GradeNormsInputs) = (NormsForms.common, NormsForms.ofGrade)
+        let common: CommonNormsInputs = NormsForms.common
+        let ofGrade: GradeNormsInputs = NormsForms.ofGrade
         let shown: Int? = form.reader?[ofGrade.grade] ?? visit.query(ofGrade.grade)
         let (norms, subjects): (WeekNorms, [String]) = try await database.read { tx in
             let norms: WeekNorms = try WeekNorms.of(school: school, in: tx)

@@ -38,17 +38,19 @@ struct WeekFrame: Sendable {
         pupilSets = hasOtherPupils ? [:] : try Self.pupilSets(of: classes.map(\.id), at: school, on: day, in: tx)
     }
 
-    private static func pupilSets(of classes: [UUID], at school: UUID, on day: Day, in tx: borrowing Transaction) throws -> [UUID: [Set<
-        UUID
-    >]] {
+    private static func pupilSets(
+        of classes: [UUID], at school: UUID, on day: Day, in tx: borrowing Transaction
+    ) throws -> [UUID: [Set<UUID>]] {
         let rows: [(UUID, [UUID])] = try tx.rows(
             """
             select distinct p.class_id, array(
                 select m.group_id from study_group_member m join study_group g on g.id = m.group_id
-                where m.person_id = p.id and g.school_id = \(school) and g.kind = \(GroupKind.subgroup.rawValue)
+                where m.person_id = p.person_id and g.school_id = \(school) and g.kind = \(GroupKind.subgroup.rawValue)
                     and p.class_id = any(g.class_ids) and coalesce(m.from_on <= \(day), true) and coalesce(m.until_on >= \(day), true)
                 order by m.group_id)
-            from directory_pupil p where p.school_id = \(school) and p.class_id = any(\(classes)) and not p.ended order by 1, 2
+            from \(Directory.allStays) p
+            where p.class_id = any(\(classes)) and coalesce(p.from_on <= \(day), true) and coalesce(p.until_on >= \(day), true)
+            order by 1, 2
             """, as: UUID.self, [UUID].self)
         return Dictionary(grouping: rows, by: \.0).mapValues { $0.map { Set($0.1) } }
     }

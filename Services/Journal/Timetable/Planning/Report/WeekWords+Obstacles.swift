@@ -18,7 +18,8 @@ extension WeekWords {
         let day: String = obstacle.weekday.map(visit.format.weekday(number:)) ?? ""
         let hours: String = ([day.capitalized] + obstacle.numbers.map { visit.tr("lesson %@", $0) }).joined(separator: ", ")
         let holder: String = obstacle.teacher.map(planner.name) ?? obstacle.rooms.map { visit.tr("Room %@", $0) }.joined(separator: ", ")
-        let (needed, most): (String, Int) = (lessonCount(obstacle.needed), obstacle.available)
+        let needed: String = lessonCount(obstacle.needed)
+        let most: Int = obstacle.available
         return switch obstacle.kind {
         case .classOverfull where most == 0: visit.tr("%@: no bells are entered for this class.", who)
         case .classOverfull: visit.tr("%@: %@ a week, but its days, bells and daily norm hold only %@.", who, needed, most)

@@ -36,7 +36,8 @@ struct WeekWords {
     }
 
     private func fault(_ finding: WeekFinding) -> String {
-        let (actual, expected): (String, String) = (figure(finding.actual), figure(finding.expected))
+        let actual: String = figure(finding.actual)
+        let expected: String = figure(finding.expected)
         let count: String = lessonCount(Int(finding.actual))
         return switch finding.kind {
         case .unplaced: visit.tr("it has no place in the week")
