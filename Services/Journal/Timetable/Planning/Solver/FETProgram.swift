@@ -80,12 +80,14 @@ struct FETProgram: Sendable {
     private func wait(for child: pid_t, processorSeconds: Double, proceeds: (Double) -> Bool) -> (seconds: Double, wasStopped: Bool) {
         var clock: clockid_t = 0
         let hasClock: Bool = clock_getcpuclockid(child, &clock) == 0
+        // Under libfaketime, which tests on other dates use, this clock does not begin at zero.
+        let origin: Double = hasClock ? Self.seconds(on: clock) : 0
         var used: Double = 0
         var lastAdvance: ContinuousClock.Instant = .now
         var wasStopped: Bool = false
         repeat {
             usleep(used < 0.1 ? 4_000 : 20_000)
-            if hasClock, case let now = Self.seconds(on: clock), now > used {
+            if hasClock, case let now = Self.seconds(on: clock) - origin, now > used {
                 used = now
                 lastAdvance = .now
             }
