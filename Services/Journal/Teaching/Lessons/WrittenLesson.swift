@@ -65,6 +65,10 @@ package struct WrittenLesson: Sendable, Equatable {
         try found("\(columns) where id = \(id)", in: transaction).first
     }
 
+    static func find(all ids: [UUID], in transaction: borrowing Transaction) throws -> [WrittenLesson] {
+        try found("\(columns) where id = any(\(ids))", in: transaction)
+    }
+
     /// A class's lessons within days, by their identifiers: those of its parts too, and what it had together with others.
     static func of(_ schoolClass: UUID, from: Day, to: Day, in transaction: borrowing Transaction) throws -> [UUID: WrittenLesson] {
         Dictionary(

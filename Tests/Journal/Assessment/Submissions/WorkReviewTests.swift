@@ -33,6 +33,8 @@ import Testing
     private let school: School = School()
     private let friday: Day = SchoolZone.moscow.day(of: School.noon)
     private var task: UUID { LessonKey(classID: school.schoolClass, day: friday - 2, number: 2).lessonID }
+    private var dueLesson: UUID { LessonKey(classID: school.schoolClass, day: friday, number: 3).lessonID }
+    private var change: String { "/journal/schools/\(school.school.text)/substitutions/\(friday.iso)/\(dueLesson.text)" }
     private var page: String { "/journal/reviews/\(task.text)" }
 
     private func story(_ tell: @escaping @Sendable (TestClient, Browser) async throws -> Void) async throws {
@@ -63,7 +65,7 @@ import Testing
     /// A pupil's filled cells on Wednesday and on Friday.
     private func cells(of pupil: UUID) async throws -> [[String]] {
         try await school.database.read { tx in
-            try [task, LessonKey(classID: school.schoolClass, day: friday, number: 3).lessonID].map { lesson in
+            try [task, dueLesson].map { lesson in
                 let own: LessonCells? = try LessonCells.of(lesson, in: tx)[pupil]
                 return LessonWork.places.compactMap { own?.entry(of: $0).text }.filter { !$0.isEmpty }
             }
@@ -188,6 +190,43 @@ import Testing
             }
             try await expectEqual(review(["key": "4", "reason": "Не проверили"], by: head).status, .seeOther)
             try await expectEqual(cells(of: school.masha), [["4"], []])
+            for pupil in [school.masha, school.egor] {
+                let list: String = try await teacher.get("\(page)?pupil=\(pupil.text)").body
+                #expect(list.contains(">4</") && list.contains(">+</"))
+            }
+        }
+    }
+
+    @Test("HW-7: early marks stay in one column, and the due lesson can be cancelled", arguments: [false, true])
+    func early(isCancelled: Bool) async throws {
+        try await story { client, _ in try await send("Лист", as: school.masha, client) }
+        try await school.serve(at: School.noon - 86_400) { client in
+            try await expectEqual(review(["key": "5"], by: school.reader(school.biologist, client)).status, .seeOther)
+            guard isCancelled else { return }
+            try await expectEqual(school.reader(school.director, client).post(change + "/cancellation").status, .seeOther)
+        }
+        try await school.serve { client in
+            _ = try await review(["pupil": school.egor.text, "version": "0", "key": "3"], by: school.reader(school.biologist, client))
+            try await expectEqual(cells(of: school.masha) + cells(of: school.egor), [["5"], [], ["3"], []])
+        }
+    }
+
+    @Test("HW-8: the due lesson's substitute reviews the work, and its task cannot be erased") func substitute() async throws {
+        try await story { client, teacher in
+            try await send("Лист", as: school.masha, client)
+            let erased: Browser.Seen = try await teacher.post(
+                school.lesson.replacing("11-20/3", with: "11-18/2"), ["homework": "", "was-homework": "§ 13"])
+            #expect(erased.status == .unprocessableContent && erased.body.contains("но не стереть"))
+            let head: Browser = try await school.reader(school.director, client)
+            let other: Browser = try await school.reader(school.stranger, client)
+            let cover: [String: String] = ["subject": "Биология", "teacher": school.stranger.text, "day": friday.iso, "number": "3"]
+            try await expectEqual(other.get(page).status, .notFound)
+            try await expectEqual(head.post(change, cover).status, .seeOther)
+            try await expect(other.get("/journal/lessons/\(dueLesson.text)").body.contains(page))
+            try await expectEqual(review(["key": "4"], by: other).status, .seeOther)
+            try await expectEqual(cells(of: school.masha), [[], ["4"]])
+            try await expectEqual(head.post(change + "/return").status, .seeOther)
+            try await expectEqual(other.get(page).status, .notFound)
         }
     }
 }

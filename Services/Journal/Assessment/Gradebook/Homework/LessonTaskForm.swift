@@ -33,6 +33,9 @@ struct LessonTaskForm {
         let id: UUID = key.lessonID
         let visit: Visit = reader.visit
         let task: LessonTask = try LessonTask.of(id, at: learners.school, in: tx)
+        if task.hasSubmissions, task.homework == nil, before?.homework != nil {
+            throw FieldErrors(HandInTick.inputs.isTicked, visit.tr("Pupils have handed in this homework: it can be edited but not erased."))
+        }
         let (files, removed) = try reader.read(Self.inputs.files, Self.inputs.removed)
         let gone: [UUID] = task.files.map(\.id).filter { task.homework == nil || removed.contains($0) }
         try AttachedFile.delete(gone, on: id, in: tx)

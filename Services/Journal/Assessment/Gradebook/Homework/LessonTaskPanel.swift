@@ -13,6 +13,12 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         let isRemoved: Bool
     }
 
+    /// A task that is handed in for a substitute's lesson.
+    struct DueWork: Encodable, Sendable, Equatable {
+        let text: String
+        let address: String
+    }
+
     /// Another class of the teacher.
     struct Row: Encodable, Sendable, Equatable {
         let group: UUID
@@ -48,6 +54,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
     let handIn: HandInTick.Shown?
     /// The address of the work that pupils have handed in; nil if none is expected.
     let review: String?
+    let dueWork: [DueWork]
     let sharing: Sharing?
     /// Why the form was refused, if the reason is here.
     let refusal: String?
@@ -79,6 +86,7 @@ struct LessonTaskPanel: Encodable, Sendable, Equatable {
         handIn = offersTick ? HandInTick.Shown(stored: isTicked, form) : nil
         let hasWork: Bool = task.homework != nil && (task.hasSubmissions || task.needsSubmission && task.schoolTakesWork)
         review = hasWork ? Routes.address("/journal/reviews/{assignment}", key.lessonID) : nil
+        dueWork = classes.dueWork.map { DueWork(text: $0.text, address: Routes.address("/journal/reviews/{assignment}", $0.id)) }
         sharing = mayWrite && !classes.targets.isEmpty ? Self.sharing(classes, form) : nil
     }
 

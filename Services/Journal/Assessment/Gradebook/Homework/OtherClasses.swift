@@ -24,6 +24,8 @@ struct OtherClasses: Sendable {
     let learners: Learners
     private(set) var targets: [Target]
     private let tasks: [UUID: LessonTask]
+    /// What is handed in for this lesson. It is read only for a substitute, who cannot open the lessons that set it.
+    private(set) var dueWork: [Assignment] = []
 
     var source: LessonTask { task(of: key) }
 
@@ -42,6 +44,11 @@ struct OtherClasses: Sendable {
             targets[place].lessons = (targets[place].lessons + [related]).sorted { ($0.day, $0.number) < ($1.day, $1.number) }
         }
         targets.removeAll { $0.lessons.isEmpty }
+        guard learners.only != nil, source.schoolTakesWork else { return }
+        let yearStarts: Day = learners.timetable.calendar.studyYear(with: key.day).lowerBound
+        dueWork = try Assignment.all(
+            where: "a.class_id = \(key.classID) and a.subject = \(subject) and a.day between \(yearStarts) and \(key.day)", in: tx
+        ).filter { $0.dueLesson(coveredBy: visit.viewer.personID, learners.timetable, visit.zone)?.lessonID == key.lessonID }
     }
 
     func task(of lesson: LessonKey) -> LessonTask { tasks[lesson.lessonID] ?? LessonTask() }

@@ -8,18 +8,8 @@ import Web
 
 /// The column of the gradebook that takes a pupil's mark for a task (HW-7).
 ///
-/// It is in the lesson for which the task is due. Where the pupil or the teacher has no such lesson, it is in the one that set the task.
+/// It is in the lesson for which the task is due, or in the one that set it. A pupil's mark stays in the lesson where it was first given.
 struct HomeworkColumn: Sendable {
-    /// A row of `assignment_mark`.
-    private struct Given: Sendable {
-        let task: UUID
-        let pupil: UUID
-        let lesson: UUID
-        let day: Day
-        let number: Int
-        let place: Int
-    }
-
     let key: LessonKey
     let lock: LessonLock
     let marking: LessonMarking
@@ -33,13 +23,12 @@ struct HomeworkColumn: Sendable {
     /// Finds the column; nil if the user may write about the pupil in neither lesson.
     ///
     /// - Parameter isWriting: locks the lesson before its cells are read.
-    init?(of pupil: UUID, in reviewed: ReviewedClass, _ visit: Visit, isWriting: Bool, _ tx: borrowing Transaction) throws {
+    init?(
+        of pupil: UUID, in reviewed: ReviewedClass, _ known: AssignmentMarks, _ visit: Visit, isWriting: Bool, _ tx: borrowing Transaction
+    ) throws {
         let task: Assignment = reviewed.task
-        let usual: [LessonKey] = [reviewed.deadline?.lesson, task.lesson].compactMap(\.self)
-        var given: [Given] = try Self.given(for: task, orIn: usual, tx)
-        let earlier: [LessonKey] = given.filter { $0.task == task.id && $0.pupil == pupil }.map {
-            LessonKey(classID: task.lesson.classID, day: $0.day, number: $0.number, groupID: task.lesson.groupID, ownID: $0.lesson)
-        }
+        let usual: [LessonKey] = Self.isEarly(reviewed, known, visit) ? reviewed.lessons.reversed() : reviewed.lessons
+        var marks: AssignmentMarks = known
         var learners: Learners = reviewed.learners
         learners.open(task.lesson.number, on: task.lesson.day)
         func slot(_ key: LessonKey) -> SchoolTimetable.Slot? {
@@ -49,47 +38,34 @@ struct HomeworkColumn: Sendable {
             guard let slot = slot(key), key.groupID == task.lesson.groupID else { return false }
             return learners.allow(slot) || slot.change != nil && slot.teachers.contains(visit.viewer.personID)
         }
-        let held: [LessonKey] = earlier.filter { slot($0) != nil }
+        let held: [LessonKey] = Array(marks.lessons(of: pupil).filter { slot($0) != nil }.prefix(1))
         let attended: [LessonKey] = usual.filter { learners.roll.pupils(from: $0.day, to: $0.day).contains(pupil) }
         guard let key = (held.isEmpty ? attended : held).first(where: isOpen) else { return nil }
         if isWriting {
             try key.lock(in: tx)
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw GradebookForm.notHeld }
-            given = try Self.given(for: task, orIn: [key], tx)
+            marks = try AssignmentMarks(reviewed, in: tx)
         }
         self.key = key
         self.task = task
         self.pupil = pupil
         lock = try LessonLock(visit, learners, key.day, in: tx)
         marking = try LessonMarking(learners, task.subject, on: key.day, in: tx)
-        written = try WrittenLesson.find(key.lessonID, in: tx)
-        cells = try written == nil ? [:] : LessonCells.of(key.lessonID, in: tx)
-        place = Self.place(
-            of: task.id, given.filter { $0.lesson == key.lessonID }, works: written?.works ?? [:], cells,
-            isDue: key.lessonID == reviewed.deadline?.lesson?.lessonID)
+        written = marks.written[key.lessonID]
+        cells = marks.cells[key.lessonID] ?? [:]
+        place = marks.place(in: key.lessonID)
     }
 
-    /// Returns the task's own column, or else the due lesson's column of homework if no other task has it, or else a free one.
-    private static func place(of task: UUID, _ given: [Given], works: [Int: LessonWork], _ cells: [UUID: LessonCells], isDue: Bool) -> Int?
-    {
-        // A column may have been renamed, or emptied and given to another work.
-        let standing: [Given] = given.filter { works[$0.place]?.kind == .homework || cells[$0.pupil]?.marks[$0.place] != nil }
-        if let own = standing.filter({ $0.task == task }).map(\.place).min() { return own }
-        let free: [Int] = LessonWork.places.filter { place in !standing.contains { $0.place == place } }
-        return free.first { isDue && works[$0]?.kind == .homework } ?? free.first { $0 != LessonWork.first && works[$0] == nil }
-    }
-
-    private static func given(for task: Assignment, orIn lessons: [LessonKey], _ tx: borrowing Transaction) throws -> [Given] {
-        try tx.records(
-            """
-            select task_id, person_id, lesson_id, day, number, place from assignment_mark join lesson on lesson.id = lesson_id
-            where task_id = \(task.id) or lesson_id = any(\(lessons.map(\.lessonID)))
-            """
-        ) { row in
-            try Given(
-                task: row["task_id"], pupil: row["person_id"], lesson: row["lesson_id"], day: row["day"], number: row["number"],
-                place: row["place"])
-        }
+    /// Whether marking began before the due lesson, so that the class's marks go into the lesson that set the task.
+    ///
+    /// A lesson with marks counts as held, and could be neither cancelled nor moved. But a mark must count in the period of its due day.
+    private static func isEarly(_ reviewed: ReviewedClass, _ marks: AssignmentMarks, _ visit: Visit) -> Bool {
+        let origin: LessonKey = reviewed.task.lesson
+        let learners: Learners = reviewed.learners
+        guard let due = reviewed.deadline, learners.period(on: due.day, today: due.day).starts <= origin.day else { return false }
+        guard marks.place(in: origin.lessonID) != nil else { return false }
+        let members: Set<UUID> = learners.roll.pupils(from: due.day, to: due.day)
+        return visit.now < due.moment || marks.pupils(markedIn: origin.lessonID).contains(where: members.contains)
     }
 
     private func cell(of pupil: UUID) -> CellEntry { place.flatMap { cells[pupil]?.entry(of: $0) } ?? .empty }

@@ -33,7 +33,7 @@ struct ReviewWork {
         self.outbox = outbox
         reviewed = try ReviewedClass(reader.visit, in: tx)
         guard reviewed.pupil(pupil) != nil else { throw Problem.notFound }
-        column = try HomeworkColumn(of: pupil, in: reviewed, reader.visit, isWriting: true, tx)
+        column = try HomeworkColumn(of: pupil, in: reviewed, AssignmentMarks(reviewed, in: tx), reader.visit, isWriting: true, tx)
     }
 
     /// - Returns: the address at which the teacher goes on.

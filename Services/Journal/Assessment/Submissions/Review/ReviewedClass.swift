@@ -18,7 +18,7 @@ struct ReviewedClass: Sendable {
     init(_ visit: Visit, in tx: borrowing Transaction) throws {
         guard let task = try Assignment.find(try visit.uuid("assignment"), in: tx) else { throw Problem.notFound }
         let all: Learners = try Learners(of: task.groupID, on: task.lesson.day, visit, in: tx)
-        let timetable: SchoolTimetable = try SchoolTimetable.of(school: task.schoolID, in: tx)
+        let timetable: SchoolTimetable = all.snapshot.timetable()
         self.task = task
         today = visit.today
         deadline = task.deadline(timetable, visit.zone)
@@ -31,6 +31,9 @@ struct ReviewedClass: Sendable {
             task.isRequired && window.closedOn(task) == nil
             && !timetable.isDropped(task.lesson.lessonID, of: task.groupID, on: task.lesson.day)
     }
+
+    /// The lesson for which the task is due, if there is one, and then the lesson that set it.
+    var lessons: [LessonKey] { [deadline?.lesson, task.lesson].compactMap(\.self) }
 
     func pupil(_ id: UUID?) -> ChildRecord? { learners.pupils.first { $0.id == id } }
 

@@ -50,22 +50,28 @@ struct WorkReviewPage: Page {
     init(for visit: Visit, _ database: Database, errors: FieldErrors? = nil, question: String? = nil) async throws {
         let form: FormRenderer = try await FormRenderer(for: visit, typed: errors == nil ? nil : visit.formReader().form, errors: errors)
         let wanted: UUID? = form.reader?[ReviewForm.inputs.pupil] ?? visit.query(Self.query.pupil)
-        let (reviewed, column, open) = try await database.read { tx -> (ReviewedClass, HomeworkColumn?, OpenWorkView?) in
+        let (reviewed, marks, column, open) = try await database.read {
+            tx -> (ReviewedClass, AssignmentMarks, HomeworkColumn?, OpenWorkView?) in
             let reviewed: ReviewedClass = try ReviewedClass(visit, in: tx)
             let pupil: ChildRecord? = reviewed.pupil(wanted) ?? reviewed.pupil(reviewed.waiting(after: nil))
             let marked: ChildRecord? = pupil ?? reviewed.pupil(visit.query(Self.query.saved)) ?? reviewed.learners.pupils.first
-            let column: HomeworkColumn? = try marked.flatMap { try HomeworkColumn(of: $0.id, in: reviewed, visit, isWriting: false, tx) }
-            return (reviewed, column, try pupil.map { try OpenWorkView($0, in: reviewed, column, form, isAsked: question != nil, tx) })
+            let marks: AssignmentMarks = try AssignmentMarks(reviewed, in: tx)
+            let column: HomeworkColumn? = try marked.flatMap {
+                try HomeworkColumn(of: $0.id, in: reviewed, marks, visit, isWriting: false, tx)
+            }
+            let open: OpenWorkView? = try pupil.map { try OpenWorkView($0, in: reviewed, column, form, isAsked: question != nil, tx) }
+            return (reviewed, marks, column, open)
         }
         let rows: [Row] = reviewed.learners.pupils.map { pupil in
             let state: Submission.State = reviewed.state(of: pupil.id)
             return Row(
                 id: pupil.id.text, name: pupil.listedName, address: reviewed.address(of: pupil.id), state: state,
-                status: reviewed.status(of: pupil, visit), mark: column?.mark(of: pupil.id).shortMark ?? "",
+                status: reviewed.status(of: pupil, visit), mark: marks.mark(of: pupil.id).shortMark ?? "",
                 isWaiting: state == .handedIn, isOpen: pupil.id.text == open?.pupil)
         }
         let subject: String = reviewed.task.subject
-        let lesson: LessonKey = column?.key ?? reviewed.task.lesson
+        let covered: LessonKey? = reviewed.task.dueLesson(coveredBy: visit.viewer.personID, reviewed.learners.timetable, visit.zone)
+        let lesson: LessonKey = column?.key ?? covered ?? reviewed.task.lesson
         let counts: String = visit.tr(
             "handed in: %@ of %@, to review: %@", reviewed.works.count, rows.count, rows.count(where: \.isWaiting))
         self.open = open
@@ -80,7 +86,7 @@ struct WorkReviewPage: Page {
             : Routes.address("/journal/lessons/{lesson}", lesson.lessonID)
         pupils = rows
         saved = reviewed.pupil(visit.query(Self.query.saved)).map { pupil in
-            let parts: [String] = [reviewed.status(of: pupil, visit), column?.mark(of: pupil.id).shortMark ?? ""].filter { !$0.isEmpty }
+            let parts: [String] = [reviewed.status(of: pupil, visit), marks.mark(of: pupil.id).shortMark ?? ""].filter { !$0.isEmpty }
             return Saved(
                 text: "\(pupil.listedName): \(parts.joined(separator: ", "))", pupil: pupil.id.text,
                 review: reviewed.works[pupil.id].flatMap { $0.review(of: $0.latest)?.number })

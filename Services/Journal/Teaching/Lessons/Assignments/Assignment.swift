@@ -83,6 +83,15 @@ struct Assignment: Sendable, Equatable, Identifiable {
             day: day, lesson: slot?.key(in: lesson.classID, on: day), moment: starts.map { zone.date(day, $0) } ?? zone.start(of: day + 1))
     }
 
+    /// Returns the lesson for which it is due, if a change has given that lesson to the teacher and it has the same pupils.
+    func dueLesson(coveredBy teacher: UUID, _ timetable: SchoolTimetable, _ zone: SchoolZone) -> LessonKey? {
+        guard let key = deadline(timetable, zone)?.lesson, key.groupID == lesson.groupID else { return nil }
+        let isCovered: Bool = timetable.slots(of: key.classID, on: key.day).contains {
+            $0.change != nil && $0.teachers.contains(teacher) && $0.key(in: key.classID, on: key.day) == key
+        }
+        return isCovered ? key : nil
+    }
+
     /// Whether it is meant for a member of its group: he is named, or it is for all and his own curriculum does not exempt him.
     func concerns(_ pupil: UUID, dueOn day: Day, _ timetable: SchoolTimetable) -> Bool {
         if let namedPupils { return namedPupils.contains(pupil) }
@@ -94,14 +103,15 @@ struct Assignment: Sendable, Equatable, Identifiable {
         Routes.address("/journal/children/{child}/assignments/{assignment}", pupil, task)
     }
 
-    /// With `.enterLessons`, allows a route about `{assignment}` to those who may write its lesson (HW-8).
+    /// With `.enterLessons`, allows a route about `{assignment}` to those who may write its lesson or the one for which it is due (HW-8).
     static let teachers: RouteSubject = .resolved { visit, tx in
         guard let task = try find(try visit.uuid("assignment"), in: tx) else { return nil }
-        let calendar: SchoolCalendar = try SchoolCalendar.of(school: task.schoolID, in: tx)
+        let timetable: SchoolTimetable = try SchoolTimetable.of(school: task.schoolID, in: tx)
         // Before the change of year the class had other pupils, whose work only the heads still open.
-        if !task.lesson.isMeeting, let turn = calendar.lastTurn, task.lesson.day < turn { return .school(task.schoolID) }
-        if let change = try LessonChange.find(held: task.lesson.lessonID, in: tx), !change.isCancelled,
-            change.now.teachers.contains(visit.viewer.personID),
+        if !task.lesson.isMeeting, let turn = timetable.calendar.lastTurn, task.lesson.day < turn { return .school(task.schoolID) }
+        let change: LessonChange? = try LessonChange.find(held: task.lesson.lessonID, in: tx)
+        let hasSetIt: Bool = change.map { !$0.isCancelled && $0.now.teachers.contains(visit.viewer.personID) } ?? false
+        if hasSetIt || task.dueLesson(coveredBy: visit.viewer.personID, timetable, visit.zone) != nil,
             try Directory.workplaces(of: visit.viewer, .enterLessons, in: tx).contains(task.schoolID)
         {
             return .oneself
