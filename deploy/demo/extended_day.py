@@ -11,8 +11,8 @@ from sign_ins import give_sign_in
 from stays import Stay
 
 TITLE = "ГПД 2-х классов"
-#: The group's hours, in minutes after midnight.
-OPENS, CLOSES = 13 * 60, 18 * 60
+#: The group's hours, in minutes after midnight. It opens after its teacher's fifth lesson.
+OPENS, CLOSES = 13 * 60 + 20, 18 * 60
 GRANDMOTHER = {"name": "Соколова Нина Петровна", "relation": "бабушка", "phone": "+7 000 777-20-01"}
 
 
