@@ -30,6 +30,9 @@ struct FilePage: Page {
     let hasLeft: Bool
     let clashes: [String]
     let hasClashes: Bool
+    /// The substitutions, moves and cancellations of single lessons that leave their hour.
+    let outdated: [String]
+    let outdatedCount: Int
     /// What the check finds in the weeks of the file's classes.
     let topics: [CheckReport.Topic]
     let newGroups: [String]
@@ -63,13 +66,15 @@ extension FilePage {
         let id = file.upload.id
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
-        let (names, matched, difference, checked) = try await database.read { tx in
+        let (names, matched, difference, checked, changes) = try await database.read { tx in
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
-            let difference = try ReplaceLines(
-                school: school, homes: matched.homes, newLines: matched.newLines, from: from
-            ).difference(at: visit.today, in: tx)
-            return (names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx))
+            let difference = try TakeTimetable(school: school, matched: matched, from: from).replacement(in: tx)
+                .difference(at: visit.today, in: tx)
+            let changes: [LessonChange] = try OutdatedChanges(school: school, today: visit.today, in: tx).caused(by: difference)
+            return (
+                names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx), changes
+            )
         }
         title = visit.tr("New timetable")
         let count: Int = file.timetable.composed?.lines.count ?? file.timetable.lessons.count
@@ -91,6 +96,8 @@ extension FilePage {
         let words = LineWords(checked.planner, matched, visit)
         clashes = words.clashes(matched.newLines, from: from, sharedRooms: checked.sharedRooms)
         hasClashes = !clashes.isEmpty
+        outdated = changes.map(words.lesson)
+        outdatedCount = changes.count
         topics = checked.topics(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in

@@ -34,6 +34,13 @@ struct LineWords {
         return "\(visit.format.weekday(number: weekday)), \(number). \(parts.compactMap(\.self).joined(separator: ", "))"
     }
 
+    /// Returns the day, number, classes and content that a changed lesson has by the timetable.
+    func lesson(of change: LessonChange) -> String {
+        let place: LessonChange.Place = change.home ?? change.held
+        let who: String = classes(of: change.group).map(className).joined(separator: ", ")
+        return "\(visit.format.date(place.day)), \(place.number). \(who) \(planner.words(change.was ?? change.now))"
+    }
+
     /// Returns the added and ended lessons in words, class by class; unchanged classes are left out.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var added: [UUID: [String]] = [:]

@@ -126,11 +126,20 @@ struct TakeTimetable {
     let matched: MatchedTimetable
     let from: Day
 
+    /// Returns the replacement of lines. Handovers outlast a draft.
+    func replacement(in tx: borrowing Transaction) throws -> ReplaceLines {
+        var replacement: ReplaceLines = ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from)
+        if let day = matched.composedFor {
+            replacement.handovers = try LoadHandover.standing(at: school, since: PlanningYear(of: day).first, in: tx)
+        }
+        return replacement
+    }
+
     func run(at now: Date, in transaction: borrowing Transaction) throws {
         try matched.groups.make(school: school, from: from, in: transaction)
         let today = try Directory.zone(of: school, in: transaction).day(of: now)
         let earlier: [TimetableLine] = try TimetableLine.of(school: school, in: transaction)
-        try ReplaceLines(school: school, homes: matched.homes, newLines: matched.newLines, from: from).run(at: today, in: transaction)
+        try replacement(in: transaction).run(at: today, in: transaction)
         if matched.namesNoTeachers { try HandOverLoad.repeatUntilReturn(at: school, from: from, today: today, in: transaction) }
         if let day = matched.composedFor {
             try HandOverLoad.repeatChanges(after: day, at: school, replacing: earlier, from: from, in: transaction)

@@ -24,6 +24,7 @@ struct LineForms {
         let shown = try await database.transaction { [outbox] tx -> UUID? in
             try TimetableLine.lock(school: school, in: tx)
             let shown = try body(try Planner(school, in: tx), tx)
+            try OutdatedChanges(school: school, today: visit.today, in: tx).withdraw(in: tx)
             try FollowTimetable(school: school).run(at: visit.now, in: tx)
             try GroupStates.tell(in: tx, outbox: outbox)
             try AnnounceClassDays(school: school).run(at: visit.now, in: tx, outbox: outbox)

@@ -25,9 +25,19 @@ struct ReplaceLines {
         var kept: [TimetableLine] = []
         /// Lines that end, each with the first day without them.
         var ended: [(line: TimetableLine, from: Day)] = []
-        /// Last year's lines, which a scheduled change of year ends by then anyway; they are no news to the reader.
+        /// Lines whose end is no news to the reader: last year's, which a scheduled change of year ends by then anyway, and those
+        /// that continue an ended line after a handover.
         var outgoing: [(line: TimetableLine, from: Day)] = []
         var added: [(newLine: NewLine, from: Day)] = []
+
+        /// The added lessons as lines that are not stored.
+        var addedLines: [TimetableLine] {
+            added.map { new, first in
+                TimetableLine(
+                    id: UUID(), group: new.group, weekday: new.weekday, number: new.number, subject: new.subject, rooms: new.rooms,
+                    teachers: new.teachers, weeks: new.weeks, from: first)
+            }
+        }
 
         static func == (one: Difference, other: Difference) -> Bool {
             one.kept == other.kept && one.ended.elementsEqual(other.ended) { $0 == $1 }
@@ -44,8 +54,22 @@ struct ReplaceLines {
     var incomplete: Set<UUID> = []
     /// The first day; nil for today, and for a class that had no lessons yet for the first day of the school year.
     var from: Day?
+    /// The handovers that outlast the replacement. The lines into which they have cut a lesson count as one.
+    var handovers: [LoadHandover] = []
 
     private func classes(of group: UUID) -> [UUID] { homes[group] ?? [group] }
+
+    /// Returns the lines that continue one after handovers and returns, in the order of time.
+    private func continuations(of line: TimetableLine, among lines: [TimetableLine]) -> [TimetableLine] {
+        guard let last = line.until, line.holds(on: last),
+            handovers.contains(where: { $0.groups.contains(line.group) && ($0.from == last + 1 || $0.until == last) })
+        else { return [] }
+        let next: TimetableLine? = lines.first {
+            ($0.group, $0.weekday, $0.number, $0.subject) == (line.group, line.weekday, line.number, line.subject)
+                && $0.from == last + 1 && $0.rooms == line.rooms && $0.weeks == line.weeks
+        }
+        return next.map { [$0] + continuations(of: $0, among: lines) } ?? []
+    }
 
     func difference(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
         let begin = try SchoolCalendar.of(school: school, in: transaction).firstDay(ofYearWith: today)
@@ -66,26 +90,32 @@ struct ReplaceLines {
         var named: Set<NewLine> = []
         var open = newLines.filter { named.insert($0).inserted }
         let listed = Set(newLines.flatMap { classes(of: $0.group) })
-        for line in known {
+        var later: [UUID: [TimetableLine]] = [:]
+        for line in known where line.holds(on: start(line.group)) { later[line.id] = continuations(of: line, among: known) }
+        let continuing: Set<UUID> = Set(later.values.joined().map(\.id))
+        for line in known where !continuing.contains(line.id) {
+            let rest: [TimetableLine] = later[line.id] ?? []
             let homes = all[line.group] ?? [line.group]
             guard homes.contains(where: listed.contains) else { continue }
             let first = start(line.group)
             guard line.until.map({ $0 >= first }) ?? true else { continue }
             if let last = lastDays[line.id], last < first {
-                difference.outgoing.append((line, first))
+                difference.outgoing += ([line] + rest).map { ($0, first) }
                 continue
             }
             // The lesson goes on as it is; it is no new one.
-            if line.until == nil, line.from.map({ $0 <= first }) ?? true, let place = open.firstIndex(where: { $0.isSame(as: line) }) {
+            if (rest.last ?? line).until == nil, line.holds(on: first), let place = open.firstIndex(where: { $0.isSame(as: line) }) {
                 open.remove(at: place)
-                difference.kept.append(line)
+                difference.kept += [line] + rest
                 continue
             }
             let isListed = newLines.contains { newLine in
                 newLine.weekday == line.weekday && newLine.number == line.number
                     && classes(of: newLine.group).contains(where: homes.contains)
             }
-            if isListed || !homes.contains(where: incomplete.contains) { difference.ended.append((line, first)) }
+            guard isListed || !homes.contains(where: incomplete.contains) else { continue }
+            difference.ended.append((line, first))
+            difference.outgoing += rest.map { ($0, first) }
         }
         difference.added = open.map { ($0, start($0.group)) }
         return difference
@@ -95,6 +125,7 @@ struct ReplaceLines {
     func run(at today: Day, in transaction: borrowing Transaction) throws -> Difference {
         try TimetableLine.lock(school: school, in: transaction)
         let difference = try difference(at: today, in: transaction)
+        let outdated: [LessonChange] = try OutdatedChanges(school: school, today: today, in: transaction).caused(by: difference)
         let ended = difference.ended + difference.outgoing
         // What had not begun by then never was.
         try transaction.execute(
@@ -125,6 +156,7 @@ struct ReplaceLines {
                     \(newLine.teachers), \(newLine.weeks.text), \(first))
                 """)
         }
+        try OutdatedChanges(school: school, today: today, in: transaction).withdraw(with: outdated, in: transaction)
         return difference
     }
 }

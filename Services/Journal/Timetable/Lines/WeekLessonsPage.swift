@@ -176,7 +176,7 @@ extension WeekLessonsPage {
         let clashes = read.clashes
         let week = Dictionary(grouping: read.lines, by: \.weekday)
         return clashes.weekdays.map { weekday in
-            let lines = week[weekday] ?? []
+            let lines = (week[weekday] ?? []).sorted { ($0.number, $0.from?.iso ?? "") < ($1.number, $1.from?.iso ?? "") }
             let rows = lines.map { line in
                 let found = clashes.of(line, learning: planner.timetable.part(line.group)).map { planner.words($0, visit) }
                 return Row(

@@ -69,11 +69,7 @@ struct CheckedTimetable: Sendable {
     /// Returns what the classes of a file would break once it is taken, beside the lessons that the other classes keep.
     func topics(of matched: MatchedTimetable, _ difference: ReplaceLines.Difference, _ visit: Visit) -> [CheckReport.Topic] {
         let gone: Set<UUID> = Set((difference.ended + difference.outgoing).map(\.line.id))
-        let added: [TimetableLine] = difference.added.map { new, _ in
-            TimetableLine(
-                id: UUID(), group: new.group, weekday: new.weekday, number: new.number, subject: new.subject, rooms: new.rooms,
-                teachers: new.teachers, weeks: new.weeks)
-        }
+        let added: [TimetableLine] = difference.addedLines
         let week: SchoolWeek = week(of: frame.lines.filter { !gone.contains($0.id) } + added, on: frame.day, homes: matched.homes)
         let listed: Set<UUID> = Set(matched.homes.values.joined())
         let findings: [WeekFinding] = WeekCheck(week, week.presentPlacement).findings.filter { finding in
