@@ -20,6 +20,7 @@ struct DraftSchool: Sendable {
             let id: String
             let subject: String
             let isPinned: Bool
+            let isMoved: Bool
         }
         struct Target: Decodable {
             let hour: String

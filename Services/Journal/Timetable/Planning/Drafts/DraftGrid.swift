@@ -11,6 +11,7 @@ struct DraftGrid: Encodable, Sendable {
         /// Where it is moved or pinned; nil for a lesson outside the curriculum.
         let link: String?
         let isPinned: Bool
+        let isMoved: Bool
         let isChosen: Bool
         /// Why it cannot be held at this hour.
         let clash: String?

@@ -13,6 +13,12 @@ struct DraftPage: Page {
         let link: String?
     }
 
+    /// A class with lessons at new hours.
+    struct ChangedClass: Encodable, Sendable {
+        let name: String
+        let link: String
+    }
+
     /// The lesson that is being moved.
     struct Chosen: Encodable, Sendable {
         let id: String
@@ -29,8 +35,11 @@ struct DraftPage: Page {
         let summary: String
         let isBroken: Bool
         let version: String
-        /// Whether the timetable has exactly these lessons from the draft's first day.
+        /// Whether the timetable has exactly these lessons on the draft's first day.
         let isInForce: Bool
+        /// Whether taking the draft can change anything, on its first day or later.
+        let mayPreview: Bool
+        let changedClasses: [ChangedClass]
         let mayUndo: Bool
         let unplaced: Folded<NamedLesson>?
         /// The lessons that FET could not take.
@@ -52,6 +61,12 @@ struct DraftPage: Page {
         let run: ComposerRun?
         /// The timetable's lines on the draft's first day.
         let lines: [TimetableLine]
+
+        /// Whether a line begins or ends later in the draft's year.
+        var changesLater: Bool {
+            let days: [Day] = sheet.curriculum.context.lines.flatMap { [$0.from, $0.until.map { $0 + 1 }] }.compactMap(\.self)
+            return days.contains { sheet.draft.from < $0 && $0 <= sheet.draft.year.last }
+        }
 
         var isInForce: Bool {
             let own: Set<ReplaceLines.NewLine> = Set(sheet.lines)
@@ -163,9 +178,14 @@ struct DraftPage: Page {
             let lessons: [NamedLesson] = sheet.ids.indices.filter(belongs).map { NamedLesson(name: words.title($0), link: words.link($0)) }
             return lessons.isEmpty ? nil : Folded(lessons, shown: 3, visit)
         }
+        let changed: Set<UUID> = Set(words.moved.flatMap { sheet.week.lessons[$0].classes })
+        let changedClasses: [ChangedClass] = sheet.week.classes.filter { changed.contains($0.id) }.map {
+            ChangedClass(name: $0.name, link: address(sheet.draft.school, sheet.draft.year, owner: $0.id) + "#week")
+        }
         return Shown(
             heading: visit.tr("Draft from %@", visit.format.date(sheet.draft.from, thisYear: visit.today.year)), summary: summary(words),
             isBroken: !words.check.brokenRules.isEmpty, version: sheet.draft.version.text, isInForce: read.isInForce,
+            mayPreview: !read.isInForce || read.changesLater, changedClasses: changedClasses,
             mayUndo: sheet.draft.earlierPlaces != nil, unplaced: list { sheet.placement[$0] == nil },
             setAside: list { read.run?.setAside.contains(sheet.ids[$0]) ?? false }, owner: owner.text, ownerName: entry.title,
             owners: FormRenderer(for: visit, typed: nil).field(DraftInputs.owner, owner, among: owners),

@@ -17,9 +17,50 @@ struct DraftWeek: Sendable {
 
     /// The week with the user's pins too, as the composer gets it.
     var problem: SchoolWeek {
-        var problem: SchoolWeek = week
+        var problem: SchoolWeek = weekWithSuccessors
         for lesson in pins { problem.lessons[lesson].pinned = placement[lesson] }
         return problem
+    }
+
+    /// The week in which a lesson also occupies those who take it over later in the year.
+    ///
+    /// A successor is left out if these lessons conflict at their present places, as when two teachers exchange classes.
+    private var weekWithSuccessors: SchoolWeek {
+        let lines: [UUID: [TimetableLine]] = Dictionary(grouping: curriculum.context.lines, by: \.group)
+        let last: Day = draft.year.last
+        let successors: [Set<UUID>] = week.lessons.map { lesson in
+            let own: [TimetableLine] = lines[lesson.group] ?? []
+            let later: [TimetableLine] = own.filter { line in
+                (line.from.map { draft.from < $0 && $0 <= last } ?? false) && line.subject == lesson.subject
+            }
+            guard !later.isEmpty, lesson.present != nil else { return [] }
+            let present: [UUID] = own.filter { $0.holds(on: draft.from) && $0.subject == lesson.subject }.flatMap(\.teachers)
+            return Set(later.flatMap(\.teachers)).subtracting(present + lesson.teachers)
+        }
+        guard successors.contains(where: { !$0.isEmpty }) else { return week }
+        func extended(without left: [UUID]) -> SchoolWeek {
+            var extended: SchoolWeek = week
+            for (index, teachers) in successors.enumerated() { extended.lessons[index].teachers += teachers.subtracting(left).sorted() }
+            return extended
+        }
+        let conflicts: [WeekFinding] = WeekCheck(extended(without: []), week.presentPlacement).findings.filter { finding in
+            guard finding.kind.isConflict, let teacher = finding.teacher else { return false }
+            return finding.lessons.contains { successors[$0].contains(teacher) }
+        }
+        return extended(without: conflicts.compactMap(\.teacher))
+    }
+
+    /// The lessons at an hour at which the present timetable does not give their group that subject. A new group has none.
+    var moved: Set<Int> {
+        let present: [UUID: [TimetableLine]] = Dictionary(
+            grouping: curriculum.context.lines.filter { $0.holds(on: draft.from) }, by: \.group)
+        return Set(week.lessons.indices).filter { index in
+            let lesson: SchoolWeek.Lesson = week.lessons[index]
+            guard let hour = placement[index]?.hour, let own = present[lesson.group] else { return false }
+            return (hour.number..<(hour.number + lesson.length)).contains { number in
+                !own.contains { $0.weekday == hour.weekday && $0.number == number && $0.subject == lesson.subject }
+            }
+        }
     }
 
     init(_ draft: TimetableDraft, in tx: borrowing Transaction) throws {

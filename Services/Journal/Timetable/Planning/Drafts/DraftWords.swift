@@ -9,6 +9,8 @@ struct DraftWords {
     let check: WeekCheck
     /// The whole sentences of findings and obstacles.
     let sentences: WeekWords
+    /// The lessons at new hours, in a draft that is to move few of them.
+    let moved: Set<Int>
     private let planner: Planner
     private let newTitles: [UUID: String]
 
@@ -17,6 +19,7 @@ struct DraftWords {
         self.planner = planner
         self.visit = visit
         newTitles = Dictionary(sheet.curriculum.groups.new.map { ($0.id, $0.title) }) { $1 }
+        moved = sheet.draft.keepsPresent ? sheet.moved : []
         check = WeekCheck(sheet.week, sheet.placement)
         sentences = WeekWords(sheet.week, planner, visit, groupTitles: newTitles)
     }
@@ -44,7 +47,7 @@ struct DraftWords {
         return DraftGrid.Lesson(
             id: sheet.ids[index].text, subject: lesson.subject, detail: details.joined(separator: " · "),
             link: link(index, shownFor: owner),
-            isPinned: sheet.pins.contains(index), isChosen: isChosen,
+            isPinned: sheet.pins.contains(index), isMoved: moved.contains(index), isChosen: isChosen,
             clash: check.findings.first { $0.kind.isConflict && $0.lessons.contains(index) }.map(brief))
     }
 

@@ -1,0 +1,81 @@
+import Foundation
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+@Suite("A new timetable in mid-year", .database(JournalService.migrations)) struct MidYearDraftTests {
+    private static let wednesday: Day = DraftSchool.monday + 2
+
+    /// Makes the present timetable the draft, and returns the identifier of its history lesson.
+    private static func copy(_ own: DraftSchool, from day: Day = DraftSchool.monday) async throws -> String {
+        try await own.send(own.address + "/present", ["from": day.iso, "aim": "keep"])
+        let page: DraftSchool.Page = try await own.page()
+        return try #require(page.cells.flatMap(\.lessons).first { $0.subject == "История" }).id
+    }
+
+    @Test("a substitution does not take the place of the subject that comes to its hour, and the timetable can be taken back")
+    func substitutionAndUndo() async throws {
+        try await DraftSchool.story { own in
+            let school: School = own.school
+            let home: UUID = school.schoolClass
+            let later: Day = DraftSchool.monday + 7
+            for day in [Self.wednesday, Self.wednesday + 7] {
+                let key: LessonKey = LessonKey(classID: home, day: day, number: 2)
+                let change: LessonChange = LessonChange(
+                    lesson: key.lessonID, group: home, home: key.dayAndNumber, held: key.dayAndNumber,
+                    was: .init(subject: "Биология", teachers: [school.biologist], rooms: []),
+                    now: .init(subject: "Биология", teachers: [school.stranger], rooms: []))
+                try await school.database.transaction { try change.save(school: school.school, by: school.director, at: Date(), in: $0) }
+            }
+            func teachers() async throws -> [UUID] {
+                let timetable: SchoolTimetable = try await school.database.read { try SchoolTimetable.of(school: school.school, in: $0) }
+                return [0, 7].flatMap { timetable.slots(of: home, on: Self.wednesday + $0) }.filter { $0.number == 2 }.flatMap(\.teachers)
+            }
+            try await own.send(own.root + "/planning/curriculum/proposal")
+            try await own.send(own.address + "/move", ["lesson": Self.copy(own, from: later), "hour": "3/2"])
+            try await expectEqual(own.page().cells.flatMap(\.lessons).filter(\.isMoved).map(\.subject).sorted(), ["Биология", "История"])
+            let preview: String = try await own.send(own.address + "/preview")
+            let named: String = try await own.deputy.get(preview).body.components(separatedBy: "id=\"outdated\"").dropFirst().joined()
+            #expect(named.contains("декабря") && !named.contains("ноября, 2."))
+            try await own.send(preview, ["from": later.iso, "take": "yes"])
+            try await expectEqual(teachers(), [school.stranger, school.classTeacher])
+
+            _ = try await Self.copy(own)
+            try await expect(own.deputy.get(own.address).body.contains("/preview\""))
+            try await own.take()
+            try await expectEqual(teachers(), [school.stranger, school.biologist])
+        }
+    }
+
+    @Test("a coming handover keeps its lines, is no news in the preview, and its successor is not given two lessons at once")
+    func comingHandover() async throws {
+        try await DraftSchool.story { own in
+            let school: School = own.school
+            let line: [String: String] = [
+                "group": own.otherClass.text, "from": "2026-11-23", "weekday": "2", "number": "1", "subject": "Биология",
+                "teacher": school.stranger.text,
+            ]
+            let handover: [String: String] = [
+                "teacher": school.biologist.text, "successor": school.stranger.text, "from": "2026-11-30", "return": "2026-12-07",
+            ]
+            try await own.send(own.root + "/planning/curriculum/proposal")
+            try await own.send(own.root + "/timetable-lines", line)
+            try await own.send(own.root + "/handovers", handover)
+            let before: [TimetableLine] = try await own.lines(on: Self.wednesday + 7).filter { $0.subject == "Биология" }
+            let history: String = try await Self.copy(own)
+            let page: DraftSchool.Page = try await own.page()
+            let biology: String = try #require(page.cells.flatMap(\.lessons).first { $0.subject == "Биология" }).id
+            try await expectEqual(
+                own.page("&lesson=\(biology)").cells.compactMap(\.target).filter { $0.button == nil }.map(\.hour), ["2/1"])
+            try await own.send(own.address + "/move", ["lesson": history, "hour": "2/1"])
+            try await expectEqual(own.deputy.get(own.send(own.address + "/preview")).body.components(separatedBy: "<del>").count, 2)
+            try await own.take()
+            try await expectEqual(own.lines(on: Self.wednesday + 7).filter { $0.subject == "Биология" }, before)
+        }
+    }
+}
