@@ -63,12 +63,16 @@ package enum LessonFiles {
 }
 
 extension LessonRecorded {
-    /// Returns the present states of the lessons that match a condition.
+    /// Returns the present states of the lessons that match a condition. A removed lesson is blank.
     package static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [LessonRecorded] {
         try tx.records(
             """
             select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, \(LessonFiles.column(of: "lesson.id"))
-            from lesson where \(condition)
+            from (
+                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson
+                union all
+                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id from removed_lesson
+            ) lesson where \(condition)
             """
         ) { row in
             try LessonRecorded(

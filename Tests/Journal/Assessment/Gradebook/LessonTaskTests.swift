@@ -100,10 +100,19 @@ import Web
             _ = try await teacher.post(school.lesson, form)
             try await expectEqual(others(), ["23 Клетка § 6 лист.txt"])
             _ = try await teacher.post(school.lesson, thursday)
-            try await expectEqual(others(), ["23", "26 Клетка § 6 лист.txt"])
+            try await expectEqual(others(), ["26 Клетка § 6 лист.txt"])
             try await expect(press(teacher, on: "2026-11-25") != thursday)
             for _ in 1...2 { try await expectEqual(teacher.post(school.lesson, ["unshare": parallel.text]).status, .seeOther) }
-            try await expectEqual(others(), ["23", "26"])
+            try await expectEqual(others(), [])
+            let states: [LessonRecorded] = try await school.database.read { [parallel] in
+                try LessonRecorded.all(where: "class_id = \(parallel) order by day", in: $0)
+            }
+            #expect(states.map(\.homework) == [nil, nil])
+            _ = try await teacher.post(monday, ["work": "Контрольная"])
+            let versions: [Int64] = try await school.database.rows("select version from lesson where work is not null", as: Int64.self)
+            #expect(versions == states.prefix(1).map { $0.version + 1 })
+            for sent in [form, ["unshare": parallel.text]] { try await expectEqual(teacher.post(school.lesson, sent).status, .seeOther) }
+            try await expectEqual(others(), ["23"], "a lesson with something of its own stays recorded")
         }
     }
 

@@ -87,7 +87,7 @@ struct ShareLesson {
         }
         let after: LessonTask = try LessonTask.of(id, at: learners.school, in: tx)
         try tx.execute("delete from lesson_copy where source_id = \(origin) and lesson_id = \(id)")
-        guard source != nil else { return }
+        guard source != nil else { return try BlankLesson.remove(id, in: tx) }
         try tx.execute(
             """
             insert into lesson_copy (source_id, lesson_id, topic, homework)
