@@ -31,7 +31,8 @@ struct DayCover: Sendable {
         school = day.timetable.school
         var seen: Set<UUID> = []
         let lessons = absences.filter { $0.from <= day.day && day.day <= $0.until && seen.insert($0.person).inserted }.flatMap { absence in
-            day.lessons(of: absence.person).map { meeting in
+            // A lesson that an absent substitute has passed on counts only for its own teacher.
+            day.lessons(of: absence.person).filter { $0.slot.change?.successor(of: absence.person) == nil }.map { meeting in
                 Lesson(
                     absence: absence, meeting: meeting, bell: day.timetable.bell(meeting.slot.number, of: meeting.classes[0], on: day.day),
                     decision: Decision(of: meeting, without: absence.person, on: day),

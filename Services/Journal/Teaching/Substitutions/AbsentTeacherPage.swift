@@ -139,7 +139,8 @@ extension AbsentTeacherPage {
 
     /// The lesson as the absent teacher was to hold it.
     private static func content(of meeting: SchoolTimetable.Meeting, for teacher: UUID) -> LessonChange.Content {
-        meeting.isHeld(by: teacher) ? meeting.content : meeting.slot.change?.was ?? meeting.content
+        let isAsNow: Bool = meeting.isHeld(by: teacher) || meeting.slot.change?.successor(of: teacher) != nil
+        return isAsNow ? meeting.content : meeting.slot.change?.was ?? meeting.content
     }
 
     private static func note(

@@ -38,6 +38,10 @@ enum Decision: Sendable, Hashable {
             self = .none
             return
         }
+        if let successor = change.successor(of: teacher) {
+            self = .teacher(successor)
+            return
+        }
         self =
             switch change.kind {
             case .cancelled: .cancelled
@@ -76,7 +80,7 @@ enum AbsentTeacherReading {
 }
 
 extension SchoolDay {
-    /// A teacher's lessons of this day: his own, whatever has become of them, and those that he has taken over.
+    /// A teacher's lessons of this day: his own, whatever has become of them, and those that he was given as a substitute.
     func lessons(of teacher: UUID) -> [SchoolTimetable.Meeting] {
         meetings.filter { meeting in
             let slot = meeting.slot
@@ -84,6 +88,7 @@ extension SchoolDay {
             // What has moved within the day stands where it is held now.
             if !slot.isHeld, let change = slot.change, !change.isCancelled, change.held.day == day { return false }
             if (slot.change?.was?.teachers ?? slot.teachers).contains(teacher) { return true }
+            if slot.isHeld, slot.change?.successor(of: teacher) != nil { return true }
             // A group that has joined his own lesson follows the decision about that one.
             let host = slot.change?.joined.flatMap(self.meeting)
             return meeting.isHeld(by: teacher) && host?.isHeld(by: teacher) != true

@@ -15,6 +15,12 @@ package struct LessonChange: Sendable, Equatable {
         var rooms: [String]
     }
 
+    /// A substitute who is absent himself, and the teacher who holds the lesson in his place.
+    struct Relief: Codable, Sendable, Equatable {
+        let substitute: UUID
+        var successor: UUID
+    }
+
     enum Kind: String, Sendable, CaseIterable {
         case cancelled, added, joined, otherSubject, replaced, moved, otherRoom
     }
@@ -33,6 +39,8 @@ package struct LessonChange: Sendable, Equatable {
     /// The lesson whose teacher takes both groups.
     var joined: UUID?
     var remark: String?
+    /// The substitutes who were replaced in their turn, the earliest first.
+    var reliefs: [Relief] = []
 
     /// The identifier under which it is recorded.
     /// Another subject gets a new one, so that the original keeps its topic and homework.
@@ -60,7 +68,7 @@ package struct LessonChange: Sendable, Equatable {
             isCancelled = true
             return
         }
-        (held, now, isCancelled, joined, remark) = (home, was, false, nil, nil)
+        (held, now, isCancelled, joined, remark, reliefs) = (home, was, false, nil, nil, [])
     }
 
     mutating func cancel() {
@@ -81,12 +89,12 @@ extension LessonChange: Record {
             home: homeDay.flatMap { day in homeNumber.map { Place(day: day, number: $0) } },
             held: Place(day: row["held_on"], number: row["held_number"]), isCancelled: row["is_cancelled"], was: was,
             now: Content(subject: row["subject"], teachers: row["teacher_ids"], rooms: row["rooms"]), joined: row["joined_with"],
-            remark: row["remark"])
+            remark: row["remark"], reliefs: row["reliefs", as: JSON<[Relief]>?.self]?.value ?? [])
     }
 
     private static let columns: SQL = """
         select lesson_id, group_id, home_on, home_number, held_on, held_number, is_cancelled, was_subject, was_teacher_ids, was_rooms, subject,
-            teacher_ids, rooms, joined_with, remark
+            teacher_ids, rooms, joined_with, remark, reliefs
         from lesson_change c
         """
 
@@ -124,13 +132,13 @@ extension LessonChange: Record {
         try transaction.execute(
             """
             insert into lesson_change as known (lesson_id, held_id, school_id, group_id, home_on, home_number, held_on, held_number, is_cancelled,
-                was_subject, was_teacher_ids, was_rooms, subject, teacher_ids, rooms, joined_with, remark, changed_by, changed_at)
+                was_subject, was_teacher_ids, was_rooms, subject, teacher_ids, rooms, joined_with, remark, reliefs, changed_by, changed_at)
             values (\(lesson), \(heldID), \(school), \(group), \(home?.day), \(home?.number), \(held.day), \(held.number), \(isCancelled),
                 \(was?.subject), \(was?.teachers ?? []), \(was?.rooms ?? []), \(content.subject), \(content.teachers), \(content.rooms),
-                \(joined), \(remark), \(person), \(now))
+                \(joined), \(remark), nullif(\(JSON(reliefs.filter(isInForce)))::jsonb, '[]'), \(person), \(now))
             on conflict (lesson_id) do update set held_id = excluded.held_id, held_on = excluded.held_on, held_number = excluded.held_number,
                 is_cancelled = excluded.is_cancelled, subject = excluded.subject, teacher_ids = excluded.teacher_ids, rooms = excluded.rooms,
-                joined_with = excluded.joined_with, remark = excluded.remark, changed_by = excluded.changed_by,
+                joined_with = excluded.joined_with, remark = excluded.remark, reliefs = excluded.reliefs, changed_by = excluded.changed_by,
                 changed_at = excluded.changed_at
             """)
     }

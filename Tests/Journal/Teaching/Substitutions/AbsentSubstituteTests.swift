@@ -57,6 +57,43 @@ import Web
         }
     }
 
+    @Test("LS-13: a lesson that she has passed on can be taken back, given to another, and is hers when she returns")
+    func passedOn() async throws {
+        try await divided.open()
+        let role: RoleHeld = RoleHeld(schoolID: school.school, role: .subjectTeacher, classID: nil)
+        let rights: RightsChanged = RightsChanged(personID: divided.petrova, version: 2, roles: [role], children: [])
+        let director: PersonChanged = PersonChanged(
+            personID: school.director, version: 1, name: PersonName(surname: "Зуева", given: "Вера", patronymic: "Львовна"),
+            gender: .female, accent: .sea, rosterNumber: "S4", schoolID: school.school, isPupil: false, ended: false)
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(rights)], in: tx)
+            try Directory.apply([Told(director)], in: tx)
+        }
+        try await school.serve { [self] client in
+            let deputy: Browser = try await school.reader(school.director, client)
+            func send(_ page: String, _ form: [String: String], leaving teacher: UUID?) async throws {
+                try await expectEqual(deputy.post(page, form).status, .seeOther)
+                try await expectEqual(teachersOfChanges(), teacher.map { [[$0]] } ?? [], "\(form)")
+            }
+            let day: String = "2026-11-25"
+            let (own, fields) = try await absent(divided.ivanova, on: day, deputy)
+            let field: String = try #require(fields.first)
+            try await send(own, ["substitute": school.stranger.text], leaving: school.stranger)
+            let second: String = try await absent(school.stranger, on: day, deputy).page
+            for undoing in [["withdrawn": divided.petrova.text], [field: "", "was-" + field: "teacher-\(divided.petrova.text)"]] {
+                try await send(second, ["substitute": divided.petrova.text], leaving: divided.petrova)
+                try await expect(deputy.plainPage(second).contains("Снять замену"))
+                try await send(second, undoing, leaving: school.stranger)
+                try await expect(deputy.plainPage(own).contains("1 урок без замены"))
+            }
+            for next in [school.director, divided.petrova] { try await send(second, [field: "teacher-\(next.text)"], leaving: next) }
+            let third: String = try await absent(divided.petrova, on: day, deputy).page
+            try await send(third, [field: "teacher-\(school.director.text)"], leaving: school.director)
+            for page in [second, third] { try await send(page + "/return", ["back": day], leaving: school.stranger) }
+            try await send(own + "/return", ["back": day], leaving: nil)
+        }
+    }
+
     @Test("LS-13: an assigned lesson is paid only once it has begun and is recorded; the register names its reason")
     func held() async throws {
         struct Hours: Decodable {
