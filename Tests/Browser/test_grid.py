@@ -65,6 +65,21 @@ def test_27_marks_take_32_presses_and_outlast_a_cut_network_and_a_closed_tab(vis
     expect(page.locator(WAITING)).to_have_count(0)
 
 
+def test_homework_restored_after_a_cut_network_is_shown_as_unsaved(visitor: Any) -> None:
+    one = visitor("class-teacher")
+    page = open_book(one, "Труд")
+    notice = page.get_by_text("Тема и задание ещё не сохранены")
+    expect(notice).to_be_hidden()
+    one.context.set_offline(True)
+    page.locator("input[name=homework]").fill("Принести картон и клей")
+    expect(page.locator("[data-unsent]")).to_be_visible()
+    one.context.set_offline(False)
+    page.on("dialog", lambda dialog: dialog.accept())
+    page.reload()
+    expect(page.locator("input[name=homework]")).to_have_value("Принести картон и клей")
+    expect(notice).to_be_in_viewport()
+
+
 def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Математика")
     cell = page.locator("main tbody tr").nth(7).locator("td:has(+ .open)")

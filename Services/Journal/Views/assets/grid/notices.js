@@ -2,7 +2,7 @@
 
 import { find, make, wordsOf, write } from "../../../../../Shared/Web/Assets/elements.js";
 import { canUndo, cellOfPress, discard, insist, queues, saveAll } from "./saving.js";
-import { book, cellOf, cells, enter, labelOf, rows } from "./table.js";
+import { book, cellOf, cells, enter, form, labelOf, rows } from "./table.js";
 import { copiedCells, isLabel, tidied } from "./typing.js";
 
 /** @import { PressQueue, Stop } from "../keypad/queue.js" */
@@ -12,6 +12,7 @@ export const panel = find(document, ".grid-state");
 export const phrases = wordsOf(panel);
 const status = find(panel, "[data-status]");
 const questions = find(panel, "[data-questions]");
+const taskFields = [...form.querySelectorAll("input")].filter(({ name }) => name === "topic" || name === "homework");
 /**
  * The questions on the page by lesson and text. Cells that were refused for the same reason share one.
  * @type {Map<string, { element: HTMLElement, stops: Stop[] }>}
@@ -89,17 +90,24 @@ export function showNotices() {
   const isLoggedOut = waiting.some(({ stopped }) => stopped?.isSignedOut);
   const isCutOff = waiting.some(({ stopped }) => !navigator.onLine || (stopped && !stopped.press));
   const why = isLoggedOut ? phrases.signedOut : isCutOff ? phrases.offline : asked.size ? phrases.unsaved : phrases.sending;
-  const isTyped = cells.some(({ field, text }) => field && tidied(field.value) !== text);
+  const isTyped = hasPasted() || cells.some(({ field, text }) => field && tidied(field.value) !== text);
   const caution = isCutOff && waiting.some((queue) => !queue.isKept) ? `. ${phrases.unkept}` : "";
   hasWaited ||= count > 0;
   write(status, advice || (count ? `${why} ${count}${caution}` : hasWaited && !isTyped ? phrases.saved : phrases.idle));
   // The count changes with every key, so only its reason is read aloud.
   say(advice || (isCutOff ? why : hasWaited && !count && !isTyped ? phrases.saved : ""));
-  panel.classList.toggle("grid-state--waits", isCutOff || Boolean(advice || panel.querySelector(".notice:not([hidden])")));
+  const isTaskTyped = taskFields.some((field) => field.value !== field.defaultValue);
+  const isTaskUnsent = isTaskTyped && Boolean(form.querySelector("[data-unsent]"));
+  find(panel, "[data-unsaved-task]").hidden = !isTaskTyped;
+  panel.classList.toggle("grid-state--waits", isCutOff || isTaskUnsent || Boolean(advice || panel.querySelector(".notice:not([hidden])")));
   find(panel, "[data-sign-in]").hidden = !isLoggedOut;
   find(panel, "[data-undo]").hidden = !canUndo();
   panel.hidden = !hasWaited && cells.every((cell) => cell.isShut);
 }
+
+for (const field of taskFields) field.addEventListener("input", showNotices);
+// Text that was typed without a network is restored at this event.
+addEventListener("pageshow", () => setTimeout(showNotices));
 
 /**
  * Shows a sentence in place of the state, until it is called without one.
