@@ -114,7 +114,7 @@ public struct ListDoor: Sendable {
         let title: String
         let address: String
 
-        /// - Parameter address: with `{school}` where it has one.
+        /// - Parameter address: with `{school}` where it has one, and with `{about}` where the page depends on the ``About`` chosen.
         public init(_ section: String, _ title: String, _ address: String) {
             self.section = section
             self.title = title

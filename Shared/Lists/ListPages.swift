@@ -30,7 +30,8 @@ struct ImportListPage: Page {
         let home = try door.home(of: visit)
         section = home.section
         back = visit.tr(home.title)
-        backAddress = home.address
+        let asked: String? = inputs.about.flatMap { form.reader?[$0] ?? visit.query($0) }
+        backAddress = home.address.replacing("{about}", with: choices.first { $0.value == asked }?.value ?? "")
         action = door.address(of: try visit.uuid("school"))
         nothing = choices.isEmpty ? door.about.map { visit.tr($0.nothing) } : nil
         takesFiles = nothing == nil
@@ -165,7 +166,8 @@ public struct ImportedListPage: Page {
         let home = try door.home(of: visit)
         let another = door.address(of: try visit.uuid("school"))
         let links = Links(
-            section: home.section, back: (visit.tr(home.title), home.address), another: another, action: "\(another)/\(list.id.text)")
+            section: home.section, back: (visit.tr(home.title), home.address.replacing("{about}", with: list.about)),
+            another: home.address.contains("{about}") ? "\(another)?about=\(list.about)" : another, action: "\(another)/\(list.id.text)")
         self.init(
             visit, list, outcome, table: table, showsStored: list.outcome == nil && loading == nil, about: about, links: links, alarm: alarm
         )

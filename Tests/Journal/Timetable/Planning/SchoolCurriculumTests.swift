@@ -190,6 +190,8 @@ import Testing
                     root + "/curriculum-lists", ["about": "\(year.number)"], file: "file", named: "план", file)
                 let address: String = try #require(answer.location, "\(String(decoding: file.prefix(80), as: UTF8.self))")
                 let preview: String = try await deputy.get(address).body
+                let keepsYear: Bool = ["curriculum?year=", "curriculum-lists?about="].allSatisfy { preview.contains($0 + "\(year.number)") }
+                #expect(keepsYear)
                 _ = try await deputy.post(address)
                 return preview
             }

@@ -32,7 +32,7 @@ package enum CurriculumList {
 
     package static let door: ListDoor = ListDoor(
         "/journal/schools/{school}/planning/curriculum-lists", .manageTimetable,
-        from: [.init("timetable", "Curriculum", "/journal/schools/{school}/planning/curriculum")],
+        from: [.init("timetable", "Curriculum", "/journal/schools/{school}/planning/curriculum?year={about}")],
         .init(
             title: "Load the curriculum", field: "A table of hours",
             hint:
