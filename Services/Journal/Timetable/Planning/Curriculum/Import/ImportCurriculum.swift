@@ -27,7 +27,7 @@ struct ImportCurriculum {
     /// The number of items of each class that has a row of its own.
     private var counts: [UUID: Int] = [:]
     private var unknownTeachers: [String] = []
-    /// The mistakes in rows that name several classes. Among the refused rows, the preview would blame the cell of the classes.
+    /// The mistakes in rows of several classes, as a grid's are. Among the refused rows, the wrong cell would be blamed.
     private var mistakes: [Sentence] = []
 
     init(_ table: Table, _ context: CurriculumContext, in tx: borrowing Transaction) throws {
@@ -67,6 +67,7 @@ struct ImportCurriculum {
         let isByTeachers: Bool = table.places.min { $0.value < $1.value }?.key == "teacher"
         var teacher: String = ""
         var bad: [ListOutcome.BadRow] = []
+        let cellCounts: [Int: Int] = Dictionary(table.rows.map { ($0.line, 1) }, uniquingKeysWith: +)
         for row in table.rows {
             if isByTeachers, row["teacher"].isEmpty, !teacher.isEmpty {
                 account.guess(CurriculumList.teacherAbove)
@@ -75,10 +76,11 @@ struct ImportCurriculum {
             }
             do throws(Refusal) { try read(row, teacher: teacher) } catch {
                 let subject: String = "\(row["class"]) \(row["subject"])".shortenedCell
-                if row.refusal(of: "class") == nil {
+                if row.refusal(of: "class") == nil, cellCounts[row.line] == 1 {
                     bad.append(.init(line: row.line, why: error.why, subject: subject))
                 } else {
-                    mistakes += [Sentence("Row %@ (%@) has a mistake:", "\(row.line)", subject), error.why]
+                    let cell: String = "\(subject): \(row["hours"].shortenedCell)"
+                    mistakes += [Sentence("Row %@ (%@) has a mistake:", "\(row.line)", cell), error.why]
                 }
             }
         }
