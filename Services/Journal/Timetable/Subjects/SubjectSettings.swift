@@ -41,6 +41,22 @@ package struct SubjectSettings: Sendable, Equatable {
         return SubjectSettings(settings: settings, defaults: defaults)
     }
 
+    /// Stores what a subject is in a grade from a school year on.
+    static func store(_ kind: SubjectKind, of subject: String, grade: Int, from year: Int, at school: UUID, in tx: borrowing Transaction)
+        throws
+    {
+        try tx.execute(
+            """
+            insert into subject_setting (school_id, subject, grade, from_year, grading, is_extracurricular)
+            values (\(school), \(subject), \(grade), \(year), \(kind.grading.rawValue), \(kind.isExtracurricular))
+            on conflict (school_id, subject, grade, from_year)
+            do update set grading = excluded.grading, is_extracurricular = excluded.is_extracurricular
+            """)
+    }
+
+    /// Whether a subject has a setting or a lesson.
+    func knows(_ subject: String) -> Bool { defaults[subject] != nil }
+
     /// Returns what a subject is in the school year that began in `year`; for an unknown grade, its default.
     package func kind(of subject: String, grade: Int?, year: Int) -> SubjectKind {
         let setting: Setting? = settings[subject]?.last { $0.grade == grade && $0.fromYear <= year }

@@ -220,6 +220,10 @@ import Testing
                 ("ФИО;Предмет;5А;5Б\nЧужих;Химия;;2\n;Физика;1;1", "по учителям", ["Физ 1 Чужих", "Хим 2 Чужих"]),
                 ("Класс;Предмет;Часы\n5Б;Химия;1\n5Я;Химия;1\n5Б;Право;102", "нет класса «5Я»", ["Физ 1 Чужих", "Хим 2 Чужих"]),
                 (
+                    "Предмет;5А;5Б;Всего\nВнеурочная деятельность;;;\nОригами;1;1;2\nБиология;1;1;2\nИтого;2;2;4\nЛатынь;1;1;2",
+                    "оценивание»: Биология", ["Био 1", "Лат 1", "Ори 1"]
+                ),
+                (
                     "№;Учитель;Предмет;Классы;Кол-во часов\n1;Громова И. П.;История;5а, б;2\n;;Право;5А+5Б;0.5\n2;Ветрова/Чужих;Труд;5аб;2 ч",
                     "по подгруппе", ["Ист 2 Громова", "Пра 0,5 Громова", "Тру 1 группа 2 Ветрова", "Тру 2 группа 2 Чужих"]
                 ),
@@ -228,6 +232,11 @@ import Testing
                 let isSaid: Bool = try await bring(Data(shape.text.utf8)).contains(shape.says)
                 #expect(isSaid, "\(shape.says)")
                 try await expectEqual(rows(of: fifth[1], on: year.last), shape.rows)
+                let isMarked: Bool = shape.text.contains("Оригами")
+                try await expectEqual(context(on: year.last).halfHours(of: fifth[1], extracurricular: true), isMarked ? 2 : 0)
+                if isMarked {
+                    try await expect(deputy.get("/journal/schools/\(school.school.text)/subjects?year=\(year.number)").body.contains("Латынь"))
+                }
             }
             try await send("/curriculum/proposal?year=\(year.number)", ["replace": "yes"], by: deputy)
             let before: [CurriculumItem] = try await context(on: year.last).curriculum.items

@@ -46,13 +46,7 @@ struct SubjectSettingForm {
             }
             try errors.throwIfAny()
             for (grade, kind) in changed {
-                try tx.execute(
-                    """
-                    insert into subject_setting (school_id, subject, grade, from_year, grading, is_extracurricular)
-                    values (\(read.school), \(subject), \(grade), \(year), \(kind.grading.rawValue), \(kind.isExtracurricular))
-                    on conflict (school_id, subject, grade, from_year)
-                    do update set grading = excluded.grading, is_extracurricular = excluded.is_extracurricular
-                    """)
+                try SubjectSettings.store(kind, of: subject, grade: grade, from: year, at: read.school, in: tx)
             }
             try GradebookReminder.recheck(school: read.school, in: tx)
         }

@@ -10,6 +10,8 @@ struct CurriculumGrid {
         /// The columns of the subject, and of the teacher, subgroup and rooms if the table has them, by their keys in the list.
         var places: [String: Int]
         var classes: [(column: Int, name: String)] = []
+        /// The columns of sums and subject areas, which repeat what the others say.
+        var redundant: [Int] = []
         var height: Int = 1
     }
 
@@ -26,7 +28,9 @@ struct CurriculumGrid {
     ]
     private static let maximumCells: Int = 20_000
 
-    private var rows: [Sheet.Row] = [Sheet.Row(number: 0, cells: ["Класс", "Предмет", "Часы", "Учитель", "Подгруппа", "Кабинеты"])]
+    private var rows: [Sheet.Row] = [
+        Sheet.Row(number: 0, cells: ["Класс", "Предмет", "Часы", "Учитель", "Подгруппа", "Кабинеты", "Часть плана"])
+    ]
     private var damage: [(row: Int, why: Sentence)] = []
     private var account: CellAccount
 
@@ -48,11 +52,13 @@ struct CurriculumGrid {
         var used: Set<Sheet.Place> = []
         var header: Header = Header(places: [:])
         var teacher: String = ""
+        var part: String = ""
         var index: Int = start
         while index < spread.count {
             if let next = Self.header(spread[index...]) {
                 header = next
                 teacher = ""
+                part = ""
                 for row in spread[index...].prefix(next.height) {
                     used.formUnion(row.cells.indices.map { .init(row: row.number, column: $0) })
                 }
@@ -65,6 +71,8 @@ struct CurriculumGrid {
             var values: [String: String] = header.places.mapValues { row[$0] }
             let subject: String = values["subject"] ?? ""
             let labels: [String] = [subject.foldedLine, values["teacher"]?.foldedLine ?? ""]
+            part = Self.part(begunBy: written, header) ?? part
+            values["part"] = part
             guard subject.contains(where: \.isLetter), !labels.contains(where: { Self.totals.contains(where: $0.hasPrefix) }) else {
                 continue
             }
@@ -78,7 +86,8 @@ struct CurriculumGrid {
                 add(row[column], of: name, values, line: row.number)
                 last = (row[column], name)
             }
-            used.formUnion((header.places.values + header.classes.map(\.column)).map { .init(row: row.number, column: $0) })
+            let columns: [Int] = Array(header.places.values) + header.classes.map(\.column) + header.redundant
+            used.formUnion(columns.map { .init(row: row.number, column: $0) })
             guard rows.count <= Self.maximumCells else { throw CurriculumList.tooLong }
         }
         account.skipRest(of: sheet, used: used, why: Sentence("It is not the hours of a subject in a class."))
@@ -103,8 +112,18 @@ struct CurriculumGrid {
         for (place, own) in hours.enumerated() {
             let teacher: String = teachers.count == hours.count ? teachers[place] : teachers.joined(separator: "/")
             let group: String = hours.count > 1 ? "\(place + 1)" : values["group"] ?? ""
-            rows.append(Sheet.Row(number: line, cells: [schoolClass, values["subject"] ?? "", own, teacher, group, values["rooms"] ?? ""]))
+            let cells: [String?] = [schoolClass, values["subject"], own, teacher, group, values["rooms"], values["part"]]
+            rows.append(Sheet.Row(number: line, cells: cells.map { $0 ?? "" }))
         }
+    }
+
+    /// Returns the heading «Внеурочная деятельность» if a row has it, and an empty text if the row is a sum or begins another part.
+    private static func part(begunBy row: Sheet.Row, _ header: Header) -> String? {
+        let hasHours: Bool = header.classes.contains { !row[$0.column].isEmpty }
+        let labels: [String] = (0...(header.places["subject"] ?? 0)).map { row[$0].foldedLine }
+        if labels.contains(where: { totals.contains(where: $0.hasPrefix) }) { return "" }
+        if let heading = labels.dropLast(hasHours ? 1 : 0).first(where: { $0.contains("внеуроч") }) { return heading }
+        return header.places["teacher"].map { $0 < labels.count && !row[$0].isEmpty } == true ? "" : nil
     }
 
     /// Reads a header of up to four rows that begins in the first of these; nil if it names no class.
@@ -119,6 +138,7 @@ struct CurriculumGrid {
         for (key, titles) in otherTitles {
             header.places[key] = words.firstIndex { !titles.isDisjoint(with: $0) || $0 == ["ф", "и", "о"] && key == "teacher" }
         }
+        header.redundant = words.indices.filter { words[$0].contains { $0.hasPrefix("област") } }
         var names: [Int: String] = [:]
         var dropped: Set<Int> = []
         for (depth, row) in rows.prefix(4).enumerated() {
@@ -130,6 +150,8 @@ struct CurriculumGrid {
                     names[column] = name
                 } else if cell.count == 1, cell.allSatisfy(\.isLetter), let above, Int(above) != nil {
                     names[column] = above + cell
+                } else if ["всего", "итого"].contains(cell.foldedLine) {
+                    header.redundant.append(column)
                 } else if isNotWeekly(cell.foldedLine) {
                     dropped.insert(column)
                 }

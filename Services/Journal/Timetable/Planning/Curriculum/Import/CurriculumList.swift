@@ -28,6 +28,7 @@ package enum CurriculumList {
             .init("rooms", "кабинеты", "кабинет", "каб.", value: .line),
             .init("doubles", "сдвоенных уроков в неделю", "сдвоенные", "пары", "double lessons a week", value: .line),
             .init("block", "блок", "block of subjects", value: .line),
+            .init("part", "часть плана", "вид деятельности", value: .line),
         ], takesEverySheet: true)
 
     package static let door: ListDoor = ListDoor(

@@ -27,6 +27,10 @@ struct ImportCurriculum {
     /// The number of items of each class that has a row of its own.
     private var counts: [UUID: Int] = [:]
     private var unknownTeachers: [String] = []
+    /// The grades in which the table lists each subject as «внеурочная деятельность» while the school counts it as lessons.
+    private var extracurricular: [String: Set<Int>] = [:]
+    /// The subjects that the table lists as lessons.
+    private var curricular: Set<String> = []
     /// The mistakes in rows of several classes, as a grid's are. Among the refused rows, the wrong cell would be blamed.
     private var mistakes: [Sentence] = []
 
@@ -55,6 +59,7 @@ struct ImportCurriculum {
         let isNews: Bool = isWhole && !(changed.isEmpty && gone.isEmpty)
         if isNews { try context.curriculum.replace(gone, with: changed, in: tx) }
         var remarks: [Sentence] = isWhole ? warnings(changed, gone: gone) : []
+        if isWhole { remarks += try markExtracurricular(in: tx) }
         if !isWhole { remarks.append(Sentence("This list is loaded whole or not at all: mend the rows below and bring it again.")) }
         remarks += mistakes.prefix(20)
         if isWhole, !isNews { remarks.append(Sentence("All of this is so already.")) }
@@ -118,6 +123,11 @@ struct ImportCurriculum {
                 guard var item = context.groups.resolved(bare) else { continue }
                 item.teachers = CurriculumItem.names(in: share).compactMap { find($0, for: item) }.withoutRepeats
                 try add(item)
+                if !row["part"].folded.contains("внеуроч") {
+                    curricular.insert(subject)
+                } else if !context.isExtracurricular(item) {
+                    extracurricular[subject, default: []].formUnion(classes.map { context.grade(of: [$0]) })
+                }
             }
         }
     }
@@ -162,7 +172,7 @@ struct ImportCurriculum {
         return items.flatMap { divided($0) }.flatMap { listed -> [CurriculumItem] in
             var item: CurriculumItem = listed
             let alike: [CurriculumItem] = stored(like: item).filter { !taken.contains($0.id) }
-            if filled.isSubset(of: ["class", "subject", "hours", "group"]), alike.reduce(0, { $0 + $1.halfHours }) == item.halfHours {
+            if filled.isDisjoint(with: ["teacher", "rooms", "doubles", "block"]), alike.reduce(0, { $0 + $1.halfHours }) == item.halfHours {
                 taken.formUnion(alike.map(\.id))
                 return alike
             }
@@ -197,6 +207,28 @@ struct ImportCurriculum {
             own.groups = part.groups
             return places.updateValue(0, forKey: own.key) == nil ? own : nil
         }
+    }
+
+    /// Marks the new subjects that the table lists as «внеурочная деятельность». Known ones may have marks, so they are only named.
+    private func markExtracurricular(in tx: borrowing Transaction) throws -> [Sentence] {
+        guard !extracurricular.isEmpty else { return [] }
+        let known: Set<String> = curricular.union(context.subjects + Kernel.SchoolSubjects.usual)
+        let settings: SubjectSettings = try SubjectSettings.of(school: context.school, in: tx)
+        let all: [String] = extracurricular.keys.sorted()
+        let new: [String] = all.filter { !known.contains($0) && !settings.knows($0) }
+        for subject in new {
+            for grade in extracurricular[subject] ?? [] {
+                try SubjectSettings.store(
+                    .extracurricular, of: subject, grade: grade, from: context.year.number, at: context.school, in: tx)
+            }
+        }
+        let sentences: [Sentence] = [
+            Sentence("These become «внеурочная деятельность», without marks and outside the norm: %@", Self.list(new)),
+            Sentence(
+                "These count as lessons. For «внеурочная деятельность», rename them or change «Subjects and their grading»: %@",
+                Self.list(all.filter { !new.contains($0) })),
+        ]
+        return sentences.filter { $0.values != [""] }
     }
 
     private func warnings(_ changed: [CurriculumItem], gone: [CurriculumItem]) -> [Sentence] {
