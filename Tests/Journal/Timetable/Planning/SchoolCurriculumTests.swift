@@ -3,6 +3,7 @@ import Events
 import Foundation
 import HTTPTypes
 import Kernel
+import Messaging
 import Postgres
 import Service
 import Support
@@ -25,7 +26,7 @@ import Testing
             Told(ClassChanged(classID: $0, schoolID: school.school, version: 1, grade: 5, letter: $1, ended: false))
         }
         try await school.database.transaction { try Directory.apply(classes, in: $0) }
-        try await school.serve(at: now) { [school] in try await tell(school.reader(school.director, $0)) }
+        try await school.serve(at: now) { [school] in try await tell(school.reader(school.director, $0, sections: ["timetable"])) }
     }
 
     private func context(on day: Day) async throws -> CurriculumContext {
@@ -180,6 +181,22 @@ import Testing
         }
     }
 
+    @Test("TT-2: a class that the change of year empties gets no proposal, and the draft names those without a curriculum")
+    func comingClasses() async throws {
+        try await story { [self] deputy in
+            let event: YearChangeChanged = YearChangeChanged(
+                changeID: .v7(), version: 1, schoolID: school.school, year: 2026, state: .scheduled,
+                day: PlanningYear(number: 2027).first + 62,
+                coming: ComingPlaces(pupils: [school.masha, school.egor].map { .init(personID: $0, classID: fifth[0]) }))
+            try await school.database.transaction { try WhenYearChanges.react(to: Received(event), at: School.noon, in: $0, school.outbox) }
+            for year in [2026, 2027] { try await send("/curriculum/proposal?year=\(year)", by: deputy) }
+            let next: CurriculumWeek = try await problem(from: today + 365)
+            #expect(next.isEmpty && next.week.lessons.isEmpty && next.context.unplannedClasses == "5А")
+            try await expect(deputy.get(root + "/curriculum?year=2027").body.contains("без учеников"))
+            try await expect(deputy.get(root + "/draft").body.contains("не составляется: 5Б."))
+        }
+    }
+
     // The upload page offers its years by the machine's clock.
     @Test("TT-2: lists and grids are imported whole or not at all, and the XLSX reads back") func tables() async throws {
         let now: Date = Date()
@@ -235,7 +252,8 @@ import Testing
                 let isMarked: Bool = shape.text.contains("Оригами")
                 try await expectEqual(context(on: year.last).halfHours(of: fifth[1], extracurricular: true), isMarked ? 2 : 0)
                 if isMarked {
-                    try await expect(deputy.get("/journal/schools/\(school.school.text)/subjects?year=\(year.number)").body.contains("Латынь"))
+                    try await expect(
+                        deputy.get("/journal/schools/\(school.school.text)/subjects?year=\(year.number)").body.contains("Латынь"))
                 }
             }
             try await send("/curriculum/proposal?year=\(year.number)", ["replace": "yes"], by: deputy)

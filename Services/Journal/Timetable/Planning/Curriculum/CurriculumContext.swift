@@ -17,6 +17,8 @@ struct CurriculumContext: Sendable {
     let staffIDs: Set<UUID>
     /// The names of the staff, and of the curriculum's teachers who have left.
     let names: [UUID: PersonName]
+    /// The classes that have no pupils in this year by the scheduled change of year: those that it ends, or has yet to fill.
+    let emptyClasses: Set<UUID>
     private let settings: SubjectSettings
 
     var school: UUID { curriculum.school }
@@ -43,6 +45,21 @@ struct CurriculumContext: Sendable {
         staffIDs = Set(staff.map(\.id))
         let former: [UUID] = Set(curriculum.items.flatMap(\.teachers)).subtracting(staffIDs).sorted()
         names = try Directory.people(former, in: tx).mapValues(\.name).merging(staff.map { ($0.id, $0.name) }) { $1 }
+        emptyClasses = timetable.calendar.scheduledTurn == nil ? [] : try Self.empty(groups.classes, curriculum, in: tx)
+    }
+
+    private static func empty(_ classes: [ClassRecord], _ curriculum: SchoolCurriculum, in tx: borrowing Transaction) throws -> Set<UUID> {
+        guard let coming = try Directory.comingYear(at: curriculum.school, in: tx), !coming.classIDs.isEmpty else { return [] }
+        // The first grade's pupils may be entered after the timetable is made.
+        if curriculum.year.number > coming.year { return Set(classes.filter { $0.name.grade > 1 }.map(\.id)).subtracting(coming.classIDs) }
+        let filled: [UUID] = try tx.rows(
+            "select distinct class_id from \(Directory.pupilsInClasses) p where class_id = any(\(coming.classIDs))", as: UUID.self)
+        return Set(coming.classIDs).subtracting(filled)
+    }
+
+    /// The names of the classes that need a curriculum and have none.
+    var unplannedClasses: String {
+        groups.classes.filter { !curriculum.covers($0.id) && !emptyClasses.contains($0.id) }.map(\.name.compact).joined(separator: ", ")
     }
 
     /// The subjects that the curriculum or any timetable of the school names.

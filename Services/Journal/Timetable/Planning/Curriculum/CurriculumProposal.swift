@@ -25,7 +25,7 @@ struct CurriculumProposal {
         let days: Range<Day> = PlanningYear(number: context.year.number - 1).first..<(context.year.last + 1)
         let recent: [TimetableLine] = context.lines.filter { $0.holds(within: days) }
         var weeks: [UUID: [TimetableLine]] = [:]
-        for schoolClass in context.groups.classes.map(\.id) {
+        for schoolClass in context.groups.classes.map(\.id) where !context.emptyClasses.contains(schoolClass) {
             let own: [TimetableLine] = recent.filter { context.timetable.classes(of: $0.group).contains(schoolClass) }
             let next: Day? = own.compactMap(\.from).filter { $0 > context.day }.min()
             let day: Day? = own.contains { $0.holds(on: context.day) } ? context.day : next ?? own.compactMap(\.until).max()

@@ -129,6 +129,10 @@ struct DraftPage: Page {
             noCurriculum = visit.tr("There is no curriculum for %@ yet.", year.title)
             return
         }
+        let unplanned: String = sheet.curriculum.context.unplannedClasses
+        if !unplanned.isEmpty {
+            noCurriculum = visit.tr("These classes have no curriculum, so nothing is composed for them: %@.", unplanned)
+        }
         let words: DraftWords = DraftWords(sheet, read.planner, visit)
         if !sheet.draft.places.isEmpty {
             draft = Self.shown(read, owner: sent?[DraftInputs.owner] ?? visit.query(DraftInputs.owner), words)

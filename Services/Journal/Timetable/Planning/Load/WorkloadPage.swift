@@ -54,7 +54,7 @@ extension WorkloadPage {
         years = context.year.tabs(visit) { PlanningStep.load.address(school, year: $0.number) }
         fileAddress = WorkloadSheets.address(context)
         curriculumAddress = PlanningStep.curriculum.address(school, year: context.year.number)
-        unplanned = context.groups.classes.filter { !context.curriculum.covers($0.id) }.map(\.name.compact).joined(separator: ", ")
+        unplanned = context.unplannedClasses
         fullPost = visit.tr("Hours a week by the curriculum. A full post is %@ h.", norms.fullPost)
         let vacant: [CurriculumItem] = context.itemsByClass.filter(context.isVacant)
         vacancies = vacant.map(share)

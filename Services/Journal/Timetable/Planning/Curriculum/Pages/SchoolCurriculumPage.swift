@@ -96,5 +96,6 @@ extension SchoolCurriculumPage.Row {
         warnings =
             (halfHours > limit * 2 ? [visit.tr("above the norm")] : []) + (vacant > 0 ? [visit.tr("vacancies: %@", vacant)] : [])
             + (context.subjectsTaughtOtherwise(to: record.id, today: visit.today).isEmpty ? [] : [visit.tr("differs from the timetable")])
+            + (context.emptyClasses.contains(record.id) ? [visit.tr("no pupils in that year")] : [])
     }
 }
