@@ -59,6 +59,14 @@ import Testing
         return sketch
     }
 
+    @Test("TT-3: one new teacher could take the vacant lessons of a subject") func vacancies() async throws {
+        var sketch: WeekSketch = WeekSketch(grades: [7, 7, 7, 7])
+        for number in 0..<4 { sketch.add(Self.unplaced(4), "Music", of: number) }
+        for number in 0..<4 { sketch.add(Self.unplaced(20), of: number, by: [20 + number]) }
+        let placement: WeekPlacement = try await Self.compose(sketch.week).placement
+        #expect(Set((0..<16).compactMap { placement[$0]?.hour }).count == 16)
+    }
+
     @Test("TT-3: FET's first answer keeps every rule with shifts, six days, buildings, groups across classes, rooms and alternating weeks")
     func intricate() async throws {
         let week: SchoolWeek = try Self.intricateSchool().week

@@ -49,6 +49,22 @@ extension AttemptWriter {
         }
     }
 
+    /// Gives the vacant lessons of a subject different hours where it can, if they make at most a post, so that one person can take them.
+    mutating func separateVacancies() {
+        let index: WeekIndex = activities.index
+        let vacant: [(member: Int, subject: String)] = activities.all.enumerated().flatMap { member, activity in
+            activity.taught.filter { index[$0].teachers.isEmpty && index[$0].counts }.map { (member, index[$0].subject) }
+        }
+        // The check does not count these overlaps, so an improvement must not be able to add one.
+        let weight: Double = attempt.concessions.isEmpty ? 100 : Self.reluctance
+        for same in vacant.grouped(by: { $0.subject }) {
+            let members: [Int] = same.map(\.member).withoutRepeats
+            var taken: Set<Int> = []
+            let rivals: [Int] = included(members).filter { acceptedSlots(of: [$0]).sorted().allSatisfy { taken.insert($0).inserted } }
+            if rivals.count > 1, hours(of: members) <= norms.fullPost { file.keepApart(rivals, weight: weight) }
+        }
+    }
+
     /// Has the classes that mostly learn with one teacher placed early.
     ///
     /// FET takes them for easy and leaves them to the end, when other teachers' lessons already cut windows into their days.

@@ -57,6 +57,7 @@ struct AttemptWriter {
         }
         for exclusive in resources.exclusives { write(exclusive) }
         writeRoomPools()
+        separateVacancies()
         hastenClassTeachers()
         for tie in activities.ties.map(included) where tie.count > 1 { file.startTogether(tie) }
         for member in members { writeStarts(of: member) }

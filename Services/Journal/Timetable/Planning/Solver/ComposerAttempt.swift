@@ -4,7 +4,7 @@ import Foundation
 struct ComposerAttempt: Sendable {
     /// What an attempt gives up for the sake of placing every lesson.
     enum Concession: Sendable, CaseIterable {
-        /// Days of about equal length, and «внеурочная деятельность» right after the lessons. Neither is a rule.
+        /// Days of about equal length, «внеурочная деятельность» right after the lessons, and vacant lessons apart. None is a rule.
         case evenDays
         case subjectOnceADay, wishes, dailyLimit, pupilWindows
     }

@@ -110,6 +110,8 @@ struct FETFile: Sendable {
 
     mutating func startTogether(_ members: [Int]) { constrain("ActivitiesSameStartingTime", list(members)) }
 
+    mutating func keepApart(_ members: [Int], weight: Double) { constrain("ActivitiesNotOverlapping", list(members), weight: weight) }
+
     mutating func spreadOverDays(_ members: [Int], weight: Double) {
         let rule: String = "<Consecutive_If_Same_Day>false</Consecutive_If_Same_Day>\(list(members))<MinDays>1</MinDays>"
         constrain("MinDaysBetweenActivities", rule, weight: weight)
