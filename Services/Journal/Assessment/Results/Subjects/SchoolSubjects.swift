@@ -35,6 +35,12 @@ struct SchoolSubjects: Sendable {
         for own in timetable.curricula.all where own.last >= begin {
             if let grade = timetable.grades[own.classID] { grades[own.subject, default: []].insert(grade) }
         }
+        let planned: [(String, UUID)] = try tx.rows(
+            "select distinct subject, unnest(class_ids) from curriculum_item where school_id = \(school) and year = \(year)",
+            as: String.self, UUID.self)
+        for (subject, schoolClass) in planned {
+            if let grade = timetable.grades[schoolClass] { grades[subject, default: []].insert(grade) }
+        }
         self.grades = grades.filter { !$0.value.isEmpty }
         settings = snapshot.subjects
     }
