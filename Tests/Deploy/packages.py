@@ -86,6 +86,11 @@ def test_the_machine_is_as_the_manual_says(story: Story) -> None:
         assert story.sql(f"select count(*) from {service}.backup_outcome where not last_failed") == "2"
 
 
+def test_the_composers_program_runs_without_a_display(story: Story) -> None:
+    story.type("apt install -y --no-install-recommends fet")
+    assert "FET version" in story.first.run("setpriv --pdeathsig=KILL prlimit --core=0 fet-cl --version")
+
+
 def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
     files = "find /etc/zvonok /etc/rabbitmq /etc/nginx /etc/postgresql /etc/systemd -type f | sort | xargs sha256sum"
     before = story.first.run(files)

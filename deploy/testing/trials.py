@@ -36,6 +36,7 @@ TRIALS = [
           "[FILE [TEST]]", installed=parts.cost),
     Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
     Trial("Browser reach", "that links lead each role to every page that it may open"),
+    Trial("Browser uploads", "Journal's memory while a whole class hands in unshrunk photos"),
     Trial("Browser", "all browser tests, each journey at both widths"),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),

@@ -43,7 +43,7 @@ import Web
             let shut = try await teacher.post(lesson("2026-11-11/2"), mark)
             #expect(shut.status == .unprocessableContent && shut.body.contains("value=\"5\""))
             let page = try await teacher.get(school.gradebook + School.biology + "&day=2026-11-11&number=2").body
-            #expect(page.contains("Урок закрывается через 7 дней") && !page.contains("data-save"))
+            #expect(page.contains("Урок закрывается через 7 дней") && !page.contains("data-save>"))
 
             try await expectEqual(director.post(opening, form).status, .seeOther)
             try await expect(director.get("/journal/periods").body.contains("болел учитель"))

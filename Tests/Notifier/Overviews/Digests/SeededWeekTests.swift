@@ -145,10 +145,11 @@ import Web
         return notices
     }
 
-    @Test("every kind of notice is played, but a pupil's own courses and the calendar's eves") func kinds() {
+    /// Returned work is told only while its submission is open, so `SettledWeekTests` plays it from events.
+    @Test("every kind of notice is played, but a pupil's own courses, the calendar's eves and returned work") func kinds() {
         var dice = SeededGenerator(seed: 0)
         let played = Set(happenings.map(\.facts.kind) + routine(on: 0, &dice).map(\.kind))
-        #expect(Set(Notice.Kind.allCases).subtracting(played) == [.course, .unusualDay])
+        #expect(Set(Notice.Kind.allCases).subtracting(played) == [.course, .unusualDay, .returnedWork])
     }
 
     @Test(

@@ -1,0 +1,2 @@
+/// Stands in for Journal's, which needs a database. No parser makes one.
+typealias ComposedTimetable = Never
