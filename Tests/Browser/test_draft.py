@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 @pytest.mark.parametrize("size", [PHONE, DESK], ids=["phone", "desk"])
 def test_a_moved_lesson_stays_pinned_through_a_stopped_run(visitor, demo, size):
     """TT-6: the draft reaches the preview, and the timetable stays as it was."""
-    school, year = demo.ask("select school_id, year from journal.curriculum_item order by year limit 1")[0]
+    school, year = demo.ask("select school_id, year from journal.curriculum_item group by 1, 2 order by count(*) desc, 2 limit 1")[0]
     lines = "select count(*), count(until_on) from journal.timetable_line"
     before = demo.ask(lines)
     page = visitor("director", size).go(f"/journal/schools/{school}/planning/draft?year={year}")
@@ -16,8 +16,9 @@ def test_a_moved_lesson_stays_pinned_through_a_stopped_run(visitor, demo, size):
     with page.expect_navigation():
         page.locator(".draft-grid a[href]").first.click()
     fits(page)
+    # An empty hour always changes the week. It may leave a window: a move without any drawback need not exist.
     with page.expect_navigation():
-        page.locator(".draft-free").first.click()
+        page.locator(".draft-grid td:not(:has(a)) button").first.click()
     pinned = page.locator(".draft-grid a", has_text="закреплён").first
     cell = "link => [link.closest('tr').rowIndex, link.closest('td').cellIndex]"
     place = pinned.evaluate(cell)

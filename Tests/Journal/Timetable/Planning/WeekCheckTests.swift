@@ -132,6 +132,14 @@ import Testing
         #expect(free.first { $0.hour == WeekSketch.hour(23) }?.findings.map(\.kind) == [.pupilWindow])
     }
 
+    @Test("A swap of identical lessons is not offered, but one with another teacher's lesson of the subject is")
+    func identicalLessons() {
+        var school: WeekSketch = WeekSketch(grades: [7])
+        school.add([11, 21], "History", by: [1])
+        school.add([31], "History", by: [2])
+        #expect(school.week.moves(of: 0, in: school.week.presentPlacement).flatMap(\.swapped) == [2])
+    }
+
     @Test("A subject's points are found in the spellings that schools use")
     func points() {
         let names = ["Рус. яз.", "Родная (русская) литература", "Физ-ра", "ФИЗИКА", "Англ. язык", "Математика: геометрия", "Шахматы"]

@@ -23,12 +23,13 @@ extension SchoolWeek {
     /// Returns the moves of a lesson to the hours at which its pupils, its teachers and a room are free.
     func freePlaces(for lesson: Int, in placement: WeekPlacement) -> [WeekMove] { moves(of: lesson, in: placement).filter(\.isFree) }
 
-    /// Returns the moves of a lesson to every other hour of its class.
+    /// Returns the moves of a lesson to every other hour of its class, except swaps of identical lessons.
     ///
     /// What its pupils have at that hour swaps places with it, unless that is pinned. A lesson keeps its room where that is free.
     func moves(of lesson: Int, in placement: WeekPlacement) -> [WeekMove] {
         guard let mover = BundleMover(lesson, in: placement, WeekIndex(self)) else { return [] }
         return (mover.index.home(of: lesson)?.hours ?? []).filter { $0 != placement[lesson]?.hour }.map(mover.move(to:))
+            .filter(mover.changesWeek)
     }
 }
 
@@ -89,6 +90,18 @@ private struct BundleMover {
             finding.kind.isConflict ? finding.lessons.contains(where: moved.contains) : finding.actual > known[finding.site] ?? -1
         }
         return WeekMove(hour: hour, placement: placement, findings: added, swapped: swaps.map(\.lesson))
+    }
+
+    /// Whether a move gives some group another subject or teacher at some hour.
+    func changesWeek(_ move: WeekMove) -> Bool {
+        let moved: [Int] = bundle + move.swapped
+        func isAlike(_ one: SchoolWeek.Lesson, _ other: SchoolWeek.Lesson) -> Bool {
+            (one.group, one.subject, one.length, one.weeks) == (other.group, other.subject, other.length, other.weeks)
+                && Set(one.teachers) == Set(other.teachers)
+        }
+        return moved.contains { lesson in
+            !moved.contains { original[$0]?.hour == move.placement[lesson]?.hour && isAlike(index[$0], index[lesson]) }
+        }
     }
 
     /// Gives the lessons that begin at the hours which the bundle enters the hours which it leaves.
