@@ -139,7 +139,7 @@ extension LessonChange: Record {
             on conflict (lesson_id) do update set held_id = excluded.held_id, held_on = excluded.held_on, held_number = excluded.held_number,
                 is_cancelled = excluded.is_cancelled, subject = excluded.subject, teacher_ids = excluded.teacher_ids, rooms = excluded.rooms,
                 joined_with = excluded.joined_with, remark = excluded.remark, reliefs = excluded.reliefs, changed_by = excluded.changed_by,
-                changed_at = excluded.changed_at
+                changed_at = excluded.changed_at, is_automatic = false
             """)
     }
 }

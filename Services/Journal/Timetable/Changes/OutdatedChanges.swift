@@ -5,16 +5,27 @@ import Postgres
 /// The changes of single lessons, of today and later, whose lesson a new timetable takes from its hour.
 ///
 /// A change is found by group, day and number, so it would take the place of whatever subject comes to that hour.
-struct OutdatedChanges {
+struct OutdatedChanges: Sendable {
+    /// A teacher whom a changed lesson and a new line need at once.
+    struct BusySubstitute: Sendable {
+        let teacher: UUID
+        let change: LessonChange
+        let line: TimetableLine
+    }
+
+    private let today: Day
+    private let timetable: SchoolTimetable
     private let calendar: SchoolCalendar
     private let lines: [TimetableLine]
     private let coming: [LessonChange]
 
     init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        self.today = today
+        timetable = snapshot.timetable()
         calendar = snapshot.calendar
         lines = snapshot.lines
-        coming = snapshot.timetable().changes(heldWithin: today...(today + 800)).filter { today <= $0.home?.day ?? today }
+        coming = timetable.changes(heldWithin: today...(today + 800)).filter { today <= $0.home?.day ?? today }
     }
 
     /// Returns the changes that a replacement of lines would leave without their lesson.
@@ -31,30 +42,101 @@ struct OutdatedChanges {
         }
     }
 
-    /// Deletes the changes at whose hour the timetable has another subject, unless their lesson has records that depend on them.
+    /// Returns the changes that outlast a replacement of lines, each with a new line that needs its substitute at the same time.
+    ///
+    /// The teachers of a moved or added lesson count as substitutes.
+    ///
+    /// - Parameter homes: the classes of the groups that the timetable does not know yet.
+    func busySubstitutes(after difference: ReplaceLines.Difference, homes: [UUID: [UUID]]) -> [BusySubstitute] {
+        let outdated: Set<UUID> = Set(caused(by: difference).map(\.lesson))
+        let staying: [LessonChange] = coming.filter { !outdated.contains($0.lesson) }
+        let added: [TimetableLine] = difference.addedLines
+        func collides(_ line: TimetableLine, with change: LessonChange) -> Bool {
+            let place: LessonChange.Place = LessonChange.Place(day: change.held.day, number: line.number)
+            let classes: [UUID] = homes[line.group] ?? timetable.classes(of: line.group)
+            guard isTaught(line, on: place.day), !staying.contains(where: { $0.group == line.group && $0.home == place }),
+                !timetable.sitTogether(line.content, of: classes, change.now, of: timetable.classes(of: change.group))
+            else { return false }
+            guard let one = timetable.bell(at: change.held, of: change.group),
+                let other = classes.first.flatMap({ timetable.bell(line.number, of: $0, on: place.day) })
+            else { return place == change.held }
+            return one.overlaps(other)
+        }
+        return staying.filter { !$0.isCancelled && $0.joined == nil }.flatMap { change -> [BusySubstitute] in
+            let usual: [UUID] = change.held == change.home ? change.was?.teachers ?? [] : []
+            return change.now.teachers.filter { !usual.contains($0) }.compactMap { teacher in
+                added.first { $0.teachers.contains(teacher) && collides($0, with: change) }
+                    .map { BusySubstitute(teacher: teacher, change: change, line: $0) }
+            }
+        }
+    }
+
+    /// Withdraws the changes at whose hour the timetable has another subject.
+    ///
+    /// A change stays if its lesson has marks or absences, or has other records and is today's or was moved.
     ///
     /// - Parameter others: changes that go even if their hour is empty. The editor names none, since its next step may fill the hour.
     func withdraw(with others: [LessonChange] = [], in tx: borrowing Transaction) throws {
-        let displaced: [LessonChange] = coming.filter { change in
+        guard !coming.isEmpty else { return }
+        let automatic: [UUID] = try tx.rows(
+            "select lesson_id from lesson_change where lesson_id = any(\(coming.map(\.lesson))) and is_automatic", as: UUID.self)
+        let named: Set<UUID> = Set(automatic + others.map(\.lesson))
+        let outdated: [LessonChange] = coming.filter { change in
             let present: [String] = subjects(at: change, in: lines)
-            return !present.isEmpty && !present.contains { $0 == change.was?.subject }
+            return named.contains(change.lesson) || !present.isEmpty && !present.contains { $0 == change.was?.subject }
         }
-        let lessons: [UUID] = Set((displaced + others).map(\.lesson)).sorted()
-        guard !lessons.isEmpty else { return }
-        for lesson in lessons { try LessonKey.lock(lesson, in: tx) }
+        for lesson in Set(outdated.flatMap { [$0.lesson, $0.heldID] }).sorted() { try LessonKey.lock(lesson, in: tx) }
+        for change in outdated where try !mustStay(change, in: tx) { try withdraw(change, in: tx) }
+    }
+
+    private func mustStay(_ change: LessonChange, in tx: borrowing Transaction) throws -> Bool {
+        let id: UUID = change.heldID
+        let isMoved: Bool = change.held != change.home
+        let isRecorded: Bool? = try tx.first(
+            """
+            select exists (select from mark where lesson_id = \(id) and not ended)
+                or exists (select from attendance where lesson_id = \(id) and state <> 'present')
+                or \(isMoved || change.held.day == today) and exists (select from lesson where id = \(id))
+                or exists (select from homework_task where lesson_id = \(id) and day <> \(change.home?.day))
+            """, as: Bool.self)
+        return !change.isCancelled && isRecorded == true
+    }
+
+    /// Deletes a change, or turns it into the timetable's subject held instead of the one that is written at its hour.
+    ///
+    /// The written lesson has the hour's identifier. Without a change, the new subject's marks would be stored in it.
+    private func withdraw(_ change: LessonChange, in tx: borrowing Transaction) throws {
+        let line: TimetableLine? = lines(at: change, in: lines).first
+        let written: String? = try tx.first("select subject from lesson where id = \(change.lesson)", as: String.self)
+        guard let written, written != line?.subject else {
+            try tx.execute("delete from lesson_change where lesson_id = \(change.lesson)")
+            return
+        }
+        // At an empty hour the change is not shown, and waits for the subject that may come.
+        guard let line else { return }
+        let instead: LessonChange = LessonChange(
+            lesson: change.lesson, group: change.group, home: change.home, held: change.home ?? change.held,
+            was: LessonChange.Content(subject: written, teachers: line.teachers, rooms: line.rooms), now: line.content)
+        guard instead != change else { return }
         try tx.execute(
             """
-            delete from lesson_change c
-            where c.lesson_id = any(\(lessons)) and (c.is_cancelled or not exists (select from lesson where id = c.held_id))
-                and not exists (select from homework_task t where t.lesson_id = c.held_id and t.day <> c.home_on)
+            update lesson_change set is_automatic = true, held_id = \(instead.heldID), held_on = home_on, held_number = home_number,
+                is_cancelled = false, was_subject = \(written), was_teacher_ids = \(line.teachers), was_rooms = \(line.rooms),
+                subject = \(line.subject), teacher_ids = \(line.teachers), rooms = \(line.rooms), joined_with = null, remark = null,
+                reliefs = null
+            where lesson_id = \(change.lesson)
             """)
     }
 
-    /// Returns the subjects that some lines give a change's group at its original hour.
-    private func subjects(at change: LessonChange, in lines: [TimetableLine]) -> [String] {
-        guard let home = change.home, let weekday = calendar.weekday(followedOn: home.day) else { return [] }
-        let week: Int = calendar.cycleWeek(of: home.day)
-        let own: [TimetableLine] = lines.filter { $0.group == change.group && $0.weekday == weekday && $0.number == home.number }
-        return own.filter { $0.holds(on: home.day) && $0.weeks.holds(inWeek: week) }.map(\.subject)
+    private func subjects(at change: LessonChange, in all: [TimetableLine]) -> [String] { lines(at: change, in: all).map(\.subject) }
+
+    /// Returns those of some lines that a change's group has at its original hour.
+    private func lines(at change: LessonChange, in all: [TimetableLine]) -> [TimetableLine] {
+        guard let home = change.home else { return [] }
+        return all.filter { $0.group == change.group && $0.number == home.number && isTaught($0, on: home.day) }
+    }
+
+    private func isTaught(_ line: TimetableLine, on day: Day) -> Bool {
+        line.weekday == calendar.weekday(followedOn: day) && line.holds(on: day) && line.weeks.holds(inWeek: calendar.cycleWeek(of: day))
     }
 }

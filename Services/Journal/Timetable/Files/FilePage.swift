@@ -33,6 +33,8 @@ struct FilePage: Page {
     /// The substitutions, moves and cancellations of single lessons that leave their hour.
     let outdated: [String]
     let outdatedCount: Int
+    /// The substitutions that stay although their teacher gets another lesson at that time.
+    let busySubstitutes: [String]
     /// What the check finds in the weeks of the file's classes.
     let topics: [CheckReport.Topic]
     let newGroups: [String]
@@ -71,7 +73,7 @@ extension FilePage {
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let difference = try TakeTimetable(school: school, matched: matched, from: from).replacement(in: tx)
                 .difference(at: visit.today, in: tx)
-            let changes: [LessonChange] = try OutdatedChanges(school: school, today: visit.today, in: tx).caused(by: difference)
+            let changes: OutdatedChanges = try OutdatedChanges(school: school, today: visit.today, in: tx)
             return (
                 names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx), changes
             )
@@ -96,8 +98,9 @@ extension FilePage {
         let words = LineWords(checked.planner, matched, visit)
         clashes = words.clashes(matched.newLines, from: from, sharedRooms: checked.sharedRooms)
         hasClashes = !clashes.isEmpty
-        outdated = changes.map(words.lesson)
-        outdatedCount = changes.count
+        outdated = changes.caused(by: difference).map(words.lesson)
+        outdatedCount = outdated.count
+        busySubstitutes = changes.busySubstitutes(after: difference, homes: matched.homes).map(words.clash)
         topics = checked.topics(of: matched, difference, visit)
         newGroups = Dictionary(grouping: matched.groups.new, by: \.schoolClass).flatMap { schoolClass, groups in
             Dictionary(grouping: groups, by: \.subject).map { subject, groups in

@@ -41,6 +41,17 @@ struct LineWords {
         return "\(visit.format.date(place.day)), \(place.number). \(who) \(planner.words(change.was ?? change.now))"
     }
 
+    /// Returns a changed lesson as it is to be held, and the new lesson that its teacher has then.
+    func clash(of busy: OutdatedChanges.BusySubstitute) -> String {
+        func who(_ group: UUID) -> String { planner.title(ofClub: group) ?? classes(of: group).map(className).joined(separator: ", ") }
+        let change: LessonChange = busy.change
+        let hour: String =
+            planner.timetable.hours(ofMeeting: change.held.number, of: change.group, on: change.held.day)?.starts.text
+            ?? "\(change.held.number)."
+        return "\(visit.format.date(change.held.day)), \(hour) \(who(change.group)) \(change.now.subject). "
+            + visit.tr("%@ teaches %@ then: %@", planner.name(busy.teacher), who(busy.line.group), busy.line.subject)
+    }
+
     /// Returns the added and ended lessons in words, class by class; unchanged classes are left out.
     func parts(_ difference: ReplaceLines.Difference) -> [FilePage.ClassPart] {
         var added: [UUID: [String]] = [:]

@@ -18,19 +18,55 @@ import Testing
         return try #require(page.cells.flatMap(\.lessons).first { $0.subject == "История" }).id
     }
 
-    @Test("a substitution does not take the place of the subject that comes to its hour, and the timetable can be taken back")
-    func substitutionAndUndo() async throws {
+    /// Gives a Wednesday's biology to another teacher.
+    private static func substitute(at school: School, on day: Day) async throws {
+        let home: UUID = school.schoolClass
+        let key: LessonKey = LessonKey(classID: home, day: day, number: 2)
+        let change: LessonChange = LessonChange(
+            lesson: key.lessonID, group: home, home: key.dayAndNumber, held: key.dayAndNumber,
+            was: .init(subject: "Биология", teachers: [school.biologist], rooms: []),
+            now: .init(subject: "Биология", teachers: [school.stranger], rooms: []))
+        try await school.database.transaction { try change.save(school: school.school, by: school.director, at: Date(), in: $0) }
+    }
+
+    @Test("the preview warns of a substitute who gets a lesson at the hour of the substitution")
+    func busySubstitute() async throws {
+        try await DraftSchool.story { own in
+            try await Self.substitute(at: own.school, on: Self.wednesday)
+            try await own.send(own.root + "/planning/curriculum/proposal")
+            try await own.plan(own.otherClass, "Химия", "1", own.school.stranger)
+            _ = try await Self.copy(own)
+            let sheet: DraftWeek = try await own.sheet()
+            let lesson: Int = try #require(sheet.lessons(of: own.otherClass).first)
+            for hour in ["3/1", "2/2", "3/2"] {
+                try await own.send(own.address + "/move", ["lesson": sheet.ids[lesson].text, "hour": hour])
+                let preview: String = try await own.deputy.get(own.send(own.address + "/preview")).body
+                #expect(preview.contains("busy-substitutes") == (hour == "3/2"))
+            }
+        }
+    }
+
+    @Test(
+        "a substitution does not take the place of the subject that comes to its hour, and the timetable can be taken back",
+        arguments: [false, true])
+    func substitutionAndUndo(isWritten: Bool) async throws {
         try await DraftSchool.story { own in
             let school: School = own.school
             let home: UUID = school.schoolClass
             let later: Day = DraftSchool.monday + 7
-            for day in [Self.wednesday, Self.wednesday + 7] {
-                let key: LessonKey = LessonKey(classID: home, day: day, number: 2)
-                let change: LessonChange = LessonChange(
-                    lesson: key.lessonID, group: home, home: key.dayAndNumber, held: key.dayAndNumber,
-                    was: .init(subject: "Биология", teachers: [school.biologist], rooms: []),
-                    now: .init(subject: "Биология", teachers: [school.stranger], rooms: []))
-                try await school.database.transaction { try change.save(school: school.school, by: school.director, at: Date(), in: $0) }
+            for day in [Self.wednesday, Self.wednesday + 7] { try await Self.substitute(at: school, on: day) }
+            let key: LessonKey = LessonKey(classID: home, day: Self.wednesday + 7, number: 2)
+            try await school.database.execute(
+                """
+                insert into lesson (id, school_id, class_id, day, number, subject, topic, recorded_by, recorded_at)
+                select \(key.lessonID), \(school.school), \(home), \(key.day), 2, 'Биология', 'Мхи', \(school.stranger), now()
+                where \(isWritten)
+                """)
+            func topic() async throws -> String? {
+                try await school.database.read { tx in
+                    let slots: [SchoolTimetable.Slot] = try SchoolTimetable.of(school: school.school, in: tx).slots(of: home, on: key.day)
+                    return try WrittenLesson.find(all: slots.map { $0.key(in: home, on: key.day).lessonID }, in: tx).first?.topic
+                }
             }
             func teachers() async throws -> [UUID] {
                 let timetable: SchoolTimetable = try await school.database.read { try SchoolTimetable.of(school: school.school, in: $0) }
@@ -44,11 +80,13 @@ import Testing
             #expect(named.contains("декабря") && !named.contains("ноября, 2."))
             try await own.send(preview, ["from": later.iso, "take": "yes"])
             try await expectEqual(teachers(), [school.stranger, school.classTeacher])
+            try await expectEqual(topic(), nil)
 
             _ = try await Self.copy(own)
             try await expect(own.deputy.get(own.address).body.contains("/preview\""))
             try await own.take()
             try await expectEqual(teachers(), [school.stranger, school.biologist])
+            try await expectEqual(topic(), isWritten ? "Мхи" : nil)
         }
     }
 
