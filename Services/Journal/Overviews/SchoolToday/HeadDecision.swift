@@ -62,6 +62,15 @@ struct HeadDecision: Encodable, Sendable, Equatable {
             address: UnplacedPupils.address(school))
     }
 
+    /// Returns a line if the quota for handed-in files is nearly or wholly used.
+    static func quota(_ percent: Int?, of school: UUID, _ visit: Visit) -> HeadDecision? {
+        guard let percent, percent >= SubmissionSettings.warningPercent else { return nil }
+        return HeadDecision(
+            text: visit.tr("Pupils' work takes %@ of the quota", "\(percent)\u{A0}%"),
+            detail: visit.tr("when it is full, only text is taken"), action: visit.tr("Change the quota"),
+            address: Routes.address("/journal/schools/{school}/submissions", school))
+    }
+
     /// Returns a line for the class with the largest share of ill pupils.
     /// It is nil unless a class has many ill and has not been sent home.
     static func illness(_ classes: [ClassPresence], _ visit: Visit) -> HeadDecision? {

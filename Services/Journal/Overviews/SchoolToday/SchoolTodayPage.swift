@@ -70,6 +70,8 @@ extension SchoolTodayPage {
         let gradebooks: SchoolGradebooks
         let teachers: [UUID: PersonRecord]
         let rules: AssessmentRules
+        /// How much of the quota for handed-in files is used; nil if the school takes no work.
+        let quotaPercent: Int?
         let administers: Bool
         let seesNeeds: Bool
         let managesTimetable: Bool
@@ -103,7 +105,7 @@ extension SchoolTodayPage {
             presence = ClassPresence.of(taught, try ClassToday.of(taught, on: day, visit.zone, in: tx), visit)
             gradebooks = try SchoolGradebooks(timetable, classes, today: day, in: tx)
             teachers = try Directory.people(gradebooks.teacherIDs.union(timetable.teacherIDs).sorted(), in: tx)
-            rules = try AssessmentRules.of(school: school, in: tx)
+            (rules, quotaPercent) = try AssessmentRules.of(school: school, with: SubmissionSettings.usedPercent(at: school), in: tx)
             unplaced = try UnplacedPupils(timetable, today: day, in: tx)
             unstaffed = try UnstaffedLoad.all(timetable, today: day, in: tx)
         }
@@ -132,7 +134,8 @@ extension SchoolTodayPage {
         decisions = [
             HeadDecision.cover(read.cover, next: read.nextCover, read.classes, visit), HeadDecision.teachers(read.unstaffed, of: id, visit),
             HeadDecision.illness(read.presence, visit), HeadDecision.placement(read.unplaced, of: id, visit),
-        ].compactMap(\.self)
+            HeadDecision.quota(read.quotaPercent, of: id, visit),
+        ].compactMap(\.self).prefix(HeadDecision.maximumShown).map(\.self)
         otherDecisions = Part(
             title: visit.tr("Questions, visitors and transfers"),
             fragment: Routes.address("/notifier/decisions/lines", query: ["shown": HeadDecision.maximumShown - decisions.count]),

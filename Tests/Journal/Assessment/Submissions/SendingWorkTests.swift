@@ -146,6 +146,8 @@ import Web
             for (text, isTaken) in [("first", true), ("other", true), ("!", false)] {
                 let sent: Browser.Seen = try await pupil.post(work, [:], file: "files", named: "ответ.txt", Data(text.utf8))
                 #expect(isTaken ? sent.status == .seeOther : sent.body.contains("закончилось место"))
+                let first: Browser.Seen = try await school.reader(school.director, client).get(SchoolTodayPage.address(school.school))
+                #expect(first.body.contains("Изменить квоту") == (text != "first"))
             }
             try await expect(school.reader(school.director, client).get(settings).body.contains("Место заканчивается"))
         }
@@ -154,6 +156,7 @@ import Web
         let closed: Date = School.noon + 80 * Self.day
         try await expectEqual(sweep.round(at: School.noon + 3600), 0)
         try await expectEqual(sweep.round(at: closed), 1, "the replaced file")
+        try await expectEqual(school.database.rows("select \(SubmissionSettings.usedPercent(at: school.school))", as: Int.self), [50])
         try await school.database.execute(
             """
             insert into closed_period (school_id, year, part, grade, closed_by, closed_by_name, closed_at)

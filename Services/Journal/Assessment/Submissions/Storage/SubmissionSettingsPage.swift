@@ -29,7 +29,7 @@ struct SubmissionSettingsPage: Page {
         usedBytes = used
         quotaBytes = settings.quota
         usage = visit.tr("Files take %@, which is %@ of the quota.", visit.format.megabytes(used), "\(used * 100 / settings.quota)\u{A0}%")
-        isNearlyFull = used * 10 >= settings.quota * 9
+        isNearlyFull = used * 100 >= settings.quota * SubmissionSettings.warningPercent
         fields = [form.field(inputs.isEnabled, settings.isEnabled), form.field(inputs.quota, settings.quota / SubmissionSettings.gigabyte)]
         address = Routes.address("/journal/schools/{school}/submissions", school)
     }

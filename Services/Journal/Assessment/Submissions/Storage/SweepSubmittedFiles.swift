@@ -44,11 +44,12 @@ package struct SweepSubmittedFiles: ScheduledJob {
         return total
     }
 
-    /// Gives the operator a school's figures.
+    /// Gives the operator and the heads a school's figures.
     static func measure(_ school: UUID, _ database: Database) async throws {
         let (used, quota) = try await database.read { tx in
             try (SubmittedFile.bytes(at: school, in: tx), SubmissionSettings.of(school: school, in: tx).quota)
         }
+        try await database.transaction { try SubmissionSettings.note(usedBytes: used, at: school, in: $0) }
         Gauge(label: "journal_submission_bytes", dimensions: [("school", school.text)]).record(used)
         Gauge(label: "journal_submission_quota_bytes", dimensions: [("school", school.text)]).record(quota)
     }

@@ -52,7 +52,8 @@ struct IncomingFile: Sendable {
             """)
         // Two pupils must not both find room for the last file.
         try tx.execute("select pg_advisory_xact_lock(hashtext('submission_file'), hashtext(\(task.schoolID.text)))")
-        let room: Int = try SubmissionSettings.of(school: task.schoolID, in: tx).quota - SubmittedFile.bytes(at: task.schoolID, in: tx)
+        let used: Int = try SubmittedFile.bytes(at: task.schoolID, in: tx)
+        let room: Int = try SubmissionSettings.of(school: task.schoolID, in: tx).quota - used
         guard file.content.count <= room else {
             throw FieldErrors(Self.input, visit.tr("The school has no room for more files. Tell the teacher; a text can still be sent."))
         }
@@ -62,5 +63,6 @@ struct IncomingFile: Sendable {
             values (\(id), \(task.id), \(task.schoolID), \(pupil), \(name), \(file.mediaType), \(file.content.count), \(visit.now))
             """)
         try tx.execute("insert into submission_content (file_id, content) values (\(id), \(file.content))")
+        try SubmissionSettings.note(usedBytes: used + file.content.count, at: task.schoolID, in: tx)
     }
 }

@@ -41,20 +41,28 @@ package struct AssessmentRules: Sendable, Equatable {
     package func gives(_ mark: String) -> Bool { givesOnes || MarkValue.plain(mark) != "1" }
 
     package static func of(school: UUID, in transaction: borrowing Transaction) throws -> AssessmentRules {
+        try of(school: school, with: "null", in: transaction).rules
+    }
+
+    /// Reads the rules together with an integer SQL expression, which saves a page one statement.
+    static func of(school: UUID, with figure: SQL, in transaction: borrowing Transaction) throws -> (rules: AssessmentRules, figure: Int?) {
         try transaction.record(
             """
             select five, four, three, fewest_marks, most_missed, retakes, counts_owed, behaviour, lesson_days, results_before, results_after,
-                gives_ones, extracurricular_hours
-            from assessment_rule where school_id = \(school)
+                gives_ones, extracurricular_hours, school_id is not null as is_stored, figure
+            from (select \(figure)::bigint as figure) extra left join assessment_rule on school_id = \(school)
             """
-        ) { row in
-            try AssessmentRules(
+        ) { row -> (rules: AssessmentRules, figure: Int?) in
+            let value: Int? = try row["figure"]
+            guard try row["is_stored", as: Bool.self] else { return (AssessmentRules(), value) }
+            let rules: AssessmentRules = try AssessmentRules(
                 five: row["five"], four: row["four"], three: row["three"], fewestMarks: row["fewest_marks"], mostMissed: row["most_missed"],
                 retakes: Retakes(rawValue: row["retakes"]) ?? .newer, countsOwed: row["counts_owed"],
                 behaviour: Behaviour(rawValue: row["behaviour"]) ?? .pass, lessonDays: row["lesson_days"],
                 resultsBefore: row["results_before"], resultsAfter: row["results_after"], givesOnes: row["gives_ones"],
                 extracurricularHours: row["extracurricular_hours"])
-        } ?? AssessmentRules()
+            return (rules, value)
+        } ?? (AssessmentRules(), nil)
     }
 
     func save(school: UUID, in transaction: borrowing Transaction) throws {
