@@ -11,7 +11,11 @@ def test_work_is_turned_marked_and_returned(visitor, demo, family):
     son = family[1]["id"]
     school_class = demo.ask(f"select class_id from journal.directory_pupil where id = '{son}'")[0][0]
     [(classmate, own_browser)] = classmates(demo, school_class, 1)
-    task = set_task(demo, demo.signed_in("subjectTeacher"), school_class, f"Примеры {uuid.uuid4().hex[:6]}", [son, classmate])
+    teacher, text = demo.signed_in("subjectTeacher"), f"Примеры {uuid.uuid4().hex[:6]}"
+    task = set_task(demo, teacher, school_class, text, [son, classmate])
+    # The mark for a period's last task waits for the next period, so the task is set in that one's first lesson.
+    if task and not (review := demo.send(teacher, f"/journal/reviews/{task}?pupil={son}"))["open"]["keys"]:
+        task = set_task(demo, teacher, school_class, f"{text}, часть 2", [son, classmate], review["gradebook"])
     if not task:
         pytest.skip("no work is taken across the change of year")
     mother = demo.signed_in("guardian")

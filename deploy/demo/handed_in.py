@@ -41,10 +41,10 @@ def exercise_page(lines: list[str]) -> bytes:
         struct.pack(">I", len(chunk) - 4) + chunk + struct.pack(">I", zlib.crc32(chunk)) for chunk in chunks)
 
 
-def set_task(demo: Demo, teacher: OpenerDirector, school_class: str, text: str, pupils: list[str] | None = None) -> str:
-    """Sets a task in the nearest lesson of mathematics, and returns its identifier; empty if the school year has no day left for it."""
+def set_task(demo: Demo, teacher: OpenerDirector, school_class: str, text: str, pupils: list[str] | None = None, book: str = "") -> str:
+    """Sets a task in `book` or the nearest lesson of mathematics, and returns its identifier; empty if the year has no day left."""
     books = demo.send(teacher, "/journal/gradebook")["classes"]
-    book = next(one["address"] for one in books if school_class in one["address"] and "Математика" in one["title"])
+    book = book or next(one["address"] for one in books if school_class in one["address"] and "Математика" in one["title"])
     lesson = demo.send(teacher, book)["address"]
     demo.patient(teacher, f"{lesson}/homework", form={"text": text, "hand-in": "yes", "once": text, "pupil": pupils or []})
     found = demo.ask(f"select id from journal.homework_task where class_id = '{school_class}' and body = '{text}' and needs_submission")

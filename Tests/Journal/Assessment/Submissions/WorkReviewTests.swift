@@ -211,6 +211,25 @@ import Testing
         }
     }
 
+    @Test("HW-7: the mark for a task of the last period waits for its lesson", arguments: [false, true])
+    func acrossPeriods(isCancelled: Bool) async throws {
+        try await story { client, _ in try await send("Лист", as: school.masha, client) }
+        let terms: String = "name,starts,ends\n1-я четверть,2026-09-01,2026-11-18\n2-я четверть,2026-11-19,2026-12-28\n"
+        try await school.database.transaction { _ = try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: $0) }
+        try await school.serve(at: School.noon - 86_400) { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            try await expect(teacher.get(page).body.contains("когда начнётся урок"))
+            try await expectEqual(review(["key": "5"], by: teacher).status, .unprocessableContent)
+            try await expectEqual(review([:], by: teacher).status, .seeOther)
+            guard isCancelled else { return }
+            try await expectEqual(school.reader(school.director, client).post(change + "/cancellation").status, .seeOther)
+        }
+        try await school.serve { client in
+            _ = try await review(["key": "5", "reviewed": "1"], by: school.reader(school.biologist, client))
+            try await expectEqual(cells(of: school.masha), [[], isCancelled ? [] : ["5"]])
+        }
+    }
+
     @Test("HW-8: the due lesson's substitute reviews the work, and its task cannot be erased") func substitute() async throws {
         try await story { client, teacher in
             try await send("Лист", as: school.masha, client)

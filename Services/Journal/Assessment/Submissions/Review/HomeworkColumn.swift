@@ -13,6 +13,8 @@ struct HomeworkColumn: Sendable {
     let key: LessonKey
     let lock: LessonLock
     let marking: LessonMarking
+    /// Why the mark must wait: it would make a due lesson that has not begun count as held.
+    let delay: String?
     /// Nil if the lesson has no room for another work.
     private let place: Int?
     private let written: WrittenLesson?
@@ -54,6 +56,10 @@ struct HomeworkColumn: Sendable {
         written = marks.written[key.lessonID]
         cells = marks.cells[key.lessonID] ?? [:]
         place = marks.place(in: key.lessonID)
+        let bell: TimeOfDay = learners.timetable.bell(key.number, of: key.classID, on: key.day)?.starts ?? .midnight
+        let isAhead: Bool = key.lessonID != task.lesson.lessonID && visit.now < visit.zone.date(key.day, bell)
+        let mustWait: Bool = isAhead && marks.mark(of: pupil).mark == nil
+        delay = mustWait ? visit.tr("The mark can be given once the lesson of %@ has begun.", visit.format.date(key.day)) : nil
     }
 
     /// Whether marking began before the due lesson, so that the class's marks go into the lesson that set the task.
@@ -78,6 +84,7 @@ struct HomeworkColumn: Sendable {
         let visit: Visit = reader.visit
         let input: Input<String> = ReviewForm.inputs.mark
         guard lock.mayWrite else { throw FieldErrors(input, lock.words(visit) ?? "") }
+        if let delay, mark.mark != nil { throw FieldErrors(input, delay) }
         guard let place else { throw FieldErrors(input, visit.tr("The lesson has no room for another column of marks.")) }
         let now: CellEntry = cell(of: pupil)
         let entry: CellEntry = CellEntry(

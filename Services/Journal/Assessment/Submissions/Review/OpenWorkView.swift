@@ -72,8 +72,8 @@ struct OpenWorkView: Encodable, Sendable {
         comment = work == nil ? nil : fresh.field(inputs.comment, typedComment ?? standing?.comment)
         markSeen = present
         reason = column?.lock.field(form.typed, form.errors, visit) == nil ? nil : form.field(inputs.reason)
-        guard let column, column.lock.mayWrite else {
-            lock = column?.lock.words(visit) ?? visit.tr("You have no lesson in which this pupil could get the mark.")
+        guard let column, column.lock.mayWrite, column.delay == nil else {
+            lock = column?.delay ?? column?.lock.words(visit) ?? visit.tr("You have no lesson in which this pupil could get the mark.")
             mark = nil
             keys = []
             return
