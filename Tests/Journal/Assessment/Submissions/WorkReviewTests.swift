@@ -7,6 +7,7 @@ import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -244,6 +245,15 @@ import Testing
             try await expect(other.get("/journal/lessons/\(dueLesson.text)").body.contains(page))
             try await expectEqual(review(["key": "4"], by: other).status, .seeOther)
             try await expectEqual(cells(of: school.masha), [[], ["4"]])
+            let origin: String = school.lesson.replacing("11-20/3", with: "11-18/2")
+            _ = try await teacher.post(origin + "/homework", ["text": "Гербарий", "hand-in": "yes"])
+            let later: [UUID] = try await school.database.transaction {
+                try $0.rows("update homework_task set due_on = \(friday + 5) where needs_submission returning id", as: UUID.self)
+            }
+            let another: UUID = try #require(later.first)
+            for path in ["/journal/reviews/\(another.text)", "/journal/lessons/\(task.text)", Assignment.address(task, of: school.masha)] {
+                try await expectEqual(other.get(path).status, .notFound)
+            }
             try await expectEqual(head.post(change + "/return").status, .seeOther)
             try await expectEqual(other.get(page).status, .notFound)
         }
