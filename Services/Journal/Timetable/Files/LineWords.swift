@@ -64,7 +64,8 @@ struct LineWords {
                     words(newLine.group, newLine.weekday, newLine.number, newLine.subject, newLine.teachers, newLine.rooms, newLine.weeks))
             }
         }
-        for (line, _) in difference.ended {
+        // A line that was to end later and is added again does not end for the reader.
+        for (line, _) in difference.ended where line.until == nil || !difference.added.contains(where: { $0.newLine.isSame(as: line) }) {
             for schoolClass in classes(of: line.group) {
                 ended[schoolClass, default: []].append(
                     words(line.group, line.weekday, line.number, line.subject, line.teachers, line.rooms, line.weeks))

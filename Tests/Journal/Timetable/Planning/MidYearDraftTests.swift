@@ -84,6 +84,7 @@ import Testing
 
             _ = try await Self.copy(own)
             try await expect(own.deputy.get(own.address).body.contains("/preview\""))
+            try await expectEqual(own.deputy.get(own.send(own.address + "/preview")).body.components(separatedBy: "<del>").count, 3)
             try await own.take()
             try await expectEqual(teachers(), [school.stranger, school.biologist])
             try await expectEqual(topic(), isWritten ? "Мхи" : nil)
