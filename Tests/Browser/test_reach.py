@@ -79,7 +79,7 @@ UNLINKED = [
     ("/access/attendance", HEADS, "of own children"),
     ("/ledger/(money|services)", {"accountant"}, "of own children"),
     ("/access/my-books", FAMILY | MUNICIPALITY, "of a school's staff; a family has /access/library"),
-    ("/journal/reports/own(/view)?", {"director"}, "of the groups that one teaches"),
+    ("/journal/(reviews|reports/own(/view)?)", {"director"}, "of the groups that one teaches"),
     ("/ledger/schools/_/certificate-(regulation|requests|terms)", {"accountant"}, "the municipality keeps them"),
     ("/notifier/(announcements|appeals|events|messages(/new|/hours)?|news|subscription)", MUNICIPALITY, "a school's talk"),
     ("/access/.*|/canteen/(meals|children/_/(bans|diet|menu))|/identity/family(/study-certificates)?"
@@ -93,7 +93,7 @@ UNLINKED = [
      "|/identity/schools/_/(alphabetical-book|book-lists|buildings|invitations|leavers|letterhead|orders(/new)?"
      "|study-certificates|waiting-lines)"
      "|/journal/schools/_/(curricula|home-periods(/new)?|movement|new-year(/clubs)?|placement|substitution-hours|substitutions)"
-     "|/journal/groups/_/next-year",
+     "|/journal/groups/_/next-year|/journal/schools/_/planning/curriculum-lists",
      {"organiser"}, "of classes, which an organisation does not have"),
 ]
 #: How many pages of one route the walk reads, round by round.
