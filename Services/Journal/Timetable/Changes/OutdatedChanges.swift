@@ -13,6 +13,7 @@ struct OutdatedChanges: Sendable {
         let line: TimetableLine
     }
 
+    private let school: UUID
     private let today: Day
     private let timetable: SchoolTimetable
     private let calendar: SchoolCalendar
@@ -21,6 +22,7 @@ struct OutdatedChanges: Sendable {
 
     init(school: UUID, today: Day, in tx: borrowing Transaction) throws {
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        self.school = school
         self.today = today
         timetable = snapshot.timetable()
         calendar = snapshot.calendar
@@ -77,6 +79,7 @@ struct OutdatedChanges: Sendable {
     ///
     /// - Parameter others: changes that go even if their hour is empty. The editor names none, since its next step may fill the hour.
     func withdraw(with others: [LessonChange] = [], in tx: borrowing Transaction) throws {
+        try setWrittenLessonsAside(in: tx)
         guard !coming.isEmpty else { return }
         let automatic: [UUID] = try tx.rows(
             "select lesson_id from lesson_change where lesson_id = any(\(coming.map(\.lesson))) and is_automatic", as: UUID.self)
@@ -87,6 +90,36 @@ struct OutdatedChanges: Sendable {
         }
         for lesson in Set(outdated.flatMap { [$0.lesson, $0.heldID] }).sorted() { try LessonKey.lock(lesson, in: tx) }
         for change in outdated where try !mustStay(change, in: tx) { try withdraw(change, in: tx) }
+    }
+
+    /// Stores an automatic change for each unchanged lesson that is written in advance and whose hour has another subject now.
+    private func setWrittenLessonsAside(in tx: borrowing Transaction) throws {
+        let classes: [UUID] = Set(Set(lines.map(\.group)).flatMap { timetable.classes(of: $0) }).sorted()
+        let written: [(UUID, UUID, Day, Int, String)] = try tx.rows(
+            """
+            select id, coalesce(group_id, class_id), day, number, subject from lesson l
+            where class_id = any(\(classes)) and day > \(today) and not exists (select from lesson_change where lesson_id = l.id)
+            order by id
+            """, as: UUID.self, UUID.self, Day.self, Int.self, String.self)
+        for (id, group, day, number, subject) in written {
+            let key: LessonKey = LessonKey(classID: group, day: day, number: number)
+            let content: LessonChange.Content = LessonChange.Content(subject: subject, teachers: [], rooms: [])
+            var change: LessonChange = LessonChange(
+                lesson: id, group: group, home: key.dayAndNumber, held: key.dayAndNumber, was: content, now: content)
+            let present: [TimetableLine] = lines(at: change, in: lines)
+            guard id == key.lessonID, let line = present.first, !present.contains(where: { $0.subject == subject }) else { continue }
+            try key.lock(in: tx)
+            guard try !mustStay(change, in: tx) else { continue }
+            change = Self.holding(line, insteadOf: subject, at: change)
+            try change.save(school: school, by: school, at: Date(), in: tx)
+            try tx.execute("update lesson_change set is_automatic = true where lesson_id = \(id)")
+        }
+    }
+
+    private static func holding(_ line: TimetableLine, insteadOf subject: String, at change: LessonChange) -> LessonChange {
+        LessonChange(
+            lesson: change.lesson, group: change.group, home: change.home, held: change.home ?? change.held,
+            was: LessonChange.Content(subject: subject, teachers: line.teachers, rooms: line.rooms), now: line.content)
     }
 
     private func mustStay(_ change: LessonChange, in tx: borrowing Transaction) throws -> Bool {
@@ -114,9 +147,7 @@ struct OutdatedChanges: Sendable {
         }
         // At an empty hour the change is not shown, and waits for the subject that may come.
         guard let line else { return }
-        let instead: LessonChange = LessonChange(
-            lesson: change.lesson, group: change.group, home: change.home, held: change.home ?? change.held,
-            was: LessonChange.Content(subject: written, teachers: line.teachers, rooms: line.rooms), now: line.content)
+        let instead: LessonChange = Self.holding(line, insteadOf: written, at: change)
         guard instead != change else { return }
         try tx.execute(
             """

@@ -47,14 +47,15 @@ import Testing
     }
 
     @Test(
-        "a substitution does not take the place of the subject that comes to its hour, and the timetable can be taken back",
-        arguments: [false, true])
-    func substitutionAndUndo(isWritten: Bool) async throws {
+        "no substitution or written topic takes the place of the subject that comes to its hour, and the timetable can be taken back",
+        arguments: [(false, true), (true, true), (true, false)])
+    func substitutionAndUndo(isWritten: Bool, isSubstituted: Bool) async throws {
         try await DraftSchool.story { own in
             let school: School = own.school
             let home: UUID = school.schoolClass
             let later: Day = DraftSchool.monday + 7
-            for day in [Self.wednesday, Self.wednesday + 7] { try await Self.substitute(at: school, on: day) }
+            try await Self.substitute(at: school, on: Self.wednesday)
+            if isSubstituted { try await Self.substitute(at: school, on: Self.wednesday + 7) }
             let key: LessonKey = LessonKey(classID: home, day: Self.wednesday + 7, number: 2)
             try await school.database.execute(
                 """
@@ -77,7 +78,7 @@ import Testing
             try await expectEqual(own.page().cells.flatMap(\.lessons).filter(\.isMoved).map(\.subject).sorted(), ["Биология", "История"])
             let preview: String = try await own.send(own.address + "/preview")
             let named: String = try await own.deputy.get(preview).body.components(separatedBy: "id=\"outdated\"").dropFirst().joined()
-            #expect(named.contains("декабря") && !named.contains("ноября, 2."))
+            #expect(!isSubstituted || named.contains("декабря") && !named.contains("ноября, 2."))
             try await own.send(preview, ["from": later.iso, "take": "yes"])
             try await expectEqual(teachers(), [school.stranger, school.classTeacher])
             try await expectEqual(topic(), nil)
