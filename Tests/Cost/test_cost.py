@@ -42,6 +42,8 @@ def test_a_page_reads_no_more_rows_beside_three_other_schools(demo: Demo, meter:
     assert demo.ask("select count(*) = 4 * count(*) filter (where substr(id::text, 15, 1) = '0') from journal.lesson") == [["t"]]
     pages = [page for page in alone if not budgets.may_grow(page)]
     among = bills(demo, meter, pages, is_plausible=lambda page, bill: budgets.is_kept(page, bill) and not growth(alone[page], bill))
+    # A job that catches up with the added schools can outlast three openings in a row, so such pages are counted once more.
+    among |= bills(demo, meter, [page for page, bill in among.items() if not budgets.is_kept(page, bill)])
     suspects = [page for page, bill in among.items() if growth(alone[page], bill)]
     # The plan for any values may read more of the school's own rows than the plan of a first run, with or without other schools.
     with stopped(demo):

@@ -242,8 +242,7 @@ extension OwnLessons {
                 """
                 select wanted.id, lesson.topic is not null as has_topic,
                     lesson.homework is not null or exists (select from homework_task where lesson_id = wanted.id offset 0) as has_homework,
-                    lesson.called_at is not null or exists (select from attendance where lesson_id = wanted.id offset 0)
-                        or exists (select from mark where lesson_id = wanted.id and not ended offset 0) as is_called
+                    \(LessonTask.isCalledColumn)
                 from unnest(\(lessons)) as wanted (id) left join lateral (select * from lesson where id = wanted.id offset 0) lesson on true
                 """
             ) { row in

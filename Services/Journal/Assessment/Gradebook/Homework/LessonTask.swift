@@ -25,6 +25,14 @@ struct LessonTask: Sendable {
     /// The number of the lesson's `ExtraHomework` tasks.
     var extraCount: Int = 0
     var copies: [Copy] = []
+    /// Whether the lesson's attendance is taken.
+    var isCalled: Bool = false
+
+    /// The column `is_called`, for a query that joins `lesson` to the identifiers `wanted.id`.
+    static let isCalledColumn: SQL = """
+        lesson.called_at is not null or exists (select from attendance where lesson_id = wanted.id offset 0)
+            or exists (select from mark where lesson_id = wanted.id and not ended offset 0) as is_called
+        """
 
     /// Changes with every edit of the homework.
     var fingerprint: UUID? {
@@ -53,7 +61,7 @@ struct LessonTask: Sendable {
                 coalesce(needs_submission, false) as needs_submission, \(LessonFiles.column(of: "wanted.id")),
                 exists (select from submission where task_id = wanted.id offset 0) as has_submissions,
                 \(SubmissionSettings.isEnabled(at: "\(school)")) as takes_work,
-                (select count(*) from homework_task where lesson_id = wanted.id) as extra_count,
+                (select count(*) from homework_task where lesson_id = wanted.id) as extra_count, \(isCalledColumn),
                 (select jsonb_agg(jsonb_build_object('source', c.source_id, 'topic', c.topic, 'homework', c.homework))
                     from lesson_copy c where c.lesson_id = wanted.id) as copies
             from (
@@ -71,7 +79,7 @@ struct LessonTask: Sendable {
                 key: key, topic: row["topic"], homework: row["homework"], due: row["due_on"], minutes: row["homework_minutes"],
                 files: row["files", as: JSON<[HomeworkFile]>?.self]?.value ?? [], needsSubmission: row["needs_submission"],
                 hasSubmissions: row["has_submissions"], schoolTakesWork: row["takes_work"], extraCount: row["extra_count"],
-                copies: row["copies", as: JSON<[Copy]>?.self]?.value ?? [])
+                copies: row["copies", as: JSON<[Copy]>?.self]?.value ?? [], isCalled: row["is_called"])
             return (id, task)
         }
         return Dictionary(found) { $1 }

@@ -220,7 +220,7 @@ extension KeypadPage {
             load = try HomeworkLoad(lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, in: tx)
             classes = try OtherClasses(lesson.key, lesson.slot.subject, learners, visit, in: tx)
             carried = try CarriedHomework.notices(for: lesson.key, lesson.slot.subject, learners, visit, in: tx)
-            isRollDue = try RollCall.isDue(lesson.key, lesson.timetable, visit, in: tx)
+            isRollDue = lesson.begins <= visit.now && !classes.source.isCalled
             let period = learners.period(on: day, today: visit.today)
             marks = learners.only == nil ? try learners.marks(in: lesson.slot.subject, of: period, today: visit.today, in: tx) : [:]
         }
