@@ -41,10 +41,10 @@
   const isLong = (form) =>
     form instanceof HTMLFormElement && form.matches("[method=post]") && (form.matches("[data-typed]") || !!form.querySelector("textarea"));
   /**
-   * A device that remembers the cabinet sends an absence note later by itself.
+   * A device that remembers the cabinet sends an absence note later by itself, and an online test sends its own answers.
    * @param {HTMLFormElement} form
    */
-  const isSentLater = (form) => form.matches("[data-copy] [data-later], [data-remembered] [data-later]");
+  const isSentLater = (form) => form.matches("[data-copy] [data-later], [data-remembered] [data-later], [data-answers]");
   const longForms = () => [...document.forms].filter(isLong);
   const writer = script.dataset.writer ?? document.querySelector(".top .me")?.getAttribute("title");
   /** @param {HTMLFormElement} form */
@@ -92,7 +92,7 @@
     const line = form.querySelector("[data-unsent]") ?? form.appendChild(document.createElement("p"));
     line.className = "strip noprint";
     line.setAttribute("data-unsent", state);
-    line.textContent = script.dataset[state] ?? "";
+    line.textContent = script.getAttribute(`data-unsent-${state}`) ?? "";
     say(line.textContent);
     return line;
   };
