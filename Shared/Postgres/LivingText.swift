@@ -80,13 +80,17 @@ extension LivingText {
         let checksum: String
         /// No numbered file has been applied since: what one of them did to the function is undone by its living text.
         let isLatest: Bool
+        /// The oldest release whose programs work with this revision, if its text names one.
+        var compatibleWith: String?
     }
 
     /// Those that the schema lacks, in the order of their names.
     ///
-    /// - Throws: ``Migrations/Refused`` when the schema has them from a newer program, or a text was changed without its
-    ///   number, or is none that may be repeated.
-    static func missing(_ texts: [LivingText], of series: String, from applied: [String: Applied]) throws -> [LivingText] {
+    /// - Throws: ``Migrations/Refused`` when the schema has them from a newer program and they are not compatible with `release`,
+    ///   or a text was changed without its number, or is none that may be repeated.
+    static func missing(
+        _ texts: [LivingText], of series: String, from applied: [String: Applied], release: String? = nil
+    ) throws -> [LivingText] {
         for text in texts {
             let file = "\(series)/\(text.name)"
             guard text.revision != nil else {
@@ -97,10 +101,14 @@ extension LivingText {
             }
         }
         for (name, known) in applied.sorted(by: { $0.key < $1.key }) {
+            // A text that still has to be applied again is mended only by the program that has it.
+            let isCompatible: Bool = known.isLatest && Compatibility.admits(release, oldest: known.compatibleWith)
             guard let text = texts.first(where: { $0.name == name }), let revision = text.revision else {
+                if isCompatible { continue }
                 throw Migrations.Refused.unknownFunction("\(series)/\(name)")
             }
             guard revision >= known.revision else {
+                if isCompatible { continue }
                 throw Migrations.Refused.olderFunction("\(series)/\(name)", has: known.revision, brings: revision)
             }
             guard revision > known.revision || text.checksum == known.checksum else {
@@ -109,7 +117,7 @@ extension LivingText {
         }
         return texts.filter { text in
             guard let known = applied[text.name] else { return true }
-            return text.revision != known.revision || !known.isLatest
+            return (text.revision ?? 0) > known.revision || !known.isLatest
         }.sorted { $0.name < $1.name }
     }
 }

@@ -13,6 +13,8 @@ public struct Migrations: Sendable {
     let files: [File]
     let functions: [LivingText]
     private var unreadable: String?
+    /// The program's release; without one, nothing unknown in the schema is accepted.
+    private var release: String?
 
     struct File: Sendable, Equatable {
         let number: Int
@@ -100,6 +102,13 @@ public struct Migrations: Sendable {
         self.functions = functions.map(LivingText.init).sorted { $0.name < $1.name }
     }
 
+    /// Returns the series as the program of a release has it, which accepts later files that are declared compatible with that release.
+    public func ofRelease(_ version: String) -> Migrations {
+        var series: Migrations = self
+        series.release = version
+        return series
+    }
+
     /// Twenty letters that are the same for the same files: a copy of a migrated database is remembered by them.
     public static func fingerprint(of series: [Migrations]) -> String {
         let identity = series.map { one in
@@ -116,6 +125,7 @@ public struct Migrations: Sendable {
     /// Safe to run from several copies at once: one works, the others wait and find nothing to do.
     @discardableResult
     public static func apply(_ series: [Migrations], to database: Database) async throws -> [String] {
+        try await database.transaction { try Compatibility.addMissingColumns(in: $0) }
         var done: [String] = []
         // Each file in a transaction of its own: what one makes (a value of an enum, say) the next may use.
         while true {
@@ -135,10 +145,10 @@ public struct Migrations: Sendable {
             """
             create table if not exists migration (
                 series text not null, number integer not null, name text not null, checksum text not null,
-                applied_at timestamptz not null default now(), primary key (series, number));
+                applied_at timestamptz not null default now(), compatible_with text, primary key (series, number));
             create table if not exists living_text (
                 series text not null, name text not null, revision integer not null, checksum text not null,
-                is_latest boolean not null, applied_at timestamptz not null default now(), primary key (series, name))
+                is_latest boolean not null, applied_at timestamptz not null default now(), compatible_with text, primary key (series, name))
             """)
         let applied = try applied(in: transaction)
         // All are looked at before one is applied: what is refused is refused with nothing done.
@@ -149,8 +159,8 @@ public struct Migrations: Sendable {
         try run(file.text, of: "\(name)/\(file.name)", in: transaction)
         try transaction.execute(
             """
-            insert into migration (series, number, name, checksum)
-            values (\(name), \(file.number), \(file.name), \(file.checksum))
+            insert into migration (series, number, name, checksum, compatible_with)
+            values (\(name), \(file.number), \(file.name), \(file.checksum), \(Compatibility.oldestRelease(declaredIn: file.text)))
             """)
         // Whatever it did to a function, the living text comes after it.
         try transaction.execute("update living_text set is_latest = false where is_latest")
@@ -173,10 +183,11 @@ public struct Migrations: Sendable {
         try run(function.text, of: "\(series)/\(function.name)", in: transaction)
         try transaction.execute(
             """
-            insert into living_text (series, name, revision, checksum, is_latest)
-            values (\(series), \(function.name), \(function.revision ?? 0), \(function.checksum), true)
+            insert into living_text (series, name, revision, checksum, is_latest, compatible_with)
+            values (\(series), \(function.name), \(function.revision ?? 0), \(function.checksum), true,
+                \(Compatibility.oldestRelease(declaredIn: function.text)))
             on conflict (series, name) do update set revision = excluded.revision, checksum = excluded.checksum,
-                is_latest = true, applied_at = now()
+                is_latest = true, applied_at = now(), compatible_with = excluded.compatible_with
             """)
     }
 
@@ -188,7 +199,7 @@ public struct Migrations: Sendable {
         }
     }
 
-    /// Throws ``Refused`` unless the schema is exactly what the program expects.
+    /// Throws ``Refused`` unless the schema has all that the program expects, and beyond it only what is compatible with it.
     public static func verify(_ series: [Migrations], in database: Database) async throws {
         let pending = try await database.read { transaction -> [String] in
             let tables = try transaction.first(
@@ -201,6 +212,13 @@ public struct Migrations: Sendable {
         guard pending.isEmpty else { throw Refused.pending(pending) }
     }
 
+    /// Throws ``Refused`` if a migrated schema has a series beyond these, with a file that is not compatible with the release.
+    public static func refuseOtherSeries(than series: [Migrations], release: String, in database: Database) async throws {
+        let names: Set<String> = try await database.read { try Set(applied(in: $0).keys).union(living(in: $0).keys) }
+        let others: [String] = names.subtracting(series.map(\.name)).sorted()
+        try await verify(others.map { Migrations($0, files: []).ofRelease(release) }, in: database)
+    }
+
     /// A file that the database refused.
     public struct Failure: Error, CustomStringConvertible {
         public let file: String
@@ -211,22 +229,28 @@ public struct Migrations: Sendable {
     private struct Applied {
         let name: String
         let checksum: String
+        let compatibleWith: String?
     }
 
     private static func applied(in transaction: borrowing Transaction) throws -> [String: [Int: Applied]] {
         var applied: [String: [Int: Applied]] = [:]
+        // Through JSON, because a schema that is not migrated yet may lack the column.
         let rows = try transaction.rows(
-            "select series, number, name, checksum from migration", as: String.self, Int.self, String.self, String.self)
-        for (series, number, name, checksum) in rows {
-            applied[series, default: [:]][number] = Applied(name: name, checksum: checksum)
+            "select series, number, name, checksum, to_jsonb(m) ->> 'compatible_with' from migration m",
+            as: String.self, Int.self, String.self, String.self, String?.self)
+        for (series, number, name, checksum, compatibleWith) in rows {
+            applied[series, default: [:]][number] = Applied(name: name, checksum: checksum, compatibleWith: compatibleWith)
         }
         return applied
     }
 
     private static func living(in transaction: borrowing Transaction) throws -> [String: [String: LivingText.Applied]] {
         var living: [String: [String: LivingText.Applied]] = [:]
-        let rows = try transaction.records("select series, name, revision, checksum, is_latest from living_text") { row in
-            let applied = try LivingText.Applied(revision: row["revision"], checksum: row["checksum"], isLatest: row["is_latest"])
+        let rows = try transaction.records(
+            "select series, name, revision, checksum, is_latest, to_jsonb(t) ->> 'compatible_with' as compatible_with from living_text t"
+        ) { row in
+            let applied = try LivingText.Applied(
+                revision: row["revision"], checksum: row["checksum"], isLatest: row["is_latest"], compatibleWith: row["compatible_with"])
             return try (series: row["series", as: String.self], name: row["name", as: String.self], applied: applied)
         }
         for row in rows { living[row.series, default: [:]][row.name] = row.applied }
@@ -234,7 +258,7 @@ public struct Migrations: Sendable {
     }
 
     private func missingFunctions(from all: [String: [String: LivingText.Applied]]) throws -> [LivingText] {
-        try LivingText.missing(functions, of: name, from: all[name] ?? [:])
+        try LivingText.missing(functions, of: name, from: all[name] ?? [:], release: release)
     }
 
     private func missing(from all: [String: [Int: Applied]]) throws -> [File] {
@@ -246,6 +270,7 @@ public struct Migrations: Sendable {
         }
         for (number, known) in applied.sorted(by: { $0.key < $1.key }) {
             guard let file = files.first(where: { $0.number == number }) else {
+                if Compatibility.admits(release, oldest: known.compatibleWith) { continue }
                 throw Refused.unknown("\(name)/\(known.name)")
             }
             guard file.checksum == known.checksum else { throw Refused.changed("\(name)/\(file.name)") }

@@ -28,6 +28,7 @@ struct CheckCommand<S: SchoolService>: AsyncParsableCommand {
                 ReadinessCheck("database") {
                     try await opened.database.verifySessions()
                     try await Migrations.verify(S.migrations, in: opened.database)
+                    try await Migrations.refuseOtherSeries(than: S.migrations, release: Release.version, in: opened.database)
                     return "answers, and has every migration"
                 },
                 ReadinessCheck("broker") { try await Self.examine(topology, parts.broker) },

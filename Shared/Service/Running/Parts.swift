@@ -39,7 +39,8 @@ public struct Parts: Sendable {
 extension SchoolService {
     /// The migrations of the service's schema, in their order: what everybody has, then its own.
     public static var migrations: [Migrations] {
-        [.messaging, DirectoryParts.migrations, .web] + borrowedMigrations + [Migrations(name, in: bundle)]
+        let series: [Migrations] = [.messaging, DirectoryParts.migrations, .web] + borrowedMigrations + [Migrations(name, in: bundle)]
+        return series.map { $0.ofRelease(Release.version) }
     }
 
     /// The parts over a test's database, with every setting at its default but those given.
