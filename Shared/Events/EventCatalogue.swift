@@ -49,7 +49,7 @@ public enum EventCatalogue {
             service: "access",
             facts: [
                 CardChanged.self, PassageRecorded.self, DeviceChanged.self, CardsTransferred.self, LoanChanged.self,
-                VisitChanged.self, PassageChanged.self, SilenceChanged.self, AccessFollowedYear.self,
+                VisitChanged.self, PassageChanged.self, SilenceChanged.self, AccessFollowedYear.self, PassagesConfirmed.self,
             ]),
         Publisher(
             service: "journal",
@@ -61,7 +61,7 @@ public enum EventCatalogue {
                 DiscrepancyChanged.self, HomeworkChanged.self, CourseSignUpChanged.self, EnrolmentChanged.self,
                 SchoolHoursChanged.self, SchoolDaysChanged.self, AveragesChanged.self, FundingRequested.self, CertificateTyped.self,
                 YearResultsChanged.self, JournalFollowedYear.self, TermRiskChanged.self, SeatsLost.self,
-                AdultChangedAbsenceNote.self, BusyTimesChanged.self, SubmissionChanged.self,
+                AdultChangedAbsenceNote.self, BusyTimesChanged.self, SubmissionChanged.self, AttendanceCheckChanged.self,
             ]),
         Publisher(
             service: "notifier",
@@ -110,7 +110,7 @@ public enum EventCatalogue {
                 RefundPosted.self, TopUpPosted.self, CardChanged.self, TransferChanged.self, PersonErased.self,
                 AbsenceNoteChanged.self, SubsidyChanged.self, AllowanceChanged.self, DayBooked.self, ChargesBooked.self,
                 ConsentChanged.self, ChargesReported.self, BooksRewound.self, PassageRecorded.self, PassageChanged.self,
-                YearChangeChanged.self, TripPlaceChanged.self,
+                YearChangeChanged.self, TripPlaceChanged.self, PassagesConfirmed.self,
             ]
         ),
         (
@@ -127,7 +127,7 @@ public enum EventCatalogue {
                 TransferChanged.self, PersonErased.self, PassageRecorded.self, MenuPublished.self, SignInsEnded.self, MealsCancelled.self,
                 PassageChanged.self, FundingChanged.self, ParticularsChanged.self, CertificateAccountChanged.self,
                 CertificateTermsChanged.self, PupilOrderChanged.self, PersonalFileChanged.self, YearChangeChanged.self,
-                TripPlaceChanged.self, CardChanged.self, SilenceChanged.self, EveningAnnounced.self,
+                TripPlaceChanged.self, CardChanged.self, SilenceChanged.self, EveningAnnounced.self, PassagesConfirmed.self,
             ]
         ),
         (
@@ -145,7 +145,7 @@ public enum EventCatalogue {
                 MealEntitlementEnding.self, MealsRecounted.self, AutoTopUpStepped.self,
                 StudyCertificateReady.self, ParentRightsEnded.self, SeatsLost.self,
                 VisitChanged.self, SalesForgotten.self, AveragesChanged.self, PassageChanged.self, SilenceChanged.self,
-                PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self,
+                PickupChanged.self, PickupPermissionChanged.self, ExitAlarmChanged.self, PassagesConfirmed.self, AttendanceCheckChanged.self,
                 GradebookReminderChanged.self, YearChangeChanged.self, TermRiskChanged.self,
                 YearResultsChanged.self, NewYearMealsChanged.self, NewYearServicesChanged.self, TripPaymentChanged.self,
                 UnpaidDuesChanged.self, AutoTopUpPauseChanged.self, MealCategoryChanged.self, MealEntitlementChanged.self,

@@ -113,10 +113,12 @@ public struct DiscrepancyChanged: VersionedEvent {
     public let at: Date
     /// True when the discrepancy has been resolved.
     public let ended: Bool
+    /// When passages that arrived late, or were corrected, showed that the parents had been told something false. Only with ``ended``.
+    public let refutedAt: Date?
 
     public init(
         discrepancyID: UUID, version: Int64, personID: UUID, schoolID: UUID, day: Day, kind: DiscrepancyKind, lessons: [Int],
-        passedAt: TimeOfDay? = nil, at: Date, ended: Bool = false
+        passedAt: TimeOfDay? = nil, at: Date, ended: Bool = false, refutedAt: Date? = nil
     ) {
         self.discrepancyID = discrepancyID
         self.version = version
@@ -128,6 +130,7 @@ public struct DiscrepancyChanged: VersionedEvent {
         self.passedAt = passedAt
         self.at = at
         self.ended = ended
+        self.refutedAt = refutedAt
     }
 
     public var aggregate: UUID { discrepancyID }
@@ -135,6 +138,6 @@ public struct DiscrepancyChanged: VersionedEvent {
     public static var example: DiscrepancyChanged {
         DiscrepancyChanged(
             discrepancyID: Example.discrepancy, version: 1, personID: Example.child, schoolID: Example.school, day: Example.day,
-            kind: .leftEarly, lessons: [4, 5], passedAt: Example.lessonEnd, at: Example.moment, ended: false)
+            kind: .leftEarly, lessons: [4, 5], passedAt: Example.lessonEnd, at: Example.moment, ended: false, refutedAt: Example.later)
     }
 }
