@@ -57,7 +57,7 @@ struct StatePage: Page {
         StatePage(
             visit.tr(problem.title),
             problem.status.code >= 500
-                ? visit.tr("Everything else works. Please try again in a minute.") : visit.tr("Please go back and try again."),
+                ? visit.tr("Please try again in a minute.") : visit.tr("Please go back and try again."),
             detail: problem.detail, link: "/", linkTitle: visit.tr("Go to the home page"),
             icon: problem.status == .serviceUnavailable ? "away" : "warning")
     }

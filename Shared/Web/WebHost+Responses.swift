@@ -65,6 +65,19 @@ extension WebHost {
         return problemResponse(.notFound, visit)
     }
 
+    /// Answers in place of a service that the proxy could not reach.
+    func outage(_ request: Request) async throws -> Response {
+        guard let failed = FailedRequest(request.headers) else { return await notFound(request) }
+        var session: SessionToken?
+        var canVerify: Bool = true
+        do { session = try await token(of: request) } catch { canVerify = error != .unavailable }
+        let now: Date = clock()
+        let visit: Visit = outline(request, Parameters(), now, token: session, schools: await home(of: session, now))
+        // A token that cannot be verified here would be renewed without end.
+        if canVerify, let detour = failed.detour(for: visit) { return try respond(to: visit, .seeOther(detour)) }
+        return try respond(to: visit, .page(OutagePage(failed, for: visit), .serviceUnavailable).with(.retryAfter, "5"))
+    }
+
     /// To sign in, or to have an expired token renewed and come back.
     func signIn(_ request: Request, _ visit: Visit, expired: Bool) -> Response {
         if visit.wantsJSON || visit.asksForEvents {
@@ -182,6 +195,8 @@ extension HTTPField.Name {
     static let referrerPolicy = HTTPField.Name("Referrer-Policy")!
     static let xContentTypeOptions = HTTPField.Name("X-Content-Type-Options")!
     static let serviceWorkerAllowed = HTTPField.Name("Service-Worker-Allowed")!
+    /// The method and address of a request that another service did not answer.
+    static let zvonokFailed = HTTPField.Name("Zvonok-Failed")!
     /// Whose page it is: the identifier of who is signed in.
     static let zvonokReader = HTTPField.Name("Zvonok-Reader")!
 }

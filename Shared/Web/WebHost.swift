@@ -78,6 +78,7 @@ public struct WebHost: Sendable {
             let visit = outline(request, Parameters(), clock())
             return try respond(to: visit, .page(StatePage.offline(visit)))
         }
+        router.read(RouterPath("\(book.prefix)/outage")) { request, _ in try await outage(request) }
         // Refused forms are shown at their own addresses, beside the pages that are there.
         let pagePaths = Set(book.routes.filter { $0.method == .get }.map(\.path))
         var refusals: [String: RouteBook.Route] = [:]
@@ -292,7 +293,7 @@ public struct WebHost: Sendable {
         return { looks(Look(viewer: viewer, child: $0, permission: name, at: now, asGuardian: false)) }
     }
 
-    private func outline(
+    func outline(
         _ request: Request, _ parameters: Parameters, _ now: Date, token: SessionToken? = nil, body: Sent = Sent(),
         device: PresentedDevice? = nil, isProgram: Bool = false, subject: Subject = .oneself, zone: SchoolZone? = nil,
         schools: [SchoolRecord] = [], guest: KioskGuest? = nil
@@ -325,7 +326,7 @@ public struct WebHost: Sendable {
         personID: UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)),
         sessionID: UUID(uuid: (0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)), rightsNumber: 0, name: "")
 
-    private func token(of request: Request) async throws(TokenKeys.Refused) -> SessionToken {
+    func token(of request: Request) async throws(TokenKeys.Refused) -> SessionToken {
         guard let text = Visit.cookie(SessionToken.cookie, in: request.headers) else { throw .notOurs }
         return try await keys.verified(text)
     }
@@ -427,13 +428,13 @@ public struct WebHost: Sendable {
     }
 
     /// The reader's schools, for pages that are not about anybody; none while the database is away.
-    private func home(of token: SessionToken?, _ now: Date) async -> [SchoolRecord] {
+    func home(of token: SessionToken?, _ now: Date) async -> [SchoolRecord] {
         guard let viewer = token?.viewer else { return [] }
         let schools = schools
         return (try? await database.read { try schools.schools(of: viewer, at: now, in: $0) }) ?? []
     }
 
-    private func notFound(_ request: Request) async -> Response {
+    func notFound(_ request: Request) async -> Response {
         let (now, token) = (clock(), try? await token(of: request))
         return notFound(outline(request, Parameters(), now, token: token, schools: await home(of: token, now)))
     }

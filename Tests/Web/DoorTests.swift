@@ -368,6 +368,38 @@ private final class Kept<Value: Sendable>: Sendable {
         }
     }
 
+    @Test("a service stands in for a failed one with the reader's other sections, and never leads to another site")
+    func outage() async throws {
+        let valid: String = "\(SessionToken.cookie)=\(try await token())"
+        let expired: String = "\(SessionToken.cookie)=\(try await token(now: Date() - 900)); \(SessionToken.renewalCookie)=1"
+        try await withClient { client in
+            func ask(_ failed: String, _ cookie: String = "") async throws -> TestResponse {
+                try await client.execute(uri: "/test/outage", method: .get, headers: [.zvonokFailed: failed, .cookie: cookie])
+            }
+            func page(_ failed: String, _ cookie: String = "") async throws -> String {
+                let answer: TestResponse = try await ask(failed, cookie)
+                #expect(answer.status == .serviceUnavailable)
+                return String(buffer: answer.body)
+            }
+            let services: Set<String> = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
+            for service in services {
+                let text: String = try await page(service == "notifier" ? "GET /" : "GET /\(service)/page", valid)
+                #expect(Set(text.matches(of: /data-service="(\w+)"/).map { String($0.output.1) }) == services.subtracting([service]))
+            }
+            // Without `data-away` scripts take the page for a sign-out, and erase the till's copy and typed text.
+            let signIn: String = try await page("GET /identity/session/renewal?to=/", expired)
+            #expect(signIn.contains("Войти сейчас нельзя") && signIn.contains("<body data-away") && !signIn.contains("data-service"))
+            let form: String = try await page("POST /ledger/desk", expired)
+            #expect(form.contains("могло не дойти") && !form.contains("Проверить снова"))
+            try await expectEqual(ask("GET /").headers[.location], "/identity/sign-in")
+            try await expectEqual(ask("GET /ledger/money", expired).headers[.location], "/identity/session/renewal?to=%2Fledger%2Fmoney")
+            for address in ["//other.test", "/\\other.test", "/\t/other.test", "https://other.test"] {
+                try await expect(!page("GET \(address)", valid).contains("other.test"))
+            }
+            try await expectEqual(get(client, "/test/outage", nil).status, .notFound)
+        }
+    }
+
     @Test("BY-17: a page says whose it is and what a family may keep")
     func pocket() async throws {
         let token = try await token()

@@ -43,6 +43,23 @@ LOCATIONS = """\
         proxy_pass http://{name};
     }}"""
 
+#: A named location keeps the request's path for the access log, and takes another path for the service only from a variable.
+#: An older service answers 404. The first failure is in the error log already, unless it is a poll's, which must stay out of it.
+STAND_IN = """\
+    location @outage_{name} {{
+        set $zvonok_page /{name}/outage;
+        proxy_pass http://{name}$zvonok_page;
+        proxy_method GET;
+        proxy_pass_request_body off;
+        proxy_set_header Content-Length "";
+        proxy_set_header X-Forwarded-For $remote_addr;
+        proxy_set_header Zvonok-Failed "$request_method $request_uri";
+        proxy_read_timeout 5s;
+        proxy_intercept_errors on;
+        error_page 404 500 502 504 = {following};
+        error_log /dev/null;
+    }}"""
+
 
 def site(ports: dict[str, int], **values: str) -> str:
     """`deploy/proxy.conf` filled in: `listen`, `name`, `host` (what services take for the host), `tls` (a folder) and `log`."""
@@ -50,8 +67,10 @@ def site(ports: dict[str, int], **values: str) -> str:
         f"upstream {name} {{\n    server 127.0.0.1:{ports[name]} max_fails=0;\n    keepalive 16;\n    keepalive_timeout 50s;\n}}"
         for name in SERVICES)
     locations = "\n".join(LOCATIONS.format(name=name) for name in SERVICES)
+    chain = [f"@outage_{name}" for name in SERVICES[1:]] + ["@away"]
+    stand_ins = "\n".join(STAND_IN.format(name=name, following=following) for name, following in zip(SERVICES, chain, strict=True))
     text = (ROOT / "deploy" / "proxy.conf").read_text()
-    for name, value in {**values, "fonts": str(FONTS), "upstreams": upstreams, "locations": locations}.items():
+    for name, value in {**values, "fonts": str(FONTS), "upstreams": upstreams, "locations": locations, "stand-ins": stand_ins}.items():
         text = text.replace(f"@{name}@", value)
     return text
 

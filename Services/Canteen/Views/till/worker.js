@@ -27,7 +27,7 @@ async function tillPage(request) {
   const copy = request.clone();
   const answer = await Promise.race([fetch(request), silence()]).catch(() => null);
   if (answer && ![502, 503, 504].includes(answer.status)) return answer;
-  return copy.method === "POST" ? handBack(copy) : storedTill();
+  return copy.method === "POST" ? handBack(copy) : storedTill(answer);
 }
 
 /**
@@ -42,8 +42,9 @@ async function handBack(request) {
   return Response.redirect(`/canteen/till#${form}`);
 }
 
-async function storedTill() {
+/** @param {Response | null} outage The page of the outage, for a browser that has stored no till. */
+async function storedTill(outage) {
   const page = await cached("/canteen/till");
-  if (!page) return Response.error();
+  if (!page) return outage ?? Response.error();
   return new Response((await page.text()).replace("data-away hidden", "data-away"), { headers: page.headers });
 }

@@ -65,12 +65,12 @@ const pages = {
   },
 
   /**
-   * The proxy's page for a service that is away leads nowhere; ours leads to the kept roll call.
+   * The proxy's own page, known by its lack of a security policy, does not lead to the kept roll call; ours does.
    * @param {Request} request
    * @param {Response} answer
    */
   async unlessAway(request, answer) {
-    const isAway = request.mode === "navigate" && answer.status === 503 && pocket.readerOf(answer) === null;
+    const isAway = request.mode === "navigate" && answer.status === 503 && !answer.headers.has("content-security-policy");
     return (isAway && (await shell.ofRollCall(addresses.rollCall)) && (await pages.offlinePage())) || answer;
   },
 
