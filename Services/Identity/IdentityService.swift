@@ -34,7 +34,7 @@ import Web
             DirectoryParts.hearing(queue: "identity.directory"), WhenPartIsTransferred.hearing, WhenChildrenAreLookedAt.hearing,
             WhenBankDetailsChange.hearing(AccessLetters(outbox: parts.outbox, publicAddress: parts.publicAddress)),
             WhenCertificateChanges.hearing, WhenFileLeaves.hearing, WhenCategoryIsEdited.hearing,
-            WhenYearIsFollowed.hearing,
+            WhenYearIsFollowed.hearing, MailSetting.hearing,
         ]
     }
 

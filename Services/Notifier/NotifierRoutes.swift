@@ -43,8 +43,11 @@ struct NotifierRoutes {
         book.page("/notifier/schools/{school}/year-change/line", .changeYear, about: .school(parameter: "school")) {
             try await YearChangeLine(for: $0, database)
         }
+        let isMailOff: Bool = MailSettings(parts.configuration) == nil
         book.page("/notifier/letters", .chooseAlerts, about: .oneself, inputs: Input<Bool>.saved) {
-            try await LettersPage(for: $0, database)
+            var page: LettersPage = try await LettersPage(for: $0, database)
+            page.isMailOff = isMailOff
+            return page
         }
         book.post("/notifier/letters", .chooseAlerts, about: .oneself, inputs: LetterForm.inputs) { try await letters.choose($0) }
         book.page("/notifier/letters/next", .chooseAlerts, about: .oneself, inputs: LetterPage.query) {

@@ -45,6 +45,7 @@ import Web
             SendErrands(parts), CountDownProlongations(context: context), CountDownNominals(context: context), SweepNotices(parts),
             TellOfUnusualDays(context: context), TellOfNewYear(parts), FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
             SweepPolls(context: context), SendFamilyChanges(parts),
+            ReportMailSetting(context: context, sendsMail: MailSettings(parts.configuration) != nil),
         ]
         if let returned = CollectReturned(parts) { work.append(returned) }
         // Nobody who waits for a way in stands behind the evening's letters.

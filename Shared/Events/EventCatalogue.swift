@@ -65,7 +65,10 @@ public enum EventCatalogue {
             ]),
         Publisher(
             service: "notifier",
-            facts: [DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self, TripPlaceChanged.self, EveningAnnounced.self]),
+            facts: [
+                DigestSent.self, NotifierFollowedYear.self, DebitWarningQueued.self, TripPlaceChanged.self, EveningAnnounced.self,
+                MailSettingReported.self,
+            ]),
     ]
 
     public static let commands: [CommandRoute] = [
@@ -90,7 +93,7 @@ public enum EventCatalogue {
                 AccountTransferred.self, CardsTransferred.self, DietTransferred.self, DiaryTransferred.self, BankDetailsChanged.self,
                 CertificateAccountChanged.self, YearResultsChanged.self, LedgerFollowedYear.self, CanteenFollowedYear.self,
                 AccessFollowedYear.self, JournalFollowedYear.self, NotifierFollowedYear.self, MealEntitlementChanged.self,
-                SupplyAccountChanged.self,
+                SupplyAccountChanged.self, MailSettingReported.self,
             ]
         ),
         (

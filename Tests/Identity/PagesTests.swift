@@ -80,6 +80,21 @@ import Web
         }
     }
 
+    @Test("no page promises an e-mail while the latest report says that Notifier has no mail server")
+    func withoutMail() async throws {
+        try await school.story { browser, story in
+            try await story.school.give("G1", login: "olga")
+            _ = try await story.signIn(browser, "olga")
+            for (sendsMail, age, isOff) in [(false, 600.0, true), (true, 900, true), (true, 300, false)] {
+                let report = MailSettingReported(sendsMail: sendsMail, at: Date() - age)
+                try await story.school.database.transaction { try MailSetting.keep(report, in: $0) }
+                let asked = try await browser.post("/identity/profile/confirmation").body
+                #expect(asked.contains("Письмо отправлено") != isOff && asked.contains("не отправляет письма") == isOff)
+                try await expectEqual(browser.get("/identity/recovery").body.contains("не отправляет письма"), isOff)
+            }
+        }
+    }
+
     @Test("ID-14 to ID-17: a look at a link changes nothing, a press confirms; then a forgotten password comes back by letter")
     func letters() async throws {
         try await school.story { browser, story in

@@ -30,7 +30,7 @@ enum ListedRounds {
         "only measure": ["BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureReadiness", "MeasureSales", "WatchStandbys"],
         "only keeps what the acquirer says of each shop, with no rule of a school": ["WatchShops"],
         "one piece of work for the whole service": [
-            "CompareSales", "DatabaseWatch", "NoteUptime", "RepublishStates", "RollUpOrganisations", "VerifyNightly",
+            "CompareSales", "DatabaseWatch", "NoteUptime", "ReportMailSetting", "RepublishStates", "RollUpOrganisations", "VerifyNightly",
         ],
         "delete by age, with no rule of a school": [
             "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",

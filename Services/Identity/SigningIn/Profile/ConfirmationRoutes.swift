@@ -27,6 +27,7 @@ struct OwnAddressPage: Page {
     let waits: Bool
     /// Whether a letter with a link that is good has gone there.
     let isSent: Bool
+    let isMailOff: Bool
     let next: String
     /// What became of the wish for another letter.
     let notice: String?
@@ -85,10 +86,12 @@ struct ConfirmationRoutes: Sendable {
         }
         guard let (profile, isSent) = found else { throw Problem.notFound }
         let isAlone: Bool = try await cabinet.database.read { try OutOfReach.isOfEveryCurator(id, in: $0) }
+        let isMailOff: Bool = try await cabinet.database.read { try MailSetting.isOff(in: $0) }
         return OwnAddressPage(
             title: visit.tr("Confirm your data"), login: profile.login ?? "", email: profile.newEmail ?? profile.email,
-            waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent,
-            next: SignInRoutes.local(visit.query(SignInRoutes.returnPath)) ?? "/", notice: notice,
+            waits: profile.newEmail != nil || (profile.email != nil && !profile.isEmailConfirmed), isSent: isSent && !isMailOff,
+            isMailOff: isMailOff,
+            next: SignInRoutes.local(visit.query(SignInRoutes.returnPath)) ?? "/", notice: isMailOff ? nil : notice,
             hasCurator: !isAlone, isNew: visit.query(SignInRoutes.returnPath) != nil)
     }
 }

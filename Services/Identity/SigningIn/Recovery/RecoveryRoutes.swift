@@ -11,6 +11,7 @@ struct RecoveryPage: Page {
     let section = ""
     let text: String
     let isAsked: Bool
+    let isMailOff: Bool
     let wrong: String?
     let curator: String?
 }
@@ -50,8 +51,9 @@ struct RecoveryRoutes: Sendable {
 
     private func page(_ visit: Visit, text: String = "", isAsked: Bool = false, wrong: String? = nil) async throws -> RecoveryPage {
         let curator = try await cabinet.database.read { try SchoolCurator.theOnlyOne(in: $0) }
+        let isMailOff: Bool = try await cabinet.database.read { try MailSetting.isOff(in: $0) }
         return RecoveryPage(
-            title: visit.tr("A new password"), text: text, isAsked: isAsked, wrong: wrong,
+            title: visit.tr("A new password"), text: text, isAsked: isAsked, isMailOff: isMailOff, wrong: wrong,
             curator: curator.map { visit.tr("Curator: %@.", $0.initials) })
     }
 

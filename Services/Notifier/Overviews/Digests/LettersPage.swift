@@ -33,6 +33,7 @@ struct LettersPage: Page {
     /// Those of the last months, to be read again.
     let past: [Past]
     let hasPast: Bool
+    var isMailOff: Bool = false
 
     struct Past: Encodable, Sendable {
         let href: String
