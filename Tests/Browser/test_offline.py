@@ -49,7 +49,6 @@ def expect_nothing(phone):
 
 def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
     mother, text = visitor("guardian", PHONE), f"Длинное письмо {uuid.uuid4().hex}"
-    mother.page.clock.install()
     page = mother.go("/notifier/messages/new")
     field, send = page.get_by_label("Сообщение", exact=True), page.get_by_role("button", name="Отправить", exact=True)
     state = page.locator("[data-unsent]")
@@ -57,6 +56,9 @@ def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
     page.get_by_label("Тема", exact=True).fill(text)
     mother.context.set_offline(True)
     field.fill(text)
+    expect(state).to_contain_text("Нет связи")
+    # The line that comes back shows that the press has been answered; a network that returned sooner would carry it.
+    state.evaluate("(line) => line.remove()")
     send.click()
     expect(state).to_contain_text("Нет связи")
     mother.context.set_offline(False)
@@ -64,7 +66,7 @@ def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
 
     # The telephone reports a network that carries nothing.
     page.route("**", lambda route: route.abort())
-    page.clock.fast_forward(11_000)
+    page.evaluate("() => { const now = performance.now.bind(performance); performance.now = () => now() + 11000; }")
     send.click()
     expect(state).to_contain_text("Нет связи")
     page.unroute("**")

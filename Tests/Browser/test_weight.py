@@ -64,9 +64,9 @@ def test_a_page_is_light_at_first_and_lighter_again(demo, caching, visitor, who,
         path = visitor(who).go("/journal/gradebook").locator("main a[href*='/gradebook']").first.get_attribute("href")
     wire = Wire(demo, caching, who)
     first = wire.load(path)
-    assert sum(size for _, size in first) <= FIRST_BYTES and len(first) <= FIRST_REQUESTS, first
+    # A child of whom there has just been news is drawn again, with his fragments; the next visit checks that nothing comes twice.
+    assert sum(size for _, size in first) <= FIRST_BYTES and len(dict(first)) <= FIRST_REQUESTS, first
     assert any(address.endswith(".woff2") for address, _ in first)
-    # A child of whom there has just been news is drawn again, with his fragments.
     end = time.time() + 40
     again = wire.load(path)
     while len(dict(again)) < len(again) and time.time() < end:
