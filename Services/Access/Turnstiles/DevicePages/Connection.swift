@@ -39,13 +39,18 @@ struct Connection: Encodable, Sendable, Equatable {
             "mosquitto_pub -h \(quoted(mqtt.host)) -p \(mqtt.port)", mqtt.usesTLS ? "--capath /etc/ssl/certs" : nil,
             "-u \(quoted(user)) -P \(secret) -q 1 -t device/\(device.name)/reading -m \(body)",
         ]
+        // `amqp-publish` speaks TLS only when it is given a URL. A password has only letters and digits.
+        let login: String = "\(amqp.usesTLS ? "amqps" : "amqp")://\(encoded(device.brokerUser)):\(secret)"
         let second = [
-            "amqp-publish --server \(quoted(amqp.host)) --port \(amqp.port)",
-            amqp.usesTLS ? "--ssl --cacert /etc/ssl/certs/ca-certificates.crt" : nil,
-            "--vhost \(quoted(broker.virtualHost)) --username \(quoted(device.brokerUser)) --password \(secret)",
+            "amqp-publish --url \(login)@\(quoted(amqp.host)):\(amqp.port)/\(encoded(broker.virtualHost))",
+            amqp.usesTLS ? "--cacert /etc/ssl/certs/ca-certificates.crt" : nil,
             "-e \(broker.prefix)school.edge -r device.\(device.name).reading -p -b \(body)",
         ]
         return [first, second].map { $0.compactMap(\.self).joined(separator: " ") }
+    }
+
+    private static func encoded(_ part: String) -> String {
+        part.addingPercentEncoding(withAllowedCharacters: .alphanumerics.union(["-", ".", "_"])) ?? ""
     }
 
     private static func quoted(_ word: String) -> String {

@@ -44,7 +44,7 @@ import Testing
             let path = "/access/devices/\(first.id.text)"
             try await send("<script>", as: "gate-1")
             let page = try await installer.get(path).body
-            for text in ["amqp-publish --server localhost --port 5671 --ssl", "$PASSWORD", "Это не JSON", "&lt;script&gt;", "gate.gate-1"] {
+            for text in ["@localhost:5671", "$PASSWORD", "Это не JSON", "&lt;script&gt;", "gate.gate-1"] {
                 #expect(page.contains(text), "\(text)")
             }
             for text in ["[[", "{{", #"name="serial""#, #"name="poll""#] { #expect(!page.contains(text), "\(text)") }

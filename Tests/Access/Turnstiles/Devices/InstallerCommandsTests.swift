@@ -23,6 +23,24 @@ import Testing
             == .exited(0)
     }
 
+    /// Runs both lines as they are printed for a broker with TLS, which `socat` adds in front of the broker's plain ports.
+    private func sendOverTLS(as device: Device, password: String, to plain: DeviceAddresses) async throws {
+        let (certificate, ports) = (try await Certificate(), try freePorts(2))
+        let options = "bind=127.0.0.1,reuseaddr,fork,verify=0,cert=\(certificate.file),key=\(certificate.key)"
+        let fronts = try zip(ports, [plain.mqtt, plain.amqp]).map {
+            try ChildProcess("socat", ["OPENSSL-LISTEN:\($0),\(options)", "TCP:\($1.host):\($1.port)"])
+        }
+        defer { for front in fronts { front.kill9() } }
+        let addresses = DeviceAddresses(
+            publicAddress: "https://localhost", mqtt: "mqtts://localhost:\(ports[0])", amqp: "amqps://localhost:\(ports[1])")
+        for line in Connection.commands(for: device, password: nil, addresses, place) {
+            try await eventually(within: .seconds(30), "\(line) succeeds") {
+                let trusting = line.replacing("--capath", with: "--cafile").replacing(#//etc/ssl/certs\S*/#, with: certificate.file)
+                return try await succeeds(trusting, password: password)
+            }
+        }
+    }
+
     @Test("both commands of a device's page deliver a reading; a new password shuts out the old one and its open connections")
     func commands() async throws {
         let management = Management(hosts: try BrokerManagement(address: TestServers.management))
@@ -54,10 +72,11 @@ import Testing
         for line in Connection.commands(for: device, password: made.password, addresses, place) {
             try await expect(succeeds(line, password: ""), "\(line)")
         }
+        try await sendOverTLS(as: device, password: made.password, to: addresses)
         var bodies: [[UInt8]] = []
-        try await eventually(within: .seconds(20), "both readings have arrived") {
+        try await eventually(within: .seconds(20), "all readings have arrived") {
             if let delivery = try await channel.get(from: "heard") { bodies.append(delivery.body) }
-            return bodies.count == 2
+            return bodies.count == 4
         }
         for body in bodies {
             let sent = try JSONDecoder().decode([String: String].self, from: Data(body))
