@@ -17,8 +17,18 @@ public struct CellAccount: Sendable, Codable, Equatable {
     public private(set) var guesses: [Sentence] = []
     /// How many did not fit under the ``limit``.
     public private(set) var more = 0
+    /// An index of ``guesses``, since every row of a long list may repeat one. It is not stored.
+    private var guessed: Set<Sentence> = []
+
+    private enum CodingKeys: String, CodingKey {
+        case unused, guesses, more
+    }
 
     public init() {}
+
+    public static func == (left: CellAccount, right: CellAccount) -> Bool {
+        left.unused == right.unused && left.guesses == right.guesses && left.more == right.more
+    }
 
     public var isEmpty: Bool { unused.isEmpty && guesses.isEmpty }
 
@@ -37,7 +47,11 @@ public struct CellAccount: Sendable, Codable, Equatable {
 
     /// Records a guess about how the file was meant; a repeated one is recorded once.
     public mutating func guess(_ sentence: Sentence) {
-        if guesses.count >= Self.limit { more += 1 } else if !guesses.contains(sentence) { guesses.append(sentence) }
+        if guessed.count != guesses.count { guessed = Set(guesses) }
+        guard !guessed.contains(sentence) else { return }
+        guard guesses.count < Self.limit else { return more += 1 }
+        guessed.insert(sentence)
+        guesses.append(sentence)
     }
 
     /// Records a part of the file as unused, unless all of its cells are empty.
@@ -89,7 +103,7 @@ public struct CellAccount: Sendable, Codable, Equatable {
         let room = max(0, Self.limit - unused.count)
         unused += new.prefix(room)
         more = max(more, other.more) + max(0, new.count - room)
-        for sentence in other.guesses where !guesses.contains(sentence) { guess(sentence) }
+        for sentence in other.guesses { guess(sentence) }
     }
 
     /// The first hundred letters or so of some cells.

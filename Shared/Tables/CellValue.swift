@@ -21,6 +21,8 @@ public enum CellValue: Sendable {
     case hours
     /// An identifying number, whose digits are text and not a quantity.
     case number
+    /// How many there are of something: `30 экз.` comes out as `30`.
+    case count
     /// A quantity or a sum; comes out as `1250.00`.
     case decimal
     /// One of a few words, each with all that people write for it.
@@ -35,6 +37,14 @@ public enum CellValue: Sendable {
     public static let weekday = CellValue.word(
         WeekdayName.all.map { (word: $0.code, written: [$0.shortRussian, $0.russian]) }
             + [(word: "holiday", written: ["выходной", "праздник", "каникулы"])])
+
+    /// Whether its values add up, so that a merged cell counts once.
+    var isQuantity: Bool {
+        switch self {
+        case .count, .decimal: true
+        default: false
+        }
+    }
 
     /// - Returns: the value as programs read it; as it was written, with the reason, where it cannot be one.
     func read(_ written: String) -> (text: String, refused: Sentence?) {
@@ -63,7 +73,7 @@ public enum CellValue: Sendable {
             let ends = written.matches(of: /\d{1,2}[:.,]\d{2}(:\d{2})?/).compactMap { Self.time(String($0.output.0)) }
             guard ends.count == 2 else { return (written, Sentence("These are no hours: write them like 8:30–9:15.")) }
             return ("\(ends[0].iso)–\(ends[1].iso)", nil)
-        case .number: return Self.number(written)
+        case .number, .count: return Self.number(written)
         case .decimal: return (Self.decimal(written), nil)
         case .word(let words):
             let bare = written.lowercased().filter { $0.isLetter || $0.isNumber }

@@ -1,14 +1,14 @@
 import Foundation
 import Kernel
 
-/// A document of Word: its tables as sheets, each with the paragraphs above it as its first rows.
+/// A document of Word or LibreOffice: its tables as sheets, each with the paragraphs above it as its first rows.
 ///
 /// A table that goes on with the one before it joins its sheet, and the paragraphs between them become headings.
 struct DOCXDocument {
     static let oldFormat = FileRefused(
         Sentence("This is an old Word file (DOC): open it, save it as DOCX and bring it again."))
     private static let noTable = FileRefused(
-        Sentence("This Word document has no table: put the list into a table, or save it as XLSX or CSV."))
+        Sentence("This document has no table: put the list into a table, or save it as XLSX or CSV."))
     /// How many paragraphs above a table may be its titles.
     private static let maximumTitles = 6
 
@@ -37,15 +37,27 @@ struct DOCXDocument {
     static func sheets(_ part: String, of archive: Archive, noting account: inout CellAccount) throws(FileRefused) -> [Sheet] {
         let text = WordText(archive.budget)
         try XMLReader.read(part, of: archive, by: text, limit: .max)
-        var document = DOCXDocument(builder: SheetBuilder(archive.budget))
-        try document.add(text.blocks)
+        return try sheets(of: text.blocks, hasDeletions: text.hasDeletions, within: archive.budget, noting: &account)
+    }
+
+    static func sheets(ofODT archive: Archive, noting account: inout CellAccount) throws(FileRefused) -> [Sheet] {
+        let text: ODTText = ODTText(archive.budget)
+        try ODSWorkbook.read(archive, by: text)
+        return try sheets(of: text.blocks, hasDeletions: text.hasDeletions, within: archive.budget, noting: &account)
+    }
+
+    private static func sheets(
+        of blocks: [WordText.Block], hasDeletions: Bool, within budget: TableBudget, noting account: inout CellAccount
+    ) throws(FileRefused) -> [Sheet] {
+        var document = DOCXDocument(builder: SheetBuilder(budget))
+        try document.add(blocks)
         try document.addClosingRows()
         try document.endSheet()
         document.leaveOut(document.paragraphs[...])
         guard document.sheets.contains(where: { !$0.rows.isEmpty }) else { throw noTable }
         guard document.prose.allSatisfy(\.canBeKept) else { throw TableLimits.cannotBeKept }
         account.skip(Sentence("Text outside the tables"), cells: document.prose, why: Sentence("Only tables are read."))
-        if text.hasDeletions { account.guess(Sentence("The document has tracked changes. It is read as if all were accepted.")) }
+        if hasDeletions { account.guess(Sentence("The document has tracked changes. It is read as if all were accepted.")) }
         return document.sheets
     }
 
@@ -87,6 +99,8 @@ struct DOCXDocument {
         let borders: [Int] = table.fullest.lines
         // The ranges that reach down to the row above, by their first column.
         var above: [Int: Sheet.Merge] = [:]
+        // Their texts, which some programs repeat in every row of a range.
+        var shown: [Int: String] = [:]
         for row in table.rows {
             builder.beginRow()
             let number: Int = builder.lastNumber
@@ -101,11 +115,12 @@ struct DOCXDocument {
                     continue
                 }
                 left = start
-                if texts[index].isEmpty, cell.continuesAbove, let range = above.removeValue(forKey: start) {
+                if cell.continuesAbove, texts[index].isEmpty || texts[index] == shown[start], let range = above.removeValue(forKey: start) {
                     ranges[start] = Sheet.Merge(rows: range.rows.lowerBound...number, columns: range.columns)
                     continue
                 }
                 ranges[start] = Sheet.Merge(rows: number...number, columns: columns)
+                shown[start] = texts[index]
                 // Word writes the numbers of «№» itself; they are not in the file.
                 let isCounted: Bool = index == 0 && cell.list > 0 && texts[0].isEmpty && texts.contains { !$0.isEmpty }
                 if isCounted { numbers[cell.list, default: 0] += 1 }

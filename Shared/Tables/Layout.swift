@@ -129,9 +129,9 @@ struct Layout {
             !field.isRequired, field.gives.isEmpty, case .number = field.value,
             ClassTitle.words(header.titles[first].prefix(200).lowercased()).contains(where: numberWords.contains)
         else { return nil }
-        // Titles of blocks stand in this column too, and each block may count anew.
+        // Titles of blocks and signatures stand in this column too, and each block may count anew.
         let below = rows.prefix(12).filter { $0.cells.count { !$0.isEmpty } > 1 && $0[first] != header.titles[first] }.map { $0[first] }
-            .filter { !$0.isEmpty }.prefix(8).map { Int($0.hasSuffix(".") ? String($0.dropLast()) : $0) }
+            .filter { $0.contains(where: \.isNumber) }.prefix(8).map { Int($0.hasSuffix(".") ? String($0.dropLast()) : $0) }
         guard below.first == 1, zip(below, below.dropFirst()).allSatisfy({ $1 == 1 || $1 != nil && $0 == $1.map { $0 &- 1 } }) else {
             return nil
         }

@@ -2,11 +2,16 @@
 enum ODSWorkbook {
     static func sheets(_ archive: Archive) throws(FileRefused) -> [Sheet] {
         let content = Content(archive.budget)
+        try read(archive, by: content)
+        return content.sheets
+    }
+
+    /// Reads the content of any OpenDocument file, unless it has a password.
+    static func read(_ archive: Archive, by content: any XMLHandler) throws(FileRefused) {
         let manifest = Manifest()
         try XMLReader.read("META-INF/manifest.xml", of: archive, by: manifest)
         guard !manifest.isEncrypted else { throw Archive.locked }
         try XMLReader.read("content.xml", of: archive, by: content, limit: .max)
-        return content.sheets
     }
 
     private final class Manifest: XMLHandler {

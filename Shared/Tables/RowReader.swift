@@ -5,6 +5,8 @@ struct RowReader {
     let kind: TableKind
     let isText: Bool
     var account: CellAccount
+    /// Whether people wrote the rows, so that the last ones may be no data.
+    var mayBeSigned: Bool = true
     /// The columns of all headers of the file together: those of the first, then what later ones add.
     private(set) var header: [String] = []
     private(set) var places: [String: Int] = [:]
@@ -75,21 +77,27 @@ struct RowReader {
         }
         let spread = sheet.spread
         let merges = sheet.mergesByRow
+        while true {
+            let (roles, next) = shape.part(of: sheet, merges: merges, mayBeSigned: mayBeSigned)
+            try read(roles, of: sheet, named: name, spread: spread, merges, shape)
+            guard let next else { break }
+            headersLeft -= 1
+            guard headersLeft >= 0 else { throw TableLimits.tooComplex }
+            if next.titles == shape.layout.header.titles { shape.move(to: next) } else { shape = try adopt(next, in: sheet) }
+            running.beginPart()
+        }
+        damage += sheet.damage.map { Table.Damage(line: offset + $0.row, why: $0.why, cells: []) }
+    }
+
+    /// Reads the rows between a header and the next one.
+    private mutating func read(
+        _ roles: [RowShape.Role], of sheet: Sheet, named name: String, spread: Sheet, _ merges: [Int: [Sheet.Merge]], _ shape: RowShape
+    ) throws(FileRefused) {
         var last: [String: String] = [:]
-        for index in sheet.rows.indices {
-            guard index >= shape.start else { continue }
+        for (index, role) in zip(shape.start..., roles) {
             let row = sheet.rows[index]
-            let line = offset + sheet.rows[index].number
-            if let again = shape.header(at: index, in: sheet) {
-                headersLeft -= 1
-                guard headersLeft >= 0 else { throw TableLimits.tooComplex }
-                if again.titles == shape.layout.header.titles { shape.move(to: again) } else { shape = try adopt(again, in: sheet) }
-                last = [:]
-                running.beginPart()
-                continue
-            }
-            let role: RowShape.Role = shape.role(of: row, at: index, merges: merges[index] ?? [])
-            defer { if case .row = role {} else { running.beginPart() } }
+            let line = (sheets.last?.offset ?? 0) + row.number
+            defer { if !role.isRow { running.beginPart() } }
             switch role {
             case .passed(let why):
                 account.skip(row: row.number, of: name, cells: row.cells, why: why)
@@ -115,7 +123,6 @@ struct RowReader {
                 try take(row, spread: spread.rows[index], merges[index] ?? [], line: line, shape, last: &last)
             }
         }
-        damage += sheet.damage.map { Table.Damage(line: offset + $0.row, why: $0.why, cells: []) }
     }
 
     /// Adds to the account what is known only when all rows are read.
@@ -236,13 +243,16 @@ struct RowReader {
             let fields = shape.fields.filter { merge.columns.contains($0.place) }
             if fields.count > 1 { refusal = Self.mergedAcross(titles[fields[0].place], titles[fields[1].place]) }
             if let half = layout.classHalf, merge.columns.lowerBound == half { cells[half] = spread[half] }
-            guard let (column, place) = fields.first, cells[place].isEmpty else { continue }
+            guard let (column, place) = fields.first else { continue }
+            // A workbook may keep a number under a merged cell, where nobody sees it.
+            if column.value.isQuantity, merge.rows.lowerBound < row.number { cells[place] = "" }
+            guard cells[place].isEmpty else { continue }
             if merge.rows.lowerBound == row.number {
                 cells.swapAt(place, merge.columns.lowerBound)
                 continue
             }
             continued.insert(column.key)
-            if case .decimal = column.value {
+            if column.value.isQuantity {
                 account.guess(Sentence("A number in merged cells of «%@» is counted once, in their first row.", titles[place]))
             } else {
                 cells[place] = spread[place]

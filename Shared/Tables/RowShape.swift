@@ -12,6 +12,8 @@ struct RowShape {
         /// One cell merged across the list, whose text was not understood.
         case heading
         case passed(why: Sentence)
+
+        var isRow: Bool { if case .row = self { true } else { false } }
     }
 
     let kind: TableKind
@@ -37,7 +39,9 @@ struct RowShape {
         isInOrder = targets.enumerated().allSatisfy { $0.offset == $0.element }
         let blocks = fields.filter(\.column.isBlockwise)
         guard !blocks.isEmpty else { return }
-        let listed = rows.indices.filter { if case .row = role(of: rows[$0], at: $0, merges: []) { true } else { false } }
+        var listed = rows.indices.filter { role(of: rows[$0], at: $0, merges: []).isRow }
+        let own: [Sheet.Row] = listed.map { rows[$0] }
+        listed.removeLast(ClosingRows.find(among: Array(own.indices), of: own, merges: [:], content: kind.content).count)
         blockwise = Set(blocks.filter { field in Self.isNamedOnce(listed.map { rows[$0][field.place] }) }.map(\.column.key))
     }
 
@@ -67,6 +71,25 @@ struct RowShape {
 
     /// Goes on below a repetition of the header.
     mutating func move(to header: Header) { start = header.rows.upperBound }
+
+    /// Returns the roles of the rows from ``start`` up to the next header, and that header.
+    ///
+    /// - Parameter mayBeSigned: whether people wrote the rows, so that the last ones may be no data.
+    func part(of sheet: Sheet, merges: [Int: [Sheet.Merge]], mayBeSigned: Bool) -> (roles: [Role], next: Header?) {
+        var roles: [Role] = []
+        var next: Header?
+        for index in sheet.rows.indices.dropFirst(start) {
+            next = header(at: index, in: sheet)
+            guard next == nil else { break }
+            roles.append(role(of: sheet.rows[index], at: index, merges: merges[index] ?? []))
+        }
+        guard mayBeSigned else { return (roles, next) }
+        let listed: [Int] = roles.indices.filter { roles[$0].isRow }.map { start + $0 }
+        for index in ClosingRows.find(among: listed, of: sheet.rows, merges: merges, content: kind.content) {
+            roles[index - start] = .passed(why: ClosingRows.why)
+        }
+        return (roles, next)
+    }
 
     func role(of row: Sheet.Row, at index: Int, merges: [Sheet.Merge]) -> Role {
         let filled = row.cells.indices.filter { !row.cells[$0].isEmpty }
@@ -172,7 +195,7 @@ struct RowShape {
         fields.allSatisfy { column, place in
             guard filled.contains(place) else { return true }
             switch column.value {
-            case .number, .decimal, .grades: return row[place].contains(where: \.isNumber)
+            case .number, .count, .decimal, .grades: return row[place].contains(where: \.isNumber)
             case .word(let words): return words.contains { $0.word == column.value.read(row[place]).text }
             default: return column.value.read(row[place]).refused == nil
             }

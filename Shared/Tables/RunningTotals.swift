@@ -20,7 +20,7 @@ struct RunningTotals {
 
     init(_ kind: TableKind) {
         summed = kind.columns.filter { column in
-            if case .decimal = column.value { return true }
+            if column.value.isQuantity { return true }
             return column.gives.isEmpty && Self.quantities.contains(where: column.title.hasPrefix)
         }
         columns = kind.columns

@@ -34,6 +34,23 @@ extension Sheet {
         return replacing(rows: zip(rows, cells).map { Row(number: $0.number, cells: $1, isHidden: $0.isHidden) })
     }
 
+    /// The same sheet without the copies of a merged value that some programs keep in the cells which it covers.
+    var withoutCoveredCopies: Sheet {
+        guard !merges.isEmpty else { return self }
+        var cells: [[String]] = rows.map(\.cells)
+        for merge in merges {
+            let covered: Range<Int> = indices(ofRows: merge.rows)
+            guard let first = covered.first else { continue }
+            let value: String = rows[first][merge.columns.lowerBound]
+            for index in covered {
+                for column in merge.columns.dropFirst(index == first ? 1 : 0) where !value.isEmpty && rows[index][column] == value {
+                    cells[index][column] = ""
+                }
+            }
+        }
+        return replacing(rows: zip(rows, cells).map { Row(number: $0.number, cells: $1, isHidden: $0.isHidden) }.filter { !$0.isEmpty })
+    }
+
     /// The merged ranges that reach into each row, by the row's index in ``rows``.
     public var mergesByRow: [Int: [Merge]] {
         var found: [Int: [Merge]] = [:]

@@ -100,6 +100,6 @@ struct SheetBuilder {
             sheet.merges.append(Sheet.Merge(rows: merge.rows, columns: columns))
         }
         self = SheetBuilder(budget, sheetsBefore: sheetsBefore + 1)
-        return sheet
+        return sheet.withoutCoveredCopies
     }
 }

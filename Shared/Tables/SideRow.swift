@@ -97,6 +97,12 @@ public enum SideRow: Sendable, Equatable {
             }
     }
 
+    /// Whether a text is nothing but the post of somebody who signs.
+    static func isPost(_ text: String) -> Bool {
+        let line: String = text.foldedWords.joined(separator: " ")
+        return !text.contains("?") && (posts.contains(line) || phrases.contains(line))
+    }
+
     static func hasLine(_ text: String) -> Bool { text.contains("___") }
 
     /// Whether a text has «А.И.» or «А. И.».

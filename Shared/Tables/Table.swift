@@ -106,6 +106,8 @@ public struct Table: Sendable {
                 reader.account.skip(sheet, why: sheet.isHidden ? CellAccount.hidden : fit == nil ? CellAccount.noList : other)
             }
         }
+        reader.mayBeSigned = !file.isConverted
+        DayOrder.settle(&parts, of: found.kind, noting: &reader.account)
         for (sheet, fit) in parts { try reader.read(sheet, fit, isOneOfSeveral: parts.count > 1) }
         reader.finish()
         kind = found.kind

@@ -4,7 +4,7 @@ public import Foundation
 public struct TableFile: Sendable {
     /// What kind of file it is.
     public enum Form: String, Sendable {
-        case text, xlsx, ods, xls, html, spreadsheetML, docx
+        case text, xlsx, ods, xls, html, spreadsheetML, docx, odt
     }
 
     /// The file's name as it was uploaded.
@@ -17,6 +17,8 @@ public struct TableFile: Sendable {
     private let separators: [UInt8]
     /// What was dropped in converting a file of another kind to these sheets, and what a workbook has struck through.
     private(set) var leftOut = CellAccount()
+    /// Whether an importer has made its rows.
+    private(set) var isConverted: Bool = false
     /// The budget that the file was read within; a table made of it gets the same.
     public let budget: TableBudget
 
@@ -38,6 +40,9 @@ public struct TableFile: Sendable {
             } else if let part = DOCXDocument.part(of: archive) {
                 form = .docx
                 sheets = try DOCXDocument.sheets(part, of: archive, noting: &leftOut)
+            } else if archive.contains("content.xml"), ODTText.isDocument(archive) {
+                form = .odt
+                sheets = try DOCXDocument.sheets(ofODT: archive, noting: &leftOut)
             } else if archive.contains("content.xml") {
                 form = .ods
                 sheets = try ODSWorkbook.sheets(archive)
@@ -84,6 +89,7 @@ public struct TableFile: Sendable {
     ///   - leftOut: what the file has beside them.
     public init(_ file: TableFile, rows: [Sheet.Row], damage: [(row: Int, why: Sentence)] = [], leftOut: CellAccount = CellAccount()) {
         self.init(file, sheets: [Sheet(name: "", rows: rows, damage: damage)])
+        isConverted = true
         self.leftOut = leftOut
     }
 
@@ -91,6 +97,7 @@ public struct TableFile: Sendable {
     public init(_ roster: OneRoster, rows: [Sheet.Row], leftOut: CellAccount) {
         (name, form, text, separators, budget) = (roster.name, .xlsx, nil, [], .page)
         sheets = [Sheet(name: "", rows: rows)]
+        isConverted = true
         self.leftOut = leftOut
     }
 

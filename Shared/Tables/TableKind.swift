@@ -44,6 +44,15 @@ public struct TableKind: Sendable {
 
         var isNumber: Bool { if case .number = value { true } else { false } }
 
+        /// Whether it holds dates, perhaps with a time or within a term.
+        var holdsDays: Bool {
+            switch value {
+            case .day: true
+            case .line: titles.contains { $0.hasPrefix("дата") }
+            default: false
+            }
+        }
+
         /// Whether it holds the name of a person, or a part of it.
         var isName: Bool {
             if case .fullName = value { return true }
@@ -96,6 +105,12 @@ public struct TableKind: Sendable {
     /// Whether its titles have a word for an adult, such as «учител», in a column of names or numbers.
     func speaks(of adult: String) -> Bool {
         columns.contains { !$0.isClass && $0.titles.contains { $0.lowercased().contains(adult) } }
+    }
+
+    var content: ClosingRows.Content {
+        let personal: [String] = ["full_name", "pupil_number", "person_number", "phone"]
+        if columns.contains(where: { $0.isName || $0.title == "ФИО" || personal.contains($0.key) }) { return .people }
+        return column("question") == nil ? .things : .questions
     }
 
     /// The column of the class, if a title or the name of a sheet may fill it.
