@@ -30,6 +30,6 @@ extension IdentityService {
             """,
             .records: "audit look merging rights_ending",
             .settings: "school school_wording bank_details terminal post_role",
-            .working: "forgotten_number consent_lapse begun_day mail_setting",
+            .working: "forgotten_number consent_lapse begun_day mail_setting machine_check",
         ])
 }

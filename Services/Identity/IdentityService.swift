@@ -111,7 +111,7 @@ import Web
         return [
             DueYearChanges(context: context), Housekeeping(context: context), DeleteOldLists(context: context),
             DueOrders(context: context), PublishPersonalFiles(context: context), PublishStoredCertificates(context: context),
-            DueRightsEndings(context: context), DueTransfers(context: context),
+            DueRightsEndings(context: context), DueTransfers(context: context), MeasureMachines(context: context),
         ]
     }
 

@@ -27,7 +27,9 @@ enum ListedRounds {
         "poisoned at their own servers, by OutsideRoundTests": ["BrokerUsers", "CollectReturned"],
         "goes over kinds of states, and is poisoned by UpgradingTests": ["CatchUpRound"],
         "goes over shops, and is poisoned by CardComparisonTests": ["CompareWithAcquirer"],
-        "only measure": ["BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureReadiness", "MeasureSales", "WatchStandbys"],
+        "only measure": [
+            "BackupMetrics", "MeasureDevices", "MeasureLetters", "MeasureMachines", "MeasureReadiness", "MeasureSales", "WatchStandbys",
+        ],
         "only keeps what the acquirer says of each shop, with no rule of a school": ["WatchShops"],
         "one piece of work for the whole service": [
             "CompareSales", "DatabaseWatch", "NoteUptime", "ReportMailSetting", "RepublishStates", "RollUpOrganisations", "VerifyNightly",

@@ -4,7 +4,7 @@ import Messaging
 import Postgres
 import Web
 
-/// «Службы и версии»: what each service has last announced of itself.
+/// «Службы и версии»: what each service has last announced of itself, and the state of the server.
 struct VersionsPage: Page {
     static let template = "versions/index"
 
@@ -19,14 +19,17 @@ struct VersionsPage: Page {
     let title: String
     let section = "people"
     let services: [Row]
+    let machine: MachineView?
 
     static func add(to book: inout RouteBook, _ database: Database) {
         book.page("/identity/versions", .connectModules, about: .anySchool) { visit in
-            VersionsPage(visit, try await database.read { try Peer.all(in: $0) })
+            let (peers, report): ([Peer], MachineReport) = try await database.read { try (Peer.all(in: $0), MachineReport(in: $0)) }
+            return VersionsPage(visit, peers, report)
         }
     }
 
-    init(_ visit: Visit, _ peers: [Peer]) {
+    init(_ visit: Visit, _ peers: [Peer], _ report: MachineReport) {
+        machine = MachineView(report, visit)
         title = visit.tr("Services and versions")
         let purposes: KeyValuePairs<String, String> = [
             "identity": visit.tr("people and signing in"), "ledger": visit.tr("accounts and payments"),
