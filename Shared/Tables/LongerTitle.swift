@@ -47,7 +47,7 @@ struct LongerTitle {
     /// The spellings of a whole name in one cell.
     private static let wholeNames: [[String]] = [
         ["фамилия", "имя", "отчество"], ["фамилия", "имя", "и", "отчество"], ["фамилия", "и", "имя"], ["фамилия", "имя"],
-        ["ф", "и", "о"], ["ф", "и"], ["фи"],
+        ["ф", "и", "о"], ["ф", "и"], ["фи"], ["имя", "и", "фамилия"], ["имя", "отчество", "и", "фамилия"],
     ]
 
     /// - Parameter title: without what it has in brackets.

@@ -28,6 +28,13 @@ public struct Table: Sendable {
         /// Why a column's value cannot be read; nil for a valid or an empty one.
         public func refusal(of column: String) -> Sentence? { refusals[column] }
 
+        /// Returns the row with other values in some columns, which are then not refused.
+        public func correcting(_ new: [String: String]) -> Row {
+            Row(
+                line: line, cells: cells, values: values.merging(new) { $1 }, refusals: refusals.filter { new[$0.key] == nil },
+                continued: continued)
+        }
+
         var named: [String: String] { values }
 
         func setting(_ column: String, to value: String) -> Row {
@@ -75,13 +82,15 @@ public struct Table: Sendable {
     public let header: [String]
     /// The index in `header` of each recognised column, by its key.
     public let places: [String: Int]
-    public let rows: [Row]
+    public internal(set) var rows: [Row]
     /// Rows that sum up the others, for whoever can check them.
     public let totals: [Row]
     /// Empty unless the kind is ``TableKind/readingHeadings()``.
     public let headings: [Heading]
     public let damage: [Damage]
     public let doubts: [Doubt]
+    /// The names whose column does not show which word is the surname.
+    public internal(set) var nameQuestions: [NameColumn.Question] = []
     /// Every filled cell that is in none of the rows' values, and what was guessed. An importer adds what it does not store itself.
     public var account: CellAccount
     let sheets: [SheetPart]
@@ -115,6 +124,7 @@ public struct Table: Sendable {
         headings = reader.headings
         (header, places, rows, totals, damage) = (reader.header, reader.places, reader.rows, reader.totals, reader.damage)
         (doubts, account, sheets) = (reader.doubts, reader.account, reader.sheets)
+        settleNames()
     }
 
     /// Where a line stands in the file: «Row 5», or «Sheet «5А», row 2» in a list of several sheets.

@@ -77,6 +77,8 @@ public struct TableKind: Sendable {
     var lesser: Set<HeaderName> = []
     /// A school's own column keys, by title; an empty key skips the column.
     var said: [HeaderName: String] = [:]
+    /// The answers to ``Table/nameQuestions``.
+    var nameOrders: [String: WrittenName.Order] = [:]
     /// Whether any of its columns is a parent's. If none is, «ФИО (матери)» is not its «ФИО».
     let knowsParents: Bool
 

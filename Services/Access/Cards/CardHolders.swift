@@ -41,15 +41,20 @@ struct CardHolders: Sendable {
         switch whose {
         case .number(let number): return LostZeros.find(number, in: numbers).map(Found.one) ?? .nobody
         case .name(let written, let className):
-            guard let name = PersonName(written: written) else { return .nobody }
-            let patronymic = name.patronymic?.folded
-            let alike = (names[name.listed.folded] ?? []).filter { person in
-                // What is not said contradicts nothing.
-                (className == nil || person.className == className)
-                    && (patronymic == nil || person.name.patronymic.map { $0.folded == patronymic } ?? true)
-            }
+            let readings: [PersonName] = WrittenName(written).readings
+            guard let name = readings.first(where: { !people(called: $0, in: className).isEmpty }) else { return .nobody }
+            let alike: [Person] = people(called: name, in: className)
             guard alike.count > 1 else { return alike.first.map { Found.one($0.id) } ?? .nobody }
-            return .several(Self.advice(about: alike, hasPatronymic: patronymic != nil))
+            return .several(Self.advice(about: alike, hasPatronymic: name.patronymic != nil))
+        }
+    }
+
+    private func people(called name: PersonName, in className: ClassName?) -> [Person] {
+        let patronymic: String? = name.patronymic?.folded
+        return (names[name.listed.folded] ?? []).filter { person in
+            // What is not said contradicts nothing.
+            (className == nil || person.className == className)
+                && (patronymic == nil || person.name.patronymic.map { $0.folded == patronymic } ?? true)
         }
     }
 
