@@ -55,6 +55,8 @@ public struct ListOutcome: Sendable, Codable, Equatable {
     public let account: CellAccount?
     /// The records that will be stored; nil where these are the table's rows as they were read.
     public let stored: [Stored]?
+    /// The heading of the result, for a list whose rows are kept but have not all taken effect.
+    public var heading: Sentence?
 
     /// - Parameter isNews: whether the list can be loaded; false for an all-or-nothing list while any row is bad.
     public init(

@@ -182,7 +182,9 @@ public struct ImportedListPage: Page {
         alarm: String?
     ) {
         (isDone, isTable) = (list.outcome != nil, table != nil)
-        title = isDone ? visit.tr("The list is loaded") : visit.tr("What the list would do")
+        let hasRefusals: Bool = !outcome.bad.isEmpty || table?.damage.isEmpty == false
+        let done: String = outcome.heading.map { visit.tr($0) } ?? visit.titleOfLoadedList(isNews: outcome.isNews, hasRefusals: hasRefusals)
+        title = isDone ? done : visit.tr("What the list would do")
         (section, back, backAddress, another, action) = (links.section, links.back.title, links.back.address, links.another, links.action)
         (fileName, self.about, self.alarm, liveAddress) = (list.fileName, about, alarm, links.action + "/loading")
         remarks = (outcome.remarks ?? []).map { visit.tr($0) }

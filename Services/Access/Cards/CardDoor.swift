@@ -26,11 +26,19 @@ extension ListDoor {
             list.account.guess(Sentence("Where the kind of a card is not named, it is entered as a service card."))
         }
         let stored = list.rows.filter { !refused.contains($0.line) }.map { ListOutcome.Stored(table.shown($0)) }
-        return ListOutcome(
+        let waiting = Sentence(
+            "Rows with a person's number that nobody at the school has: %@. Their cards open nothing until those people are entered.",
+            "\(report.waiting)")
+        var outcome = ListOutcome(
             [
                 .init("cards given", report.assigned), .init("as before", report.unchanged),
                 .init("wait for their people", report.waiting),
             ], isNews: report.assigned + report.waiting > 0, bad: report.bad.map { .init(line: $0.line, why: $0.why) },
-            account: list.account, stored: stored)
+            remarks: report.waiting > 0 ? [waiting] : [], account: list.account, stored: stored)
+        if report.waiting > 0 {
+            outcome.heading =
+                report.assigned + report.unchanged == 0 ? Sentence("No card is given yet") : Sentence("Some cards are not given yet")
+        }
+        return outcome
     }
 }
