@@ -68,6 +68,8 @@ struct EatenPage: Page {
     let covered: String?
     /// Sentences on why the class stays at home.
     let home: String?
+    /// The request to check the ticks, while the gates' data are missing.
+    let gateGap: String?
     let alarm: String?
     /// A text with the number of portions ordered, and how many of those children are absent.
     let portions: String
@@ -121,6 +123,7 @@ extension EatenPage {
             ? nil
             : visit.tr("With free meals: %@. The budget pays for those who ate, and the family only what is above the rate.", coveredCount)
         home = places.home(of: schoolClass)?.sentence(visit)
+        gateGap = read.gateGap(among: own, visit)
         alarm = errors.line
         portions = [visit.trn(places.portions(of: meal), "%d portion", "%d portions"), places.absentWords(of: meal, visit)]
             .compactMap(\.self).joined(separator: "; ")
@@ -161,8 +164,7 @@ private struct Reading: Sendable {
     let places: Places
     let rules: OrderRules
     let uneaten: UneatenMeals
-    /// Pupils whom the gates did not see that day.
-    let unseen: Set<UUID>
+    let gates: GateEvidence
 
     init(_ schoolClass: UUID, on day: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
         guard let record = try Directory.schoolClass(schoolClass, in: tx) else { throw Problem.notFound }
@@ -175,16 +177,23 @@ private struct Reading: Sendable {
         places = try Places(of: roll.pupils.filter { !hidden.contains($0.id) }, classes: roll.classOf, school: roll.school, on: day, in: tx)
         rules = try OrderRules.of(record.schoolID, in: tx)
         uneaten = try UneatenMeals(of: places, in: tx)
-        unseen = try GateDays.unseen(among: places.pupils.map(\.id), school: record.schoolID, on: day, in: tx)
+        gates = try GateEvidence.about(places.pupils.map(\.id), of: record, on: day, at: visit.now, in: tx)
     }
 
-    /// Returns the initial ticks: every expected child who came to school.
+    func gateGap(among places: [Place], _ visit: Visit) -> String? {
+        let isInDoubt: Bool = places.contains { $0.box == .eaten && gates.unknown.contains($0.child.id) }
+        guard isInDoubt, let until = gates.completeUntil else { return nil }
+        let since: String = visit.zone.day(of: until) == today ? visit.format.time(until) : visit.format.date(visit.zone.day(of: until))
+        return visit.tr("There are no turnstile data since %@. Check who is at the table before you charge.", since)
+    }
+
+    /// Returns the initial ticks: every expected child, unless the gates show that he did not come.
     ///
     /// Once the class has been charged none is preset, and the tutor ticks each latecomer herself.
     func proposedTicks(_ places: [Place]) -> MealTicks {
         // A pupil who has just moved may bring a charge from his old class.
         guard !places.contains(where: { $0.bill?.classID == record.id }) else { return MealTicks() }
-        return MealTicks(eaten: Set(places.filter { $0.isExpected && !uneaten.contains($0) }.map(\.child.id)).subtracting(unseen))
+        return MealTicks(eaten: Set(places.filter { $0.isExpected && !uneaten.contains($0) }.map(\.child.id)).subtracting(gates.absent))
     }
 }
 
@@ -212,8 +221,11 @@ extension EatenPage.Row {
         if let sold = place.atTill {
             notes.append(.wait(visit.tr("bought at the till at %@", visit.format.time(sold.soldAt))))
         } else {
-            if read.unseen.contains(place.child.id) {
-                notes.append(.wait(isGirl ? visit.tr("she has not entered the school") : visit.tr("he has not entered the school")))
+            if read.gates.absent.contains(place.child.id) {
+                let words: String = isGirl ? visit.tr("she has not entered the school") : visit.tr("he has not entered the school")
+                notes.append(.wait(read.gates.completeUntil.map { visit.tr("%@ before %@", words, visit.format.time($0)) } ?? words))
+            } else if read.gates.unknown.contains(place.child.id), isOpen {
+                notes.append(.wait(visit.tr("no data on entry")))
             }
             if place.isOrdered, read.uneaten.contains(place) {
                 notes.append(.plain(isGirl ? visit.tr("she did not eat") : visit.tr("he did not eat")))

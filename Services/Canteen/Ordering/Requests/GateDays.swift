@@ -15,6 +15,7 @@ enum GateDays {
         [
             .batch(PassageRecorded.self) { received, tx, _ in try remember(received.map(\.event), in: tx) },
             .batch(PassageChanged.self) { received, tx, _ in try follow(received, in: tx) },
+            .batch(PassagesConfirmed.self) { received, tx, _ in try GateEvidence.store(received.map(\.event), in: tx) },
         ])
 
     /// Stores pupils' passages and deletes old ones. Either direction counts, since whoever leaves has been inside.
@@ -24,8 +25,9 @@ enum GateDays {
         guard let earliest = known.map(\.day).min() else { return }
         try transaction.execute(
             """
-            insert into gate_day (passage_id, school_id, day, person_id)
-            select * from unnest(\(known.map(\.passageID)), \(known.map(\.schoolID)), \(known.map(\.day)), \(known.compactMap(\.personID)))
+            insert into gate_day (passage_id, school_id, day, person_id, passed_at)
+            select * from unnest(\(known.map(\.passageID)), \(known.map(\.schoolID)), \(known.map(\.day)), \(known.compactMap(\.personID)),
+                \(known.map(\.occurredAt)))
             order by 1
             on conflict do nothing
             """)
@@ -41,13 +43,14 @@ enum GateDays {
         let events = known.map(\.event)
         try transaction.execute(
             """
-            insert into gate_day as known (passage_id, school_id, day, person_id, version, ended)
+            insert into gate_day as known (passage_id, school_id, day, person_id, version, ended, passed_at)
             select distinct on (passage_id) * from unnest(\(events.map(\.passageID)), \(events.map(\.schoolID)), \(events.map(\.day)),
-                \(events.map(\.personID)), \(known.map(\.version)), \(events.map(\.ended)))
-                as told (passage_id, school_id, day, person_id, version, ended)
+                \(events.map(\.personID)), \(known.map(\.version)), \(events.map(\.ended)), \(events.map(\.occurredAt)))
+                as told (passage_id, school_id, day, person_id, version, ended, passed_at)
             order by passage_id, version desc
             on conflict (passage_id) do update
-            set school_id = excluded.school_id, day = excluded.day, version = excluded.version, ended = excluded.ended
+            set school_id = excluded.school_id, day = excluded.day, version = excluded.version, ended = excluded.ended,
+                passed_at = excluded.passed_at
             where excluded.version > known.version
             """)
     }

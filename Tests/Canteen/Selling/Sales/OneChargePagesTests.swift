@@ -59,6 +59,29 @@ import Testing
         try await expectEqual(unseen(), [])
     }
 
+    @Test("Missing gate data untick nobody, unless the class had come long before they ended") func missingGateData() async throws {
+        try await canteen.serve()
+        try await Counter.story(canteen) { counter in
+            let unseen: UUID = .v7()
+            let other: UUID = .v7()
+            for (number, child) in [unseen, other].enumerated() { try await canteen.place(child, number: number) }
+            try await canteen.order(canteen.today, of: unseen, at: canteen.morning)
+            for child in [canteen.masha, other] { try await pass(child, on: canteen.today) }
+            let tutor = try await counter.reader(canteen.tutor, sections: ["class-meals"])
+            // Minutes after the two came. The second event is outdated, and in the last a gate has turned out to be silent.
+            let steps: [(checked: Double, until: Double, isAbsent: Bool)] = [(5, 5, false), (4, 70, false), (70, 70, true), (80, 9, false)]
+            for step in steps {
+                let event: PassagesConfirmed = PassagesConfirmed(
+                    schoolID: canteen.school, checkedAt: canteen.morning + step.checked * 60, day: canteen.today, passageCount: 2,
+                    buildings: [.init(buildingID: canteen.school, completeUntil: canteen.morning + step.until * 60)])
+                try await canteen.database.transaction { try GateEvidence.store([event], in: $0) }
+                let page: Browser.Seen = try await tutor.get(lunchList)
+                #expect(page.body.contains("не входил в школу до") == step.isAbsent && isTicked(unseen, on: page) != step.isAbsent)
+                #expect(["нет данных о входе", "Нет данных турникетов с"].allSatisfy { page.body.contains($0) != step.isAbsent })
+            }
+        }
+    }
+
     @Test("The list of who ate follows the gates and the till, charges the sum on its button, remembers who did not eat, and can be undone")
     func whoAte() async throws {
         try await canteen.serve()

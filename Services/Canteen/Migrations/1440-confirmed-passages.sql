@@ -1,0 +1,9 @@
+-- The latest access.passages.confirmed of each school. A school has no row while Access is too old to publish it.
+create table gate_confirmation (
+    school_id uuid primary key,
+    checked_at timestamptz not null,
+    confirmation jsonb not null
+);
+
+-- Null in rows that an older version stored.
+alter table gate_day add column passed_at timestamptz;
