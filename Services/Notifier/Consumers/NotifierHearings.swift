@@ -44,6 +44,7 @@ enum NotifierHearings {
         [
             told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(PassageChanged.self) { received, tx, _ in try WhenPassageChanges.react(to: received, in: tx) },
+            .batch(PassagesConfirmed.self) { received, tx, _ in try GateHorizon.store(received.map(\.event), in: tx) },
             .batch(SaleCompleted.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.settle(received, in: tx)

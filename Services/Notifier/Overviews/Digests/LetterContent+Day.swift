@@ -83,6 +83,7 @@ extension LetterContent.Draft {
         case .out(let left):
             guard let entered = story.notices.last(where: { $0.kind == .entered }) else { break }
             return words.tr("at school %@–%@", words.format.time(entered.at), words.format.time(left))
+        case .inside(let since) where story.gateGap != nil: return words.tr("entered at %@", words.format.time(since))
         case .unknown where lessons > 0 && !story.isExcused && story.trip == nil && story.homeKind == nil:
             let missed: Int = story.notices.filter { !$0.isEnded }.compactMap(\.attendance).count { $0.state != .late }
             return missed > 0 ? words.trn(missed, "%d lesson missed", "%d lessons missed") : words.trn(lessons, "%d lesson", "%d lessons")

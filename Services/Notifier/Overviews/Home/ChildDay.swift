@@ -22,6 +22,8 @@ struct ChildDay: Sendable {
     let homeKind: HomePeriodKind?
     /// Whether the reader may be told that no entry was seen. A building other than the main one may have no gate.
     let awaitsEntry: Bool
+    /// Nil if the gates' data cover the whole day, if Access does not say, and for a reader who is not told of passages.
+    let horizon: GateHorizon?
     let notices: [Notice]
     /// Remarks of the days before, newest first.
     let earlier: [Notice]
@@ -84,6 +86,7 @@ struct ChildDay: Sendable {
         itinerary = material.lessons.itinerary(of: child)
         homeKind = material.lessons.learningDay(day, of: child)?.homeKind
         awaitsEntry = sharing.attendance && modules.has(.entrance) && child.classID.map { material.classesApart.contains($0) } != true
+        horizon = sharing.attendance && modules.has(.entrance) ? material.horizon(of: child, at: now) : nil
         notices = material.notices(of: child.id)
             .filter { sharing.shows($0) && material.tells($0, of: child) && ($0.kind != .unusualDay || $0.homeDaysNews != nil) }
             .map(sharing.told)
@@ -137,6 +140,18 @@ struct ChildDay: Sendable {
         let entries = notices.reversed().drop { $0.kind != .entered }
         let lastExit = notices.first { $0.kind == .left }?.at
         return .inside(entries.first { $0.kind == .entered && $0.at > (lastExit ?? .distantPast) }?.at ?? last.at)
+    }
+
+    /// Since when the gates' data are missing, if the child may have come or left unseen since then.
+    var gateGap: Date? {
+        guard let horizon, horizon.isOverdue else { return nil }
+        switch presence {
+        case .out: return nil
+        case .inside(let since): return max(since, horizon.completeUntil)
+        case .unknown:
+            guard awaitsEntry, !isExcused, homeKind == nil, let last = lessons.last else { return nil }
+            return horizon.completeUntil < zone.date(day, last.endsAt) ? horizon.completeUntil : nil
+        }
     }
 
     /// Whether a gate or a till has seen the child on this day.

@@ -12,6 +12,8 @@ struct DayMaterial: Sendable {
         let absences: [WhenAbsenceIsTold.Lessons]
         let comingAbsence: Day?
         let representatives: [UUID]
+        /// The latest confirmation of the school that he attends on the day.
+        let gates: PassagesConfirmed?
     }
 
     let day: Day
@@ -21,6 +23,7 @@ struct DayMaterial: Sendable {
     private let earlier: [UUID: [Notice]]
     let lessons: LessonMaterial
     private let standings: [UUID: Standing]
+    private let schools: [SchoolRecord]
     private let zones: [UUID: SchoolZone]
     private let modules: [UUID: ConnectedModules]
     /// The classes that learn outside their school's main building.
@@ -38,18 +41,20 @@ struct DayMaterial: Sendable {
         let told: [Notice] = try looksBack ? Notice.withEarlierRemarks(of: ids, on: day, in: tx) : Notice.of(ids, on: day, in: tx)
         earlier = Dictionary(grouping: told.filter { $0.day < day }, by: \.childID)
         notices = Dictionary(grouping: told.filter { $0.day == day }, by: \.childID)
-        standings = try Self.standings(of: ids, on: day, readers: readers, in: tx)
         let lessons = try LessonMaterial(
             of: children, on: day, isPast: isPast, topicsSince: readers.isEmpty ? nil : day - 7, in: tx)
         self.lessons = lessons
         let attended: [UUID] = children.map { lessons.itinerary(of: $0).school(of: $0, on: day) }
-        let schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended)), in: tx)
+        let places: [UUID: UUID] = Dictionary(zip(children.map(\.id), attended)) { first, _ in first }
+        standings = try Self.standings(of: places, on: day, readers: readers, in: tx)
+        schools = try Directory.schools(Array(Set(children.map(\.schoolID) + attended)), in: tx)
         classesApart = Set(schools.flatMap(\.buildings).flatMap(\.classIDs))
         zones = Dictionary(schools.map { ($0.id, $0.zone) }, uniquingKeysWith: { first, _ in first })
         modules = Dictionary(schools.map { ($0.id, ConnectedModules($0.modules)) }, uniquingKeysWith: { first, _ in first })
     }
 
-    private static func standings(of children: [UUID], on day: Day, readers: [UUID], in tx: borrowing Transaction)
+    /// - Parameter places: each child's school on the day.
+    private static func standings(of places: [UUID: UUID], on day: Day, readers: [UUID], in tx: borrowing Transaction)
         throws -> [UUID: Standing]
     {
         let rows = try tx.records(
@@ -59,14 +64,15 @@ struct DayMaterial: Sendable {
             select wanted.id, array(select guardian_id from legal where child_id = wanted.id) as representatives,
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
-                \(ChildStanding.json(of: "wanted.id", on: day)) as standing
-            from unnest(\(children)) as wanted (id)
+                \(ChildStanding.json(of: "wanted.id", on: day)) as standing,
+                (select confirmation from gate_confirmation where school_id = wanted.attended) as gates
+            from unnest(\(places.map(\.key)), \(places.map(\.value))) as wanted (id, attended)
             """
         ) { row -> (UUID, Standing, ChildStanding.Stored) in
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
                 state: ChildStanding(day: day), absences: absences, comingAbsence: row["coming_absence"],
-                representatives: row["representatives"])
+                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value)
             return try (row["id"], standing, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var standings: [UUID: Standing] = [:]
@@ -83,6 +89,15 @@ struct DayMaterial: Sendable {
     /// Those of the letters' readers who are a child's legal representatives.
     func representatives(of child: UUID) -> [UUID] { standings[child]?.representatives ?? [] }
     func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
+
+    /// Returns where the passages of a child's building end; nil if they cover the whole day, or Access does not say.
+    func horizon(of child: ChildRecord, at now: Date) -> GateHorizon? {
+        guard let event = standings[child.id]?.gates, let school = schools.first(where: { $0.id == event.schoolID }),
+            let schoolClass = lessons.itinerary(of: child).other(on: day)?.classID ?? child.classID,
+            let horizon = GateHorizon(of: school.buildingID(ofClass: schoolClass), in: event, at: now)
+        else { return nil }
+        return school.zone.day(of: horizon.completeUntil) <= day ? horizon : nil
+    }
 
     func whatComes(to child: ChildRecord, for sharing: Sharing) -> WhatComes {
         WhatComes(child, for: sharing, modules(of: child.schoolID), from: lessons)

@@ -19,6 +19,7 @@ extension Words {
         // Who is not told of passages is not told that there was none.
         if !day.sharing.attendance, let first = day.lessons.first { return tr("lessons from %@", first.startsAt.text) }
         if let trip = day.trip { return whereabouts(on: trip, day) }
+        if let limited = statusUpToHorizon(of: day) { return limited }
         return switch day.presence {
         case .inside(let since): tr("at school since %@", format.time(since))
         case .out(let at): day.isWoman ? tr("she left at %@", format.time(at)) : tr("he left at %@", format.time(at))
@@ -34,7 +35,25 @@ extension Words {
     func sentence(of day: ChildDay) -> String {
         if let trip = day.trip { return "\(day.name): \(whereabouts(on: trip, day))." }
         if let kind = day.homeKind, day.presence == .unknown { return "\(day.name): \(status(atHome: kind))." }
+        let isAwaited: Bool = day.gateGap != nil || day.lessons.first.map { hasBegun($0, day) } == true
+        if isAwaited, let limited = statusUpToHorizon(of: day) {
+            return day.sharing.isPupil ? "\(limited.asSentence)." : "\(day.name): \(limited)."
+        }
         return day.sharing.isPupil ? sentenceToPupil(day) : sentenceToFamily(day)
+    }
+
+    /// Returns the status that names where the gates' data end; nil where the usual one claims nothing beyond them.
+    private func statusUpToHorizon(of day: ChildDay) -> String? {
+        if let gap = day.gateGap {
+            let first: Day = zone.day(of: gap)
+            let missing: String = tr("no turnstile data since %@", first == day.day ? format.time(gap) : format.date(first))
+            guard case .inside(let since) = day.presence else { return missing }
+            return "\(tr("entered at %@", format.time(since))), \(missing)"
+        }
+        guard let until = day.horizon?.completeUntil, zone.day(of: until) == day.day, day.awaitsEntry, !day.wasSeenAtSchool,
+            !day.isExcused, !day.lessons.isEmpty, !day.areLessonsOver
+        else { return nil }
+        return tr("no entry before %@", format.time(until))
     }
 
     /// What the school has planned: no gate sees a child on a trip.

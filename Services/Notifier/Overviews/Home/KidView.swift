@@ -79,7 +79,7 @@ struct KidView: Encodable, Sendable {
             [words.time(of: $0), words.line($0, isWoman: day.isWoman, showsMoney: day.showsAmounts)].compactMap(\.self).joined(separator: " ")
         }
         let told = happened + day.timetable.filter(\.isClub).map { "\($0.startsAt.text)–\($0.endsAt.text) \($0.subject)" }
-        return told.isEmpty ? words.tr("Nothing has happened yet.") : told.joined(separator: ". ") + "."
+        return told.isEmpty ? words.tr("Nothing has been recorded yet.") : told.joined(separator: ". ") + "."
     }
 
     init(_ day: ChildDay, _ words: Words) {
@@ -125,6 +125,7 @@ struct KidView: Encodable, Sendable {
             .compactMap { Row($0, atLesson: day.lessonTime(of: $0), words) }
         isQuiet = log.isEmpty
         quiet = day.timetable.isEmpty ? words.tr("A free day: nothing is expected.")
+            : day.gateGap != nil ? words.tr("Nothing has been recorded yet.")
             : day.areLessonsOver ? words.tr("Nothing was recorded on this day.")
             : day.awaitsEntry && !isAway && !day.lessons.isEmpty
             ? words.tr("Nothing has happened yet. The first line appears when the child comes in.")

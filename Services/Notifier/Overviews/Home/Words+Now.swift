@@ -37,7 +37,7 @@ extension Words {
         guard day.isToday, (day.trip?.ends ?? day.now) <= day.now, let last = day.timetable.last else { return "" }
         let time = zone.timeOfDay(of: day.now)
         func title(_ lesson: LessonSlot) -> String { lesson.isClub ? lesson.subject : subjectInSentence(lesson.subject) }
-        if let lesson = day.current, !lesson.isClub, case .inside = day.presence, !day.isMarkedAbsent(from: lesson) {
+        if let lesson = day.current, !lesson.isClub, case .inside = day.presence, day.gateGap == nil, !day.isMarkedAbsent(from: lesson) {
             return "\(inLesson(lesson.number)), \(title(lesson))" + (lesson.room.map { " · " + room($0) } ?? "")
         }
         if let lesson = day.timetable.running(at: time, pickups: day.notices.compactMap(\.pickup)) {
