@@ -1,0 +1,1 @@
+"""What `deploy/package` puts into the packages beside the programs."""
