@@ -18,6 +18,7 @@ from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, t
 
 # isort: split
 import office
+import upgrade_steps
 from conftest import wait_for
 from empty_school import Hour, School, follow, need, register
 from stack.layout import SERVICES
@@ -83,6 +84,7 @@ def test_the_machine_is_as_the_manual_says(story: Story) -> None:
         version = story.command(f"{service} --version").strip()
         assert first.run(f"dpkg-query --show zvonok-{service}").split()[1] == f"1:{version}"
         assert "postgres:" in first.path(f"/usr/share/doc/zvonok-{service}/{service}.yaml").read_text()
+        assert "hummingbird/NOTICE.txt" in first.path(f"/usr/share/doc/zvonok-{service}/copyright").read_text()
         assert story.sql(f"select count(*) from {service}.backup_outcome where not last_failed") == "2"
 
 
@@ -103,7 +105,7 @@ def test_a_second_run_changes_and_restarts_nothing(story: Story) -> None:
     ("--host https://cabinet.school", "no name like"), ("--place journal=10.0.0.2", "needs --private-address"),
     ("--private-address 10.9.9.9", "no address of this machine"), ("--school X", "go together"),
     ("--certificate /etc/hosts --key /etc/hosts", "no certificate with its key"), ("--only ledger --host x", "no other option"),
-    ("--encrypt-backups age1mistyped", "takes a public key"),
+    ("--encrypt-backups age1mistyped", "takes a public key"), ("--back ledger --no-backup", "no other option"),
 ])
 def test_wrong_options_are_refused_and_not_remembered(story: Story, options: str, complaint: str) -> None:
     before = story.first.path("/etc/zvonok/setup.json").read_text()
@@ -150,27 +152,17 @@ def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
     units += [f"zvonok-{task}@ledger.{kind}" for task in ("backup", "drill") for kind in ("service", "timer")]
     story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
     assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""
+    story.type("journalctl -u zvonok-ledger")
+    story.type("journalctl -u 'zvonok-*'")
 
 
-def test_one_service_is_upgraded_while_the_others_run(story: Story, page: Page) -> None:
-    """The newer package is the same program with one migration more."""
-    unpacked = story.first.root.with_name("newer")
-    (older,) = story.first.path("/srv").glob("zvonok-ledger_*.deb")
-    subprocess.run(["dpkg-deb", "--raw-extract", older, unpacked], check=True)
-    older.unlink()
-    control = unpacked / "DEBIAN" / "control"
-    control.write_text(re.sub(r"(?m)^Version: .*", r"\g<0>+1", control.read_text()))
-    (unpacked / "usr/lib/zvonok/ledger/Zvonok_Ledger.resources/Migrations/999-newer.sql").write_text("create table newer ();\n")
-    subprocess.run(["dpkg-deb", "-Znone", "--build", unpacked, older.with_name("zvonok-ledger_2.deb")], check=True)
-    story.first.starts()
-    story.type("apt install -y ./zvonok-ledger_")
-    story.type("zvonok-setup")
-    assert story.first.starts() == ["zvonok-ledger.service"]
-    assert story.sql("select count(*) from ledger.newer") == "0"
-    (backup,) = story.first.run("ls /var/backups/zvonok/*/before-upgrade-*").split()
-    contents = story.first.run(f"pg_restore --list {backup}")
-    assert "TABLE ledger migration" in contents and "TABLE ledger newer" not in contents
+def test_one_service_goes_forward_and_back_with_payments_in_between(story: Story, page: Page) -> None:
+    upgrade_steps.go_forward_and_back(story)
     expect_every_service_to_answer(page)
+
+
+def test_an_undeclared_migration_leaves_only_the_restore(story: Story) -> None:
+    upgrade_steps.go_back_by_a_restore(story)
 
 
 def test_a_trap_leaves_a_backtrace_with_names(story: Story) -> None:
@@ -240,7 +232,7 @@ def test_backups_drills_and_restores_as_printed(story: Story) -> None:
     story.type("zvonok-drill all --admin", before="PGPASSWORD=superuser")
     story.type("zvonok-restore ledger")
     newest = max(story.first.path("/var/backups/zvonok/ledger").glob("ledger-*.dump")).name
-    story.type("zvonok-restore ledger --from", values={"ledger-20261226T020000Z.dump": newest})
+    story.type("zvonok-restore ledger --from /var/backups/zvonok/ledger/ledger-", values={"ledger-20261226T020000Z.dump": newest})
     assert RIGHT_BOOKS in story.type("ledger verify")
 
 
@@ -319,5 +311,5 @@ def test_the_first_release_is_upgraded_in_spite_of_interruptions(story: Story) -
     assert "backed up" not in story.type("zvonok-setup") and first.starts() == []
 
 
-def test_no_line_of_the_two_pages_was_left_out(story: Story) -> None:
+def test_no_line_of_its_pages_was_left_out(story: Story) -> None:
     assert LINES - story.typed == set()

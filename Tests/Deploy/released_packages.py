@@ -80,8 +80,10 @@ def test_apt_and_one_command_upgrade_it(story: Story) -> None:
     story.first.run("rm zvonok-*.deb")
     for package in todays_packages():
         shutil.copy(package, story.first.path("/srv"))
-    story.first.starts()
     story.type("apt install -y ./zvonok-ledger_", values={"ledger_": ""})
+    story.first.run("systemctl restart zvonok-access")
+    story.pass_the_turnstile()
+    story.first.starts()
     said = story.type("zvonok-setup")
     print(said)
     assert all(f"{service} is backed up" in said for service in SERVICES)

@@ -125,13 +125,19 @@ def todays_packages() -> list[Path]:
 
 @contextlib.contextmanager
 def on_bare_debian(name: str, packages: Callable[[], list[Path]]) -> Iterator[Story]:
-    """A story in `.run-tests`, whose machines have these packages in /srv. Afterwards only their logs are left."""
+    """A story in `.run-tests`, whose machines have these packages in /srv. Afterwards only their logs are left.
+
+    `ZVONOK_DEBIAN` names a folder with a Debian to copy instead of fetching one.
+    """
     if os.geteuid() != 0:
         pytest.fail("a Debian in a folder needs root")
     folder, files = ROOT / ".run-tests" / name, packages()
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
-    subprocess.run(["debootstrap", "--variant=minbase", "bookworm", folder / "bare"], check=True, stdout=subprocess.DEVNULL)
+    if image := os.environ.get("ZVONOK_DEBIAN"):
+        subprocess.run(["cp", "-aT", image, folder / "bare"], check=True)
+    else:
+        subprocess.run(["debootstrap", "--variant=minbase", "bookworm", folder / "bare"], check=True, stdout=subprocess.DEVNULL)
     for package in files:
         shutil.copy(package, folder / "bare" / "srv")
         print(f"{package.name}: {package.stat().st_size / 1e6:.1f} MB")

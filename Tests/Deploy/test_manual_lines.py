@@ -4,7 +4,7 @@ import ast
 import shlex
 import sys
 
-from repository import ROOT
+from repository import ROOT, files
 
 sys.path += [str(ROOT / "Tests" / "Operations"), str(ROOT / "deploy"), str(ROOT / "deploy" / "demo")]
 import manual  # noqa: E402
@@ -25,7 +25,7 @@ def test_no_excuse_outlives_its_line():
 
 
 def test_packages_types_every_line_of_its_pages_and_no_other():
-    story = ast.parse((ROOT / "Tests" / "Deploy" / "packages.py").read_text())
+    story = ast.parse("".join(file.read_text() for file in files("Tests/Deploy/packages.py", "Tests/Deploy/*_steps.py")))
     calls = [node for node in ast.walk(story) if isinstance(node, ast.Call) and ast.unparse(node.func) == "story.type"]
     lines = manual.for_packages()
     assert {manual.named(ast.literal_eval(call.args[0]), lines) for call in calls} == lines

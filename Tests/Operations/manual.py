@@ -7,7 +7,7 @@ from pathlib import Path
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
-OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md"]
+OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md", DEPLOY / "manual" / "going-back.md"]
 #: The section of backup.md whose lines test_point_in_time.py types instead.
 RECIPE = re.compile(r"^## Restoring to a minute\n.*?(?=^## )", re.MULTILINE | re.DOTALL)
 #: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.

@@ -33,7 +33,8 @@ def shell(line: str, site: Site, folder: Path) -> subprocess.CompletedProcess[st
     """Runs a line with the functions that the manual's readers use."""
     programs = site.layout.binary("identity").parent
     functions = (ROOT / "deploy" / "zvonok_tools" / "commands.sh").read_text()
-    functions = functions.replace("/usr/lib/zvonok/$1/$1", f"{programs}/${{1^}}").replace("/etc/zvonok", str(site.layout.config))
+    functions = functions.replace("/usr/lib/zvonok/kept/$1/current/$1", f"{programs}/${{1^}}")
+    functions = functions.replace("/etc/zvonok", str(site.layout.config))
     topology = shlex.join([
         str(ROOT / "deploy" / "topology"), "--programs", str(programs), "--configs", str(site.layout.config), "--url",
         site.demo.facts["management"]])

@@ -4,7 +4,8 @@
 #   . /usr/share/zvonok/commands.sh
 
 zvonok_service() {
-    local program=/usr/lib/zvonok/$1/$1 config=/etc/zvonok/$1.yaml
+    local program=/usr/lib/zvonok/kept/$1/current/$1 config=/etc/zvonok/$1.yaml
+    [ -x "$program" ] || program=/usr/lib/zvonok/$1/$1
     shift
     case " $* " in
     "  " | " settings "* | " help "* | *" --help "* | " --version " | *" --config "*) "$program" "$@" ;;

@@ -13,6 +13,7 @@ from typing import Any
 
 import yaml
 
+from .programs import Programs
 from .system import Failed, run, succeeds, wait_for
 
 SERVICES = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
@@ -39,7 +40,7 @@ class Installation:
         return self.configs / "backup-public-keys"
 
     def program(self, service: str) -> Path:
-        return Path("/usr/lib/zvonok") / service / service
+        return Programs(service).in_service() / service
 
     def config(self, service: str) -> Path:
         return self.configs / f"{service}.yaml"

@@ -19,8 +19,9 @@ from pathlib import Path
 from .. import encryption
 from ..dumps import BackupFolder
 from ..installation import SERVICES, Installation
+from ..programs import Programs
 from ..system import Failed, run, say
-from . import broker, choices, configs, database, own_servers, proxy, units, upgrade
+from . import back, broker, choices, configs, database, own_servers, proxy, units, upgrade
 from .choices import Choices
 
 #: Programs by which the servers' packages are recognised.
@@ -54,6 +55,9 @@ def command_line() -> argparse.ArgumentParser:
     parser.add_argument(
         "--encrypt-backups", action="append", metavar="KEY", help="to this public key of age from now on; may be repeated; `none` ends it")
     parser.add_argument("--no-backup", action="store_true", help="migrate without a backup first: you have made your own")
+    way = parser.add_argument_group("after an upgrade")
+    way.add_argument("--back", choices=SERVICES, metavar="SERVICE", help="return this service to its previous program; its data stays")
+    way.add_argument("--forward", choices=SERVICES, metavar="SERVICE", help="undo --back: bring the installed package into service")
     school = parser.add_argument_group("the first school")
     school.add_argument("--school", metavar="NAME", help="as families read it")
     school.add_argument("--curator", metavar="NAME", help="surname, name and patronymic of the person who gets the invitation")
@@ -139,6 +143,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     for service in units.in_order_of_restart(SERVICES):
         if service in chosen.places:
             run("systemctl", "disable", "--now", f"zvonok-{service}")
+            Programs(service).delete_unused()
         else:
             (configs.ELSEWHERE / f"{service}.yaml").unlink(missing_ok=True)
             units.run_service(installation, service)
@@ -172,6 +177,8 @@ def set_up_services(installation: Installation, options: argparse.Namespace) -> 
 def main() -> None:
     parser = command_line()
     options = parser.parse_args()
+    if (options.back or options.forward) and sum(map(bool, vars(options).values())) > 1:
+        parser.error("--back and --forward take no other option")
     concerns_servers = any(value for name, value in vars(options).items() if name not in ("only", "no_backup", "encrypt_backups"))
     if options.only and concerns_servers:
         parser.error("--only takes no other option than those for backups")
@@ -183,8 +190,14 @@ def main() -> None:
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
     with open(Path("/run/zvonok-setup.lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
-        installation = Installation()
-        if options.only or (has_own_servers(installation) and not concerns_servers):
+        if options.back:
+            back.go_back(options.back)
+            return
+        if options.forward:
+            back.allow_forward(options.forward)
+        back.report_held_back(SERVICES)
+        installation = back.WithPrograms(Programs.wanted)
+        if options.only or (has_own_servers(installation) and (options.forward or not concerns_servers)):
             set_up_services(installation, options)
         else:
             set_up_machine(installation, options)

@@ -5,6 +5,7 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from ..installation import Installation
+from ..programs import Programs
 from ..system import run, say, write_file
 
 STARTED = Path("/var/lib/zvonok")
@@ -21,9 +22,9 @@ FILE_SETTINGS = {
 }
 
 
-def keep_current(unit: str, inputs: list[Path], verb: str = "restart") -> None:
-    """Enables and starts a unit; `verb` is used instead when `inputs` differ from those of its last start from here."""
-    digest = hashlib.sha256()
+def keep_current(unit: str, inputs: list[Path], verb: str = "restart", folder: Path | None = None) -> None:
+    """Enables and starts a unit; `verb` is used instead when `inputs` or its program's `folder` differ from its last start from here."""
+    digest = hashlib.sha256(bytes(folder) if folder else b"")
     for path in inputs:
         with open(path, "rb") as file:
             digest.update(hashlib.file_digest(file, "sha256").digest())
@@ -51,10 +52,26 @@ def in_order_of_restart(services: Iterable[str]) -> list[str]:
     return sorted(services, key=lambda service: service == "identity")
 
 
+def switch_program(service: str) -> None:
+    Programs(service).switch(run("dpkg-query", "--show", "--showformat=${Version}", f"zvonok-{service}"))
+
+
 def run_service(installation: Installation, service: str) -> None:
+    """Has a service running with the program that its schema was migrated for; it may not be ready yet."""
+    programs = Programs(service)
+    switch_program(service)
+    run_current_program(installation, service)
+    if programs.went_back.exists() and not programs.is_held_back():
+        installation.run(service, "catch-up")
+        programs.went_back.unlink()
+    programs.delete_unused()
+
+
+def run_current_program(installation: Installation, service: str) -> None:
     """Has a service running with its present program and configuration; it may not be ready yet."""
     files = hand_over_files(installation, service)
-    program = sorted(file for file in installation.program(service).parent.rglob("*") if file.is_file())
+    folder = Programs(service).in_service().resolve()
+    program = sorted(file for file in folder.rglob("*") if file.is_file())
     unit = Path(f"/lib/systemd/system/zvonok-{service}.service")
     run("systemctl", "daemon-reload")
-    keep_current(f"zvonok-{service}", [unit, installation.config(service), *files, *program])
+    keep_current(f"zvonok-{service}", [unit, installation.config(service), *files, *program], folder=folder)

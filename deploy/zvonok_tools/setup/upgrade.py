@@ -48,6 +48,8 @@ def back_up(installation: Installation, services: list[str]) -> None:
 def migrate(installation: Installation, service: str, *options: str, environment: dict[str, str] | None = None) -> None:
     """The operator sees the log, which says what a migration is waiting for."""
     printed = installation.run(service, "migrate", *options, environment={"LOG_FORMAT": "readable", **(environment or {})}, shows_log=True)
+    # At once, because the older program may be unable to start from now on.
+    units.switch_program(service)
     if applied := printed.partition("applied:\n")[2].splitlines():
         say(f"  {service}: {len(applied)} migrations and functions applied")
 
