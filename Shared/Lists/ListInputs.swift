@@ -9,7 +9,8 @@ struct ListInputs: Inputs {
     init(_ door: ListDoor) {
         about = door.about.map { Input.line("about", .tr($0.label), maximumLength: 200).explained(.tr("Choose one.")) }
         let further = (door.reading.titles.isEmpty ? "" : ",.dat,.log") + (door.reading.unpacking == nil ? "" : ",.zip")
-        let accept = ".csv,.txt,.xlsx,.xls,.ods,.docx,.xml,.htm,.html" + further
-        file = Input.file("file", .tr(door.words.field), accept: accept, hint: .tr(door.words.hint)).ifEmpty(.tr("Choose the file."))
+        let accept = ".csv,.txt,.xlsx,.xls,.ods,.docx,.odt,.xml,.htm,.html" + further
+        file = Input.file("file", .tr(door.words.field), accept: accept, hint: .tr(door.words.hint)).orPasted
+            .ifEmpty(.tr("Choose the file."))
     }
 }

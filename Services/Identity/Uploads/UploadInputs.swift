@@ -19,11 +19,11 @@ enum UploadInputs {
     /// In the query: the list is of those who come with the change of year.
     static let ofNewcomers = Input.tick("newcomers")
     static let file = Input.file(
-        "file", .tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,.xml,.htm,.html,.zip",
+        "file", .tr("A list of pupils, parents, staff or classes"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,.odt,.xml,.htm,.html,.zip",
         hint: .tr(
             "Excel, Word, LibreOffice or CSV, as the school has it; it may be dropped here. Nothing changes before you have seen what it would do."
         )
-    ).ifEmpty(.tr("Choose the file."))
+    ).orPasted.ifEmpty(.tr("Choose the file."))
 }
 
 extension Input<Bool> {

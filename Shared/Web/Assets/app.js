@@ -428,16 +428,6 @@ for (const form of document.querySelectorAll("form[data-drop]")) {
   });
 }
 
-// <details data-pasted="name">: what is pasted into its text area becomes the form's file.
-for (const part of document.querySelectorAll("[data-pasted]")) {
-  part.hidden = false;
-  part.addEventListener("input", ({ target }) => {
-    const chosen = new DataTransfer();
-    if (target.value.trim()) chosen.items.add(new File([target.value], `${part.dataset.pasted}.txt`));
-    target.form.querySelector("input[type=file]").files = chosen.files;
-  });
-}
-
 // <ul data-first="15">, or a table's body: a long list shows so many rows, and a button below it brings as many more. Paper gets them all.
 for (const list of document.querySelectorAll("[data-first]")) {
   const step = Number(list.dataset.first), rest = [...list.children].slice(step);

@@ -9,7 +9,9 @@ public protocol ReadableInput<Value>: Sendable {
 extension Input: ReadableInput {
     public func value(in reader: FormReader, noting errors: inout FieldErrors) -> Value? {
         do {
-            let sent = Sent(texts: reader.form.all(name), files: reader.form.files[name] ?? [])
+            let chosen: [FormFile] = reader.form.files[name] ?? []
+            let files: [FormFile] = definition.takesPasted ? try PastedCells.files(besides: chosen, in: reader) : chosen
+            let sent = Sent(texts: reader.form.all(name), files: files)
             guard let value = try parse(sent, reader.visit) ?? whenEmpty else { throw InputError(definition.missing) }
             return value
         } catch {

@@ -71,8 +71,12 @@ public struct FormRenderer: Sendable {
             } else if lost == 1, wrong == nil {
                 wrong = visit.tr("Attach the file again: the browser has not kept it.")
             }
-            return .file(
+            let pasted: String = PastedCells.definition.name
+            if declared.takesPasted, errors[pasted] != nil { wrong = visit.tr("This is too much to paste. Save the list as a file.") }
+            var field: Field = .file(
                 name, label, accept: declared.accept, isMany: declared.isMany, hint: hint, wrong: wrong, isRequired: isRequired, id: id)
+            if declared.takesPasted { field.pasted = PastedCells(cells: typed?[pasted] ?? "") }
+            return field
         }
     }
 

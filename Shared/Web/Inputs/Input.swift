@@ -71,6 +71,8 @@ struct InputDefinition: Sendable {
     var placeholder: Phrase? = nil
     var suggestions: String? = nil
     var accept: String? = nil
+    /// Whether ``PastedCells`` may stand in for the file.
+    var takesPasted: Bool = false
 
     /// The placeholder for the row's key in the name of an input that every row of a table has.
     static let row = "{row}"

@@ -26,7 +26,9 @@ extension Inputs {
     var definitions: [InputDefinition] { Self.definitions(in: self) }
 
     private static func definitions(in value: Any) -> [InputDefinition] {
-        if let input = value as? any DefinedInput { return [input.definition] }
+        if let input = value as? any DefinedInput {
+            return [input.definition] + (input.definition.takesPasted ? [PastedCells.definition] : [])
+        }
         return Mirror(reflecting: value).children.flatMap { definitions(in: $0.value) }
     }
 }

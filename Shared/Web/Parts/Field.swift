@@ -43,6 +43,8 @@ public struct Field: Encodable, Sendable, Equatable {
     let describedBy: String?
     /// The hidden value of ``askingAboutSpelling``.
     var spelling: String? = nil
+    /// The text area beside a file's field, where cells may be pasted in place of the file.
+    var pasted: PastedCells? = nil
 
     private init(
         _ name: String, _ label: String, type: String = "text", value: String, hint: String?, wrong: String?,

@@ -54,7 +54,7 @@ struct QuestionInputs: Inputs {
 struct QuestionListInputs: Inputs {
     let text = Input.text("text", .tr("Questions"), maximumLength: 1 << 20).or("")
     let file = Input.file(
-        "file", .tr("Or a file"), accept: ".txt,.gift,.xml,.csv,.xlsx,.xls,.ods,.docx",
+        "file", .tr("Or a file"), accept: ".txt,.gift,.xml,.csv,.xlsx,.xls,.ods,.docx,.odt",
         hint: .tr("A text, GIFT, Moodle XML, or a table in Excel or Word (DOCX).")
     ).optional
 }

@@ -13,7 +13,7 @@ struct ReconciliationForm: Sendable {
         let partner = Input.line("partner", .tr("Whose register"), maximumLength: 500).explained(.tr("Choose whose register it is."))
         let day = Input.day("day", .tr("Day, if nothing was paid on it")).optional
         let file = Input.file(
-            "file", .tr("The register's file"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,text/csv,text/plain",
+            "file", .tr("The register's file"), accept: ".csv,.txt,.xlsx,.xls,.ods,.docx,.odt,text/csv,text/plain",
             hint: .tr(
                 "Excel, Word or CSV, with the header txn_id,date,account,sum. What was known of its days is replaced. One of more than a megabyte is brought in by the operator."
             )

@@ -8,7 +8,7 @@ enum PlanInputs {
             "text", .tr("A table from Word or Excel"), maximumLength: 400_000, hint: .tr("Copy it with its head and paste it here.")
         ).optional
         let file = Input.file(
-            "file", .tr("Or a file"), accept: ".docx,.xlsx,.xls,.ods,.csv,.txt,.html",
+            "file", .tr("Or a file"), accept: ".docx,.odt,.xlsx,.xls,.ods,.csv,.txt,.html",
             hint: .tr("DOCX, XLSX, XLS, ODS or CSV.")
         ).optional
     }
