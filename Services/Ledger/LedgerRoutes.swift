@@ -149,7 +149,7 @@ struct LedgerRoutes {
             "/ledger/desk/registers", .topUpAtDesk, about: .anySchool, inputs: ReconciliationForm.inputs,
             again: { try await ReconciliationPage(for: $0, database, wrong: $1) }
         ) { try await registers.bring($0) }
-        book.markHeavy(from: "/ledger/desk/registers")
+        book.markImport(from: "/ledger/desk/registers", database)
         book.form(
             "/ledger/schools/{school}/registers/{number}/credit", .topUpAtDesk, about: .school(parameter: "school"),
             inputs: ReconciliationForm.inputs.partner, again: { try await ReconciliationPage(for: $0, database, wrong: $1) }

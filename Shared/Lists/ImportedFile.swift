@@ -24,16 +24,17 @@ public struct ImportedFile<Outcome: Codable & Sendable>: Sendable {
     /// - Parameters:
     ///   - door: the route at which it is uploaded; it is found again only there.
     ///   - until: when it is deleted; nil for after a day.
+    ///   - isLong: whether its steps are answered in the background, one long list at a time.
     public static func keep(
         _ file: FormFile, at door: String, _ school: UUID, about: String, by: UUID, now: Date, until: Date? = nil,
-        in transaction: borrowing Transaction
+        isLong: Bool = false, in transaction: borrowing Transaction
     ) throws -> UUID {
         let id = UUID.v7(at: now)
         try transaction.execute(
             """
             insert into brought_list
-                (id, door, school_id, brought_by, brought_at, file_name, content, about, kept_until)
-            values (\(id), \(door), \(school), \(by), \(now), \(file.name), \(file.content), \(about), \(until))
+                (id, door, school_id, brought_by, brought_at, file_name, content, about, kept_until, is_long)
+            values (\(id), \(door), \(school), \(by), \(now), \(file.name), \(file.content), \(about), \(until), \(isLong))
             """)
         return id
     }

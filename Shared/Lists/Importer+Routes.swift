@@ -25,7 +25,7 @@ extension Importer {
         ) { visit in
             try await withUpload(visit) { try await load($0, visit) }
         }
-        book.markHeavy(from: endpoint.path)
+        book.markImport(from: endpoint.path, database)
     }
 
     private func previewPage(_ visit: Visit, errors: FieldErrors) async throws -> Preview {
@@ -63,7 +63,7 @@ extension UploadReceiver {
             columns, permission, about: endpoint.subject, inputs: withOwner(ColumnQuestion.inputs),
             again: { try await columnsPage($0, errors: $1) }
         ) { try await chooseColumns($0) }
-        book.markHeavy(from: endpoint.path)
+        book.markImport(from: endpoint.path, database)
     }
 
     /// Returns what the owner's school calls the columns of its lists.
@@ -91,7 +91,7 @@ extension UploadReceiver {
         let file = received.reduced == nil ? received.file : FormFile(name: received.file.name, content: Data())
         let id = try ImportedList.keep(
             file, at: owner.door, owner.school, about: received.about, by: visit.viewer.personID, now: visit.now,
-            until: endpoint.life.map { visit.now.addingTimeInterval($0) }, in: tx)
+            until: endpoint.life.map { visit.now.addingTimeInterval($0) }, isLong: visit.isAboutLongList, in: tx)
         if let table = received.reduced { try ImportedList.keepOnlyKnown(of: table, as: id, in: tx) }
         try received.whenStored?(id, tx)
         return id

@@ -183,7 +183,8 @@ public struct ListDoor: Sendable {
         -> String
     {
         let file = FormFile(name: table.name, content: Data())
-        let id = try ImportedList.keep(file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, in: transaction)
+        let id = try ImportedList.keep(
+            file, at: path, school, about: about, by: visit.viewer.personID, now: visit.now, isLong: visit.isAboutLongList, in: transaction)
         try ImportedList.keepOnlyKnown(of: table, as: id, in: transaction)
         return endpoint.address(of: id, at: school)
     }

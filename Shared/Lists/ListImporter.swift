@@ -84,6 +84,7 @@ struct ListImporter: TableImporter {
             let context = try context(list, visit, isPreview: false, done)
             do {
                 try await database.transaction { tx in
+                    try tx.allowTime(for: visit)
                     try list.loadOnce(at: context.now, in: tx) {
                         let outcome = try door.take(table, context, tx, outbox)
                         guard outcome.isNews else { throw NothingToLoad() }
@@ -158,8 +159,11 @@ struct ListImporter: TableImporter {
     /// Returns the stored result of loading a list, or the result of a dry run if it is not loaded yet.
     private func outcome(of list: ImportedList, _ table: Table, _ visit: Visit) async throws -> ListOutcome {
         if let outcome = list.outcome { return outcome }
-        let context = try context(list, visit, isPreview: true, RowsDone())
-        return try await database.dryRun { [door, outbox] in try door.take(table, context, $0, outbox) }
+        let context = try context(list, visit, isPreview: true, RowsDone(of: table.rows.count, for: visit))
+        return try await database.dryRun { [door, outbox] tx in
+            try tx.allowTime(for: visit)
+            return try door.take(table, context, tx, outbox)
+        }
     }
 
     private func context(

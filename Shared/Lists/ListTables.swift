@@ -2,6 +2,7 @@ public import Directory
 import Foundation
 public import Postgres
 public import Service
+import Web
 
 /// The database tables of uploaded lists, for a service that imports files.
 public enum ListTables {
@@ -23,6 +24,7 @@ public struct DeleteOldLists: ScheduledJob {
 
     public func round(at now: Date) async throws -> Int {
         let end = now - ImportEndpoint.usualLife
+        try await DeferredResponses(database).deleteOld()
         _ = try await database.execute("delete from list_loading where seen_at < \(end)")
         return try await database.execute(
             "delete from brought_list where brought_at < \(end) and (kept_until is null or kept_until < \(now))")

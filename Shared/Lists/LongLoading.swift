@@ -1,15 +1,25 @@
 import Foundation
 import Postgres
 import Synchronization
-import Web
+public import Web
 
-/// Counts the rows of a list while it is loaded.
+/// Counts the rows of a list while it is previewed or loaded.
 public final class RowsDone: Sendable {
     private let count = Mutex(0)
+    private let progress: WorkProgress?
 
-    public init() {}
+    public init() { progress = nil }
 
-    public func add(_ more: Int) { count.withLock { $0 += more } }
+    /// Starts a count that the user sees, if the request is about a long list.
+    public init(of rows: Int, for visit: Visit) {
+        progress = visit.progress
+        progress?.begin(rows: rows)
+    }
+
+    public func add(_ more: Int) {
+        count.withLock { $0 += more }
+        progress?.add(more)
+    }
 
     var now: Int { count.withLock { $0 } }
 }

@@ -21,6 +21,7 @@ extension TableImporter {
         book.file(refused, endpoint.permission, about: school, holding: .refusedRows) { visit in
             try .importSheet(await withUpload(visit) { try await refusedRows(of: $0, visit) }, named: "not-loaded")
         }
+        book.markImport(from: endpoint.path, database)
         book.live(endpoint.uploadPath + "/loading", endpoint.permission, about: school) { visit in
             LoadingNow.live(try await find(visit).id, for: visit, database, pages)
         }
@@ -46,7 +47,12 @@ extension TableImporter {
         work: @escaping @Sendable (RowsDone) async throws -> Void
     ) async throws -> Answer {
         let failed = visit.tr("Something went wrong on our side. Nothing was loaded.")
-        try await LongLoading(upload.id, rows: rows, for: visit, database).run(failure: { explain($0) ?? failed }, work)
+        if visit.isAboutLongList {
+            // The work must end within the request's turn, which keeps other long lists out of memory.
+            try await work(RowsDone(of: rows, for: visit))
+        } else {
+            try await LongLoading(upload.id, rows: rows, for: visit, database).run(failure: { explain($0) ?? failed }, work)
+        }
         return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid("school")))
     }
 }

@@ -37,6 +37,11 @@ public struct TableBudget: Sendable {
     /// The error for a file that exceeds the budget.
     public let refusal: FileRefused
 
+    /// Returns this budget with fewer rows, cells and bytes of text.
+    public func limited(rows: Int, cells: Int, text: Int) -> TableBudget {
+        TableBudget(rows: rows, cells: cells, text: text, unpacked: unpacked, interpreterMemory: interpreterMemory, refusal: refusal)
+    }
+
     public mutating func spend(rows: Int = 0, cells: Int = 0, text: Int = 0) throws(FileRefused) {
         self.rows -= rows
         self.cells -= cells

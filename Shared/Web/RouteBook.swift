@@ -50,6 +50,10 @@ public struct RouteBook: Sendable {
         var awaitedServices: (@Sendable () async throws -> [String])? = nil
         /// Whether it waits for its reader's turn.
         var isHeavy = false
+        /// Returns whether a request is about a long list, and is therefore answered in the background.
+        var isLong: (@Sendable (Visit) async throws -> Bool)? = nil
+        /// Whether it sends what another route has answered, and has logged if that is a file.
+        var repeatsResponse: Bool = false
         /// Whether the log may hold the identifiers in its path.
         var isLogged: Bool = true
         var file: FileRoute? = nil

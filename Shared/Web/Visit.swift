@@ -48,6 +48,8 @@ public struct Visit: Sendable {
     /// Where looks at a child are noted.
     var noted: (@Sendable (UUID) -> Void)? = nil
     var backgroundTurns: Turns? = nil
+    /// What the user sees of a request that is answered in the background; nil for any other.
+    public internal(set) var progress: WorkProgress? = nil
     let parameters: [String: String]
     let queryItems: Form
     let body: Data

@@ -4,6 +4,7 @@ import HTTPTypes
 import Hummingbird
 import Kernel
 import Logging
+import Postgres
 
 extension WebHost {
     /// An answer on the wire: the page in its frame, or the same value as JSON.
@@ -125,6 +126,21 @@ extension WebHost {
         let all = errors.messages.sorted { $0.key < $1.key }.map(\.value).joined(separator: " ")
         return problemResponse(
             Problem(status, "Some fields are not right", detail: all), visit, errors: errors.messages)
+    }
+
+    /// Returns the response to what a route has thrown, and logs a fault of ours.
+    ///
+    /// - Parameter outside: the visit without its subject, which is shown where nothing was found.
+    func failure(_ error: any Error, _ visit: Visit, outside: Visit, _ route: RouteBook.Route) -> Response {
+        guard let problem: Problem = error as? Problem else {
+            logger.error("a request failed", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
+            let isAway: Bool = (error as? PostgresError)?.isConnectionLost == true || error is PoolExhausted
+            return problemResponse(isAway ? .unavailable : .failed, visit)
+        }
+        if problem.status == .notFound, visit.device == nil { return notFound(outside) }
+        var response: Response = problemResponse(problem, visit)
+        if route.isHeavy, problem.status == .tooManyRequests { response.headers[.retryAfter] = "60" }
+        return response
     }
 
     /// What went wrong: a page for a person, `problem+json` (RFC 9457) for a program.

@@ -33,6 +33,8 @@ public struct WebHost: Sendable {
     private let schools = SchoolCache()
     let turns: Turns
     let backgroundTurns: Turns
+    let longLists: LongListQueue = LongListQueue()
+    var patience: Patience = Patience()
 
     /// - Parameters:
     ///   - publicAddress: scheme and host, as browsers see them.
@@ -86,20 +88,26 @@ public struct WebHost: Sendable {
             if case .device = form.door { continue }
             refusals[form.path] = self.refusals(of: form, hasPage: pagePaths.contains(form.path))
         }
+        let deferring: [String: RouteBook.Route] = Dictionary(book.routes.filter { $0.isLong != nil }.map { ($0.path, $0) }) { $1 }
         for (path, shown) in refusals where !pagePaths.contains(path) {
             router.read(RouterPath(path)) { request, context in
-                Self.asksForRefused(request)
+                if let polled: RouteBook.Route = polling(request, of: deferring[path], hasPage: false) {
+                    return await answer(request, parameters: context.parameters, polled, files: [])
+                }
+                return Self.asksForRefused(request)
                     ? await answer(request, parameters: context.parameters, shown, files: []) : await notFound(request)
             }
         }
         for route in book.routes {
             let refused = route.method == .get ? refusals[route.path] : nil
+            let deferred: RouteBook.Route? = route.method == .get ? deferring[route.path] : nil
             let files = route.again == nil ? [] : pages.forms.fields(of: route).filter { $0.type == "file" }.map(\.name)
             let work = "\(route.method.rawValue) \(route.path)"
             let serve: @Sendable (Request, Context) async throws -> Response = { request, context in
                 if let refused, Self.asksForRefused(request) {
                     return await answer(request, parameters: context.parameters, refused, files: [])
                 }
+                let route: RouteBook.Route = polling(request, of: deferred, hasPage: true) ?? route
                 let parameters = context.parameters
                 return await Underway.$work.withValue(Underway.within(work)) {
                     await answer(request, parameters: parameters, route, files: files)
@@ -236,8 +244,13 @@ public struct WebHost: Sendable {
             }
             switch route.act {
             case .answer(let act):
+                if let isLong = route.isLong, body.data.count > Oversize.usual ? true : try await isLong(visit) {
+                    if let account: UUID = turn.take() { turns.end(account) }
+                    looked?()
+                    return try await deferred(visit, at: request.uri.description, route, act)
+                }
                 let answer = try await once(visit, route, act)
-                try await FileRoute.release(answer, of: route, to: visit, database)
+                if !route.repeatsResponse { try await FileRoute.release(answer, of: route, to: visit, database) }
                 // A family's page shows its children; a redirection shows nobody.
                 if answer.status.kind == .successful { looked?() }
                 return try await deliver(answer, to: visit, route)
@@ -253,19 +266,9 @@ public struct WebHost: Sendable {
             }
         } catch let errors as FieldErrors {
             return await again(errors, visit, route)
-        } catch let problem as Problem {
-            if problem.status == .notFound, visit.device == nil { return notFound(outside) }
-            var response = problemResponse(problem, visit)
-            if route.isHeavy, problem.status == .tooManyRequests { response.headers[.retryAfter] = "60" }
-            return response
         } catch {
-            logger.error("a request failed", metadata: ["path": "\(route.loggedPath(of: visit))", "error": "\(error)"])
-            return problemResponse(Self.isAway(error) ? .unavailable : .failed, visit)
+            return failure(error, visit, outside: outside, route)
         }
-    }
-
-    private static func isAway(_ error: any Error) -> Bool {
-        (error as? PostgresError)?.isConnectionLost == true || error is PoolExhausted
     }
 
     /// The answer to whoever is not let in; nil for whoever is.

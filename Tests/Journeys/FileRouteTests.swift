@@ -36,6 +36,10 @@ import Testing
                 guard case .permitted = route.door else { continue }
                 let isImport = (route.inputs?.definitions ?? []).contains { $0.control == .file && !Self.attachments.contains($0.name) }
                 if isImport || route.file != nil { #expect(route.isHeavy, "\(route.path) does not wait its turn") }
+                if isImport {
+                    #expect(route.isLong != nil, "\(route.path) is not declared by book.markImport")
+                    #expect(route.inputs?.definitions.contains { $0.name == "text" } == true, "\(route.path) takes no pasted cells")
+                }
                 guard let file = route.file else {
                     #expect(!route.path.contains(".") || route.path.hasSuffix(".ics"), "\(route.path) is not declared by book.file")
                     continue

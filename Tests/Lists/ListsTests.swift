@@ -10,7 +10,7 @@ import Web
 
 @testable import Lists
 
-@Suite("Lists on pages", .database([ListTables.migrations])) struct ListsTests {
+@Suite("Lists on pages", .database([.web, ListTables.migrations])) struct ListsTests {
     let database = TestDatabase.current.database
 
     private struct Late: Error {}

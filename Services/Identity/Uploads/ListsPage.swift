@@ -36,13 +36,13 @@ struct ListsPage: Page {
         Routes.address("/identity/schools/{school}/lists", school, query: ["newcomers": ofNewcomers ? "yes" : nil])
     }
 
-    init(_ visit: Visit, school: (id: UUID, name: String), errors: FieldErrors) {
+    init(_ visit: Visit, school: (id: UUID, name: String), form: FormRenderer) {
         let isOfNewcomers = visit.isAsked(UploadInputs.ofNewcomers)
         newcomers = isOfNewcomers ? Routes.address("/identity/schools/{school}/year-change/newcomers", school.id) : nil
         title = isOfNewcomers ? visit.tr("Bring a list of newcomers") : visit.tr("Load lists")
         self.school = school.name
         action = Self.address(at: school.id, ofNewcomers: isOfNewcomers)
-        file = FormRenderer(for: visit, typed: nil, errors: errors).field(
+        file = form.field(
             UploadInputs.file, label: isOfNewcomers ? visit.tr("Children with their classes in the new year, and their parents") : nil)
         examples = ExampleList.kinds.filter { !isOfNewcomers || $0 != .staff }
             .map { Example(title: visit.tr($0.title), address: ExampleList.address(of: $0, at: school.id)) }

@@ -27,7 +27,7 @@ struct PeopleImporter: TableImporter {
     }
 
     func uploadPage(_ visit: Visit, errors: FieldErrors) async throws -> ListsPage {
-        var page = ListsPage(visit, school: try await school(visit), errors: errors)
+        var page = try await ListsPage(visit, school: school(visit), form: FormRenderer(for: visit, errors: errors))
         page.zipSchool = try await SchoolInZip.field(beside: UploadInputs.file, visit, errors: errors)
         return page
     }
@@ -110,6 +110,7 @@ struct PeopleImporter: TableImporter {
             let command = TakeList(school: school, list: list, leaving: leaving)
             do {
                 try await database.transaction { tx in
+                    try tx.allowTime(for: visit)
                     try upload.loadOnce(at: visit.now, in: tx) { try command.run(in: tx, outbox) { done.add($0) } }
                 }
             } catch TakeList.Refused.confirm(let count) {
@@ -194,8 +195,10 @@ struct PeopleImporter: TableImporter {
     private func tried(_ upload: ListUpload, _ roster: Roster, _ visit: Visit) async throws -> TriedList {
         guard upload.isOfNewcomers else {
             let school = try visit.uuid("school")
-            let list = ImportRoster(roster: roster, scope: ImportScope(school: school, by: visit.viewer.personID))
-            return try await TriedList.run(list, of: school, database, outbox)
+            var list = ImportRoster(roster: roster, scope: ImportScope(school: school, by: visit.viewer.personID))
+            let done: RowsDone = RowsDone(of: roster.tables.map(\.rows.count).reduce(0, +), for: visit)
+            list.counted = { done.add($0) }
+            return try await TriedList.run(list, of: school, for: visit, database, outbox)
         }
         do {
             return try await newcomers(roster, trustsNumbers: false, visit).tried(database, outbox)

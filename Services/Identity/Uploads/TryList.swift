@@ -4,6 +4,7 @@ import Kernel
 import Lists
 import Messaging
 import Postgres
+import Web
 
 /// A person whom an import adds, changes or omits, as shown in the preview.
 struct ListedPerson: Sendable, Equatable {
@@ -78,11 +79,14 @@ struct TriedList: Sendable {
     static let named = 200
 
     /// Previews an import. The list is always treated as complete, to find who is missing from it.
-    static func run(_ list: ImportRoster, of school: UUID, _ database: Database, _ outbox: Outbox) async throws -> TriedList {
+    static func run(
+        _ list: ImportRoster, of school: UUID, for visit: Visit? = nil, _ database: Database, _ outbox: Outbox
+    ) async throws -> TriedList {
         var list = list
         list.isComplete = true
         let trial = list
         let found = try await database.dryRun { transaction -> Found in
+            if let visit { try transaction.allowTime(for: visit) }
             let pupils =
                 try transaction.first(
                     "select count(class_id) from pupil where school_id = \(school) and not ended", as: Int.self) ?? 0

@@ -68,7 +68,7 @@ package enum QuizRoutes {
         book.post("\(list)/confirmation", .enterLessons, about: Quiz.own, inputs: QuestionListForms.previewInputs.list) {
             try await forms.confirm($0)
         }
-        book.markHeavy(from: list)
+        book.markImport(from: list, database)
         book.file("/journal/quizzes/{quiz}/gift", .enterLessons, about: Quiz.own, holding: .noNames) { try await forms.export($0) }
     }
 

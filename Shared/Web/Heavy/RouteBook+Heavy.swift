@@ -37,11 +37,15 @@ extension RouteBook {
     }
 
     /// Makes heavy work of the form at this path and of the routes declared below it: an upload, its preview and its loading.
-    public mutating func markHeavy(from path: String) {
+    ///
+    /// - Parameter isLong: returns whether a request of these, or of a heavy page at the path, is answered in the background.
+    public mutating func markHeavy(from path: String, isLong: (@Sendable (Visit) async throws -> Bool)? = nil) {
         precondition(routes.contains { $0.path == path && $0.method == .post }, "there is no form at \(path)")
         for (index, route) in routes.enumerated() {
-            guard case .answer = route.act, route.path == path ? route.method == .post : route.path.hasPrefix(path + "/") else { continue }
+            let isStep: Bool = route.path == path ? route.method == .post || route.isHeavy : route.path.hasPrefix(path + "/")
+            guard case .answer = route.act, isStep else { continue }
             routes[index].isHeavy = true
+            if let isLong { routes[index].isLong = isLong }
         }
     }
 }

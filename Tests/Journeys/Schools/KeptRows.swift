@@ -9,7 +9,7 @@ struct KeptRows: Sendable {
     private let all: String
 
     /// What a sender gets back, with what he has typed.
-    private static let ofSenders = ["web_sent_form", "web_refused_page", "web_form_token"]
+    private static let ofSenders = ["web_sent_form", "web_refused_page", "web_form_token", "web_deferred_response"]
 
     init(_ database: Database) async throws {
         self.database = database

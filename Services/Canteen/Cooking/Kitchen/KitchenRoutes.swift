@@ -31,7 +31,7 @@ struct KitchenRoutes {
         book.form("/canteen/kitchen/cycle", .editMenu, about: .anySchool, inputs: released, again: again) {
             try await files.load($0)
         }
-        book.markHeavy(from: "/canteen/kitchen/cycle")
+        book.markImport(from: "/canteen/kitchen/cycle", database)
         book.form(
             MenuFileForms.path, .editMenu, about: .anySchool, most: ImportEndpoint.maximumBytes,
             inputs: DraftForm.upload, again: again
@@ -42,7 +42,7 @@ struct KitchenRoutes {
         book.page(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs.kind) { try await files.columns($0) }
         let askAgain: @Sendable (Visit, FieldErrors) async throws -> ColumnsPage = { try await files.columns($0, errors: $1) }
         book.form(columns, .editMenu, about: .anySchool, inputs: ColumnQuestion.inputs, again: askAgain) { try await files.name($0) }
-        book.markHeavy(from: MenuFileForms.path)
+        book.markImport(from: MenuFileForms.path, database)
         book.post(DraftPage.path + "/{day}/withdrawal", .editMenu, about: .anySchool) { try await draft.withdraw($0) }
         book.post(DraftPage.path + "/{day}/end", .editMenu, about: .anySchool) { try await draft.drop($0) }
         book.file("/canteen/kitchen/day.pdf", .editMenu, about: .anySchool, holding: .noNames, inputs: CanteenInputs.day) {

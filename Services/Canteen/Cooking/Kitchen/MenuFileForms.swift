@@ -64,7 +64,8 @@ struct MenuFileForms {
 
     private func keep(_ upload: FormFile, _ target: Target, _ visit: Visit, in tx: borrowing Transaction) throws -> UUID {
         try ImportedList.keep(
-            upload, at: Self.path, Self.school(visit, in: tx), about: target.text, by: visit.viewer.personID, now: visit.now, in: tx)
+            upload, at: Self.path, Self.school(visit, in: tx), about: target.text, by: visit.viewer.personID, now: visit.now,
+            isLong: visit.isAboutLongList, in: tx)
     }
 
     private func store(_ file: MenuFile, as id: UUID, _ visit: Visit, in tx: borrowing Transaction) throws {

@@ -15,11 +15,11 @@ struct TimetableImporter: Importer {
     let outbox: Outbox
 
     static let file = Input.file(
-        "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.docx,.csv,.txt,.xml",
+        "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.docx,.odt,.csv,.txt,.xml",
         hint: .tr(
             "The table that hangs in the hall or a list of lessons (Excel, Word), or a file of aSc Timetables, Untis (GPU001), FET or XHSTT."
         )
-    ).checked(.tr("Choose a file.")) { file, _ in !file.content.isEmpty }
+    ).orPasted.checked(.tr("Choose a file.")) { file, _ in !file.content.isEmpty }
     static let from = Input.holdsFrom
     static let take = Input.yesWhenSent("take")
     private static let path: String = "/journal/schools/{school}/timetable-files"
@@ -149,6 +149,7 @@ struct TimetableImporter: Importer {
         let settings = ImportedTimetable.Settings(from: from, isParsed: file.settings.isParsed)
         // Nil while nothing was taken; else how many lessons have no class here.
         let left = try await database.transaction { [outbox] tx -> Int? in
+            try tx.allowTime(for: visit)
             try upload.change(about: settings.text, in: tx)
             var names = try NameIndex(school, in: tx)
             var matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)

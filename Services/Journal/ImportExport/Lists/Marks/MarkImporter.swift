@@ -15,9 +15,9 @@ struct MarkImporter: Importer {
     let outbox: Outbox
 
     static let file = Input.file(
-        "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.csv,.txt,.docx,.xml,.htm,.html",
+        "file", .tr("The file"), accept: ".xlsx,.xls,.ods,.csv,.txt,.docx,.odt,.xml,.htm,.html",
         hint: .tr("A page of the gradebook, a pupil's sheet or the results of a period. Every sheet is read.")
-    ).ifEmpty(.tr("Choose a file."))
+    ).orPasted.ifEmpty(.tr("Choose a file."))
     static let take = Input.yesWhenSent("take")
 
     var endpoint: ImportEndpoint {
@@ -87,6 +87,7 @@ struct MarkImporter: Importer {
     ) throws -> MarkImport {
         // A year's cells are matched for longer than a page may leave the server waiting.
         try tx.execute("set local idle_in_transaction_session_timeout = '2min'")
+        try tx.allowTime(for: visit)
         return try MarkImport(file, answers: answers(of: upload), school: visit.uuid("school"), at: visit.now, in: tx)
     }
 

@@ -30,7 +30,7 @@ package enum PlanRoutes {
             preview, .enterLessons, about: group, inputs: PlanInputs.taking.and(subject),
             again: { try await PlanPreviewPage(for: $0, database, errors: $1) }
         ) { try await forms.take($0) }
-        book.markHeavy(from: preview)
+        book.markImport(from: preview, database)
         book.page("/journal/groups/{group}/plan/line", .enterLessons, about: group, inputs: subject.and(PlanInputs.line)) {
             try await PlanLinePage(for: $0, database)
         }
