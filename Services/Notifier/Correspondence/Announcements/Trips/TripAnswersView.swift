@@ -101,6 +101,9 @@ extension TripAnswersView {
     private static func row(of pupil: TripRoll.Pupil, _ roll: TripRoll, _ visit: Visit) -> Row {
         let owed: Money = pupil.consent.owed(for: roll.trip)
         let paid: Money = pupil.payment?.paid ?? .zero
+        let rest: String = visit.format.money(owed - paid)
+        // Only Ledger can say that the money is lacking.
+        let unpaid: String = pupil.payment?.unpaid ?? .zero > .zero ? visit.tr("%@ not paid", rest) : visit.tr("%@ being charged", rest)
         let signature: String? = pupil.consent.deciding.map { visit.signature(of: $0, on: roll.trip, roll.people) }
         let contact: String =
             pupil.contacts.isEmpty ? visit.tr("no telephone was given") : pupil.contacts.joined(separator: "; ")
@@ -108,7 +111,7 @@ extension TripAnswersView {
             name: pupil.name,
             note: pupil.consent.isWithdrawnLate ? signature.map { visit.tr("after the deadline: %@", $0) } : signature,
             contact: pupil.consent.standing == .agreed ? contact : nil,
-            unpaid: paid < owed ? visit.tr("%@ not paid", visit.format.money(owed - paid)) : nil,
+            unpaid: paid < owed ? unpaid : nil,
             isPaid: owed > .zero && paid >= owed)
     }
 
