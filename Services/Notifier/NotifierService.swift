@@ -41,8 +41,9 @@ import Web
     static func work(_ parts: Parts) -> [any ServiceLifecycle.Service] {
         let context = JobContext(parts)
         var work: [any ServiceLifecycle.Service] = [
-            ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(context: context), SettleEvenings(parts), SendPings(parts),
-            SendErrands(parts), CountDownProlongations(context: context), CountDownNominals(context: context), SweepNotices(parts),
+            ListenForChanges(LiveFeed.changes, parts.database), SweepLetters(context: context), SettleEvenings(parts),
+            AfterBacklog(SendPings(parts)), AfterBacklog(SendErrands(parts)),
+            CountDownProlongations(context: context), CountDownNominals(context: context), SweepNotices(parts),
             TellOfUnusualDays(context: context), TellOfNewYear(parts), FollowTrips(trips: WriteTrip(parts), logger: parts.logger),
             SweepPolls(context: context), SendFamilyChanges(parts),
             ReportMailSetting(context: context, sendsMail: MailSettings(parts.configuration) != nil),
@@ -52,9 +53,9 @@ import Web
         if let evening = LetterDelivery(parts), let urgent = LetterDelivery(parts, connections: 2) {
             let access = AccessLetters(pages: parts.pages, zone: parts.zone)
             work += [
-                DigestWorker(digests: Digests(pages: parts.pages, publicAddress: parts.publicAddress), delivery: evening),
+                AfterBacklog(DigestWorker(digests: Digests(pages: parts.pages, publicAddress: parts.publicAddress), delivery: evening)),
                 UrgentLetters(delivery: urgent), MeasureLetters(context: context, quota: evening.quota),
-                SendAlerts(context: context, pages: parts.pages, publicAddress: parts.publicAddress),
+                AfterBacklog(SendAlerts(context: context, pages: parts.pages, publicAddress: parts.publicAddress)),
                 LettersOfBefore(context: context, access: access),
             ]
         } else {

@@ -54,7 +54,8 @@ enum ListedRounds {
 
     /// Runs one round of the work that the service itself starts.
     static func run(_ name: String, of service: any SchoolService.Type, _ parts: Parts) async throws -> Int {
-        let work: Any? = try service.work(parts).first { "\(type(of: $0))" == name } ?? unconfigured(name, parts)
+        let started: [Any] = service.work(parts).map { ($0 as? AfterBacklog)?.work ?? $0 }
+        let work: Any? = try started.first { "\(type(of: $0))" == name } ?? unconfigured(name, parts)
         return switch work {
         case is SendGateModes: try await SendGateModes(context: JobContext(parts)) { _ in }.round()
         case is NoticeSilentDevices:

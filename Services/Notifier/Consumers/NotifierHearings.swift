@@ -44,7 +44,10 @@ enum NotifierHearings {
         [
             told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(PassageChanged.self) { received, tx, _ in try WhenPassageChanges.react(to: received, in: tx) },
-            .batch(PassagesConfirmed.self) { received, tx, _ in try GateHorizon.store(received.map(\.event), in: tx) },
+            .batch(PassagesConfirmed.self) { received, tx, _ in
+                try GateHorizon.store(received.map(\.event), in: tx)
+                FeedBacklog.shared.note(eventOf: received.first?.time)
+            },
             .batch(SaleCompleted.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.settle(received, in: tx)
@@ -141,6 +144,7 @@ enum NotifierHearings {
         }
         try Notice.tell(notices, in: tx)
         try PlanAlerts.plan(notices, at: Date(), in: tx)
+        FeedBacklog.shared.note(eventOf: received.first?.time)
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1
         LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(\.childID))
