@@ -90,7 +90,7 @@ public struct ClosingRows: Sendable {
     }
 
     /// Whether a cell only announces what is to be written beside it.
-    private static func isCaption(_ cell: String) -> Bool {
+    public static func isCaption(_ cell: String) -> Bool {
         cell.utf8.count < 200 && (cell.hasSuffix(":") && cell.foldedWords.count <= 4 || SideRow.isPost(cell))
     }
 

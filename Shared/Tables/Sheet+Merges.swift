@@ -51,6 +51,19 @@ extension Sheet {
         return replacing(rows: zip(rows, cells).map { Row(number: $0.number, cells: $1, isHidden: $0.isHidden) }.filter { !$0.isEmpty })
     }
 
+    /// The same sheet with each cell that holds only a mark merged with the cell above it. Plain text has no merged cells of its own.
+    public func merging(cellsMarked mark: String) -> Sheet {
+        guard rows.contains(where: { $0.cells.contains(mark) }) else { return self }
+        var sheet: Sheet = replacing(rows: rows.map { Row(number: $0.number, cells: $0.cells.map { $0 == mark ? "" : $0 }) })
+        for (index, row) in sheet.rows.enumerated() {
+            for column in row.cells.indices where !row[column].isEmpty {
+                guard let last = rows[(index + 1)...].prefix(while: { $0[column] == mark }).last, last.number > row.number else { continue }
+                sheet.merges.append(Merge(rows: row.number...last.number, columns: column...column))
+            }
+        }
+        return sheet
+    }
+
     /// The merged ranges that reach into each row, by the row's index in ``rows``.
     public var mergesByRow: [Int: [Merge]] {
         var found: [Int: [Merge]] = [:]

@@ -1,7 +1,7 @@
 public import Foundation
 
 /// Checks that a list means the same in the shapes that schools give it: with rows that are no data, with a cell left
-/// empty, and as a Word document.
+/// empty, and as a document of Word or LibreOffice.
 public enum OtherShapes {
     /// What an importer has made of a file.
     public struct Outcome: Sendable, Equatable {
@@ -25,6 +25,7 @@ public enum OtherShapes {
     private static let signatures: [String] = [
         "Директор школы ________ Зуева А.А.", "Классный руководитель: Громова И. П.", "Составила ______ /Савина И.Л./",
     ]
+    private static let captions: [String] = ["Директор", "Заказчик:", "Поставщик:"]
     private static let footers: [String] = ["Страница 1 из 2", "Дата формирования: 20.11.2026", "* по данным школы"]
     private static let sections: [String] = ["Раздел 2. Повторение (4 ч)", "Повторение изученного – 12 часов"]
 
@@ -59,6 +60,7 @@ public enum OtherShapes {
             check("the row \(row)", try await bring(book(changed).xlsx, "list.xlsx"), isNamed: true)
         }
         check("DOCX with all added rows", try await bring(book(all).docx, "list.docx"), isNamed: true)
+        check("ODT with all added rows", try await bring(book(all).odt, "list.odt"), isNamed: true)
 
         // An empty cell changes only its own row's record, and that does not vanish without a word.
         let others: Outcome = try await bring(book(Array(rows.dropLast())).xlsx, "list.xlsx")
@@ -83,6 +85,7 @@ public enum OtherShapes {
         let width: Int = rows[0].count
         var added: [(row: [String], place: Int?)] = [
             (["\(one(of: totals)) \(rows.count - 1)"], nil), ([one(of: signatures)], nil), ([one(of: footers)], nil),
+            ([one(of: captions)], nil),
         ]
         if !keepsSections { added.append(([one(of: sections)], 1 + random.below(rows.count - 1))) }
         // `1 2` may be a row of a list of two columns.

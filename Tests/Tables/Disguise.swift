@@ -42,6 +42,11 @@ struct Disguise {
         }
         if random.chance(30) { rows.insert(header.indices.map { "\($0 + 1)" }, at: 0) }
         if random.chance(40) { rows.append(["", "Итого: \(pupils.count) чел."] + header.dropFirst(2).map { _ in "" }) }
+        if random.chance(40) {
+            let signature: [String] = one(of: [["Директор", "", "Зуева А.А."], ["", "Заказчик:", ""], ["", "", "Секретарь"]])
+            steps.append("signature \(signature)")
+            rows.append(signature + header.dropFirst(3).map { _ in "" })
+        }
         if random.chance(25) {
             steps.append("XLSX")
             let book = Spreadsheet(

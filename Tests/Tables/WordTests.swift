@@ -71,6 +71,27 @@ import Testing
         }
     }
 
+    @Test("ODT has titles, automatic numbers and merged cells, and leaves out notes") func openDocument() throws {
+        func cells(_ data: Data) throws -> [String] {
+            try TableFile(data, name: "list.odt").grids().flatMap(\.spread.rows).map { $0.cells.joined(separator: "|") }
+        }
+        let row: String =
+            "<table-cell><list><list-item><p/></list-item></list></table-cell>"
+            + "<table-cell><p>а<s/><span>б</span><note><p>сноска</p></note><line-break/>в</p><h>г</h></table-cell>"
+        func document(times: Int) -> Data {
+            SampleBook.odt("<h>7 класс</h><table><table-row number-rows-repeated='\(times)'>\(row)</table-row></table>")
+        }
+        try expectEqual(cells(document(times: 2)), ["7 класс", "1|а б\nв\nг", "2|а б\nв\nг"])
+        try expectEqual(cells(SampleBook("а;б;в\nг;;д\n;;е", merges: ["A2:B3"]).odt), ["а|б|в", "г|г|д", "г|г|е"])
+        #expect(throws: FileRefused.self) { try cells(document(times: .max)) }
+    }
+
+    @Test("A merged cell whose text is repeated in its rows has it once") func repeatedText() throws {
+        let rows: [String] = [cell("а") + cell("3", "<w:vMerge w:val='restart'/>"), cell("б") + cell("3", "<w:vMerge/>")]
+        let sheets: [Sheet] = try file("<w:tbl><w:tr>\(rows[0])</w:tr><w:tr>\(rows[1])</w:tr></w:tbl>").grids()
+        #expect(sheets.flatMap(\.rows).map(\.cells) == [["а", "3"], ["б"]] && sheets.flatMap(\.merges).count == 1)
+    }
+
     @Test("A document without a table, an old one and one that would unfold are refused with the cause") func refused() {
         func refusal(_ data: Data, _ name: String = "list.docx") -> String {
             do { return "\(try TableFile(data, name: name).form)" } catch { return error.description }

@@ -26,6 +26,7 @@ enum HeavyFiles {
             try await workbook("many names", texts: (0..<10_000).map { "<a\($0)/>" }.joined()),
             try await workbook("wide rows", rows: "<row><c r='IV1'><v>1</v></c></row>".times(30_000)),
             try await zip("repeated rows.ods", ["content.xml": repeated]),
+            try await zip("repeated rows.odt", ["mimetype": "application/vnd.oasis.opendocument.text", "content.xml": repeated]),
             try await zip("merged text.docx", ["word/document.xml": "<document><tbl>\(downwards)</tbl></document>"]),
         ]
     }
