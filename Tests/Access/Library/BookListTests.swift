@@ -117,6 +117,14 @@ import Testing
         try await expectEqual(books(book), ["Лес|1", "Поле|2", "Луг|3", "Сад|1", "Бор|1"])
     }
 
+    @Test("A count that is merged over several books counts once, and those who sign the list are no books")
+    func signed() async throws {
+        try await school.open()
+        let book: SampleBook = SampleBook(
+            "Название;Количество;Инв. №\nЛес;5\nПоле\nЛуг;2;8801\nСад;;8802\nДиректор\nЗаказчик:", merges: ["B2:B3", "B4:B5"])
+        try await expectEqual(books(book), ["Лес|5", "Поле|0", "Луг|1", "Сад|1"])
+    }
+
     @Test("Rows of one book are named though they have no copies, and an unknown kind is named once")
     func repeated() async throws {
         try await school.open()

@@ -34,7 +34,7 @@ struct ImportBooks {
                 ])), .init("subject", "предмет", value: .line), .init("grades", "класс", "классы", "параллель", value: .grades),
             .init(
                 "copies", "экземпляров", "количество", "кол-во", "количество экземпляров", "число экземпляров", "экз.", "кол-во экз.",
-                "кол-во экземпляров", "количество экз.", "всего экземпляров", value: .number),
+                "кол-во экземпляров", "количество экз.", "всего экземпляров", value: .count),
             .init(
                 "numbers", "инвентарные номера", "инвентарный номер", "инв. номер", "инв. №", "инв. номера", "инвентарный №", "инв. №№",
                 "инвентарные №№"),
@@ -66,6 +66,8 @@ struct ImportBooks {
         let facts: BookFacts
         let copies: Int
         let numbers: [String]
+        /// How many inventory numbers the further rows under its merged count have.
+        var numberedBelow: Int = 0
 
         /// Whether its count is a merged cell that begins in a row above.
         var sharesCount: Bool { row.continued.contains("copies") }
@@ -83,7 +85,10 @@ struct ImportBooks {
         var books: [[Line]] = []
         var places: [KeepBook.Key: Int] = [:]
         var above: [String: String] = [:]
+        // The line in which the current cell of the count begins.
+        var counting: (book: Int, line: Int)?
         for row in table.rows {
+            if !row.continued.contains("copies") { counting = nil }
             let words = Self.words(of: row, below: above, noting: &report.account)
             above = words
             if isWrittenOff(row, title: words["title"] ?? "", noting: &report.account) { continue }
@@ -92,6 +97,11 @@ struct ImportBooks {
                 let place = places[KeepBook.Key(line.facts)] ?? books.count
                 if place == books.count { books.append([]) }
                 places[KeepBook.Key(line.facts)] = place
+                if !line.sharesCount {
+                    counting = (place, books[place].count)
+                } else if let counting, !row.continued.contains("numbers") {
+                    books[counting.book][counting.line].numberedBelow += line.numbers.count
+                }
                 books[place].append(line)
                 noteGuesses(about: line, in: &report.account)
             } catch {
@@ -145,7 +155,7 @@ struct ImportBooks {
         var added = 0
         var numbers = Set<String>()
         var refused = 0
-        let unnumbered = Self.unnumbered(of: lines)
+        let unnumbered = lines.reduce(0) { $0 + max(0, $1.copies - $1.numbers.count - $1.numberedBelow) }
         for line in lines {
             let (numbered, taken) = try copies.add(numbers: line.numbers, in: tx)
             added += numbered
@@ -177,16 +187,6 @@ struct ImportBooks {
         report.stored.append(Self.stored(facts, copies: there + missing, numbers: lines.flatMap(\.numbers).filter(numbers.contains)))
     }
 
-    /// How many copies of a book are counted and have no inventory number. A count that is merged over several of its rows counts once.
-    private static func unnumbered(of lines: [Line]) -> Int {
-        var deliveries: [Int] = []
-        for (line, before) in zip(lines, [nil] + lines.map(\.row.line)) {
-            if !line.sharesCount || before != line.row.line - 1 { deliveries.append(line.copies) }
-            deliveries[deliveries.count - 1] -= line.numbers.count
-        }
-        return deliveries.reduce(0) { $0 + max(0, $1) }
-    }
-
     private static func stored(_ facts: BookFacts, copies: Int, numbers: [String]) -> ListOutcome.Stored {
         // A value is shown as it is, so these are the words of the lists themselves.
         let kind = [BookFacts.Kind.textbook: "учебник", .fiction: "художественная"][facts.kind] ?? "прочее"
@@ -211,7 +211,7 @@ struct ImportBooks {
         if BookFacts.Kind(rawValue: row["kind"]) == nil {
             account.guess(Sentence("Where the kind is not named, a book with a class is a textbook and any other is fiction."))
         }
-        if line.copies == 0, line.numbers.isEmpty {
+        if line.copies == 0, line.numbers.isEmpty, !row.continued.contains("title") {
             account.guess(Sentence("A book with neither a count nor inventory numbers is entered without copies."))
         } else if line.copies > 0, !line.sharesCount, !line.numbers.isEmpty, line.copies != line.numbers.count {
             account.guess(
@@ -312,7 +312,8 @@ struct ImportBooks {
             facts: BookFacts(
                 kind: kind, title: title, author: author, year: year, isbn: BookFacts.isbn(row["isbn"]),
                 subject: subject.isEmpty ? nil : subject, grades: grades),
-            copies: copies ?? (isUnnumbered ? 1 : 0), numbers: InventoryNumbers.widened(numbers, toMake: copies ?? 0))
+            copies: copies ?? (isUnnumbered && !row.continued.contains("copies") ? 1 : 0),
+            numbers: InventoryNumbers.widened(numbers, toMake: copies ?? 0))
     }
 }
 
