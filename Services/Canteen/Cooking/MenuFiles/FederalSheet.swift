@@ -128,8 +128,11 @@ struct FederalSheet {
         var seen: Set<MealKind> = []
         var finished: Set<MealKind> = []
         let top = sheet.rows[header.rows.lowerBound]
+        let closing: Set<Int> = skipClosingRows()
+        let order: DayOrder = DayOrder(settledBy: sheet.rows.map { cell("date", $0) })
+        if let guess = order.guess { account.guess(guess) }
         for (index, row) in sheet.rows.enumerated().dropFirst(header.rows.upperBound + 1) where !readTitle(at: index) {
-            guard titles[index] == nil else { continue }
+            guard titles[index] == nil, !closing.contains(index) else { continue }
             let dish = cell("dish", row)
             let meal = cell("meal", row)
             if dish == cell("dish", top), meal == cell("meal", top) {
@@ -141,7 +144,7 @@ struct FederalSheet {
             if skipsAsNoDish(row, labels: labels, prices: &prices) { continue }
             if !meal.isEmpty { prices.beginPart() }
             if !isCycle {
-                let named = places["date"] == nil ? Self.date(in: row)?.day : try? WrittenDay(cell("date", row)).day
+                let named = places["date"] == nil ? Self.date(in: row)?.day : try? WrittenDay(order.read(cell("date", row))).day
                 if named != nil && date != nil && named != date || WrittenMeal(meal).map({ finished.contains($0.kind) }) == true {
                     skipMenu(from: index)
                     break
@@ -168,6 +171,21 @@ struct FederalSheet {
         }
         let place = name.isEmpty ? Sentence("Rows") : Sentence("Sheet «%@»", name)
         account.skip(place, cells: blanks, why: Sentence("These rows name a section and no dish."))
+    }
+
+    /// Names the last rows that have words in the column of dishes and lack what dishes have, and returns their indices.
+    private mutating func skipClosingRows() -> Set<Int> {
+        let listed: [Int] = sheet.rows.indices.dropFirst(header.rows.upperBound + 1).filter { index in
+            let dish: String = cell("dish", sheet.rows[index])
+            return !dish.isEmpty && titles[index] == nil && !Totals.isLabel(dish) && WrittenMeal(dish) == nil
+                && SideRow(sheet.rows[index].cells) == nil
+        }
+        let closing: Set<Int> = ClosingRows.find(among: listed, of: sheet.rows, merges: sheet.mergesByRow, content: .things)
+        for row in closing.sorted().map({ sheet.rows[$0] }) {
+            account.skip(row: row.number, of: name, cells: row.cells, why: ClosingRows.why)
+            use(row.cells.indices, of: row)
+        }
+        return closing
     }
 
     /// Names a total, a signature, a footer or the numbers of the columns; a total's price is compared with the dishes'.
