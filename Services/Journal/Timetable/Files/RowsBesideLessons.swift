@@ -9,7 +9,10 @@ struct RowsBesideLessons {
     private let rows: [Sheet.Row]
 
     init(_ sheet: Sheet) {
-        rows = sheet.rows.filter { Self.isOne($0) }
+        let listed: [Int] = sheet.rows.indices.filter { !Self.isOne(sheet.rows[$0]) }
+        let closing: [Int] = ClosingRows.find(among: listed, of: sheet.rows, merges: sheet.mergesByRow, content: .things).sorted()
+        let kept: Set<Int> = Set(listed).subtracting(closing.drop { !Self.signs(sheet.rows[$0]) })
+        rows = sheet.rows.indices.filter { !kept.contains($0) }.map { sheet.rows[$0] }
         chart = sheet.without(rows: Set(rows.map(\.number)))
     }
 
@@ -33,7 +36,7 @@ struct RowsBesideLessons {
         let read: [Decimal] = Set(counts.values).sorted().map { Decimal($0) }
         for row in rows {
             guard let total = StatedTotal(row.cells) else {
-                if let side = Self.side(row) { account.skip(row: row.number, of: chart.name, cells: row.cells, why: side.why) }
+                account.skip(row: row.number, of: chart.name, cells: row.cells, why: Self.side(row)?.why ?? ClosingRows.why)
                 continue
             }
             let beside: [Decimal] = row.cells.dropFirst(total.label + 1).compactMap(Totals.number)
@@ -47,6 +50,12 @@ struct RowsBesideLessons {
     }
 
     private static func side(_ row: Sheet.Row) -> SideRow? { SideRow(row.cells) ?? SideRow(section: row.cells) }
+
+    /// Whether a row begins with a caption. Shape alone does not tell: the teachers of the last lessons may have a row of their own.
+    private static func signs(_ row: Sheet.Row) -> Bool {
+        let first: String = row.cells.first { !$0.isEmpty } ?? ""
+        return ClosingRows.isCaption(first) && HallWords(String(first.prefix(while: \.isLetter))).label == nil
+    }
 
     private static func isOne(_ row: Sheet.Row) -> Bool {
         if let total = StatedTotal(row.cells) {

@@ -37,10 +37,14 @@
       let left = 0;
       for (const cell of row.cells) {
         while (rows[top][left] !== undefined) left += 1;
+        const text = words(cell);
+        // The server reads an arrow as a part of the merged hours or number above it.
+        const mark = /^\d+\s*(ч[а-я]*\.?)?$/i.test(text) ? "↑" : "";
         for (const covered of rows.slice(top, top + Math.max(1, cell.rowSpan))) {
           for (let column = left; column < left + cell.colSpan; column += 1) covered[column] = "";
+          covered[left] = mark;
         }
-        rows[top][left] = words(cell);
+        rows[top][left] = text;
       }
     });
     const width = Math.max(...rows.map((row) => row.length));

@@ -80,6 +80,45 @@ import Testing
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Доли", "Углы"])
     }
 
+    @Test("a generated plan with shared hours, nested totals and signatures has its hours in every format", arguments: Seeds.of(0..<16))
+    func generated(seed: Int) throws {
+        var random: SeededGenerator = SeededGenerator(seed: seed)
+        var sheet: SampleBook.Sheet = SampleBook.Sheet("Лист1", "№;Тема;Часов")
+        var pasted: [[String]] = sheet.rows
+        var written: [String] = []
+        var total: Int = 0
+        for section in 1...3 {
+            let hours: Int = 1 + random.below(4)
+            let first: Int = sheet.rows.count + 1
+            for part in 0...random.below(3) {
+                written.append("Дроби \(written.count)")
+                let cells: [String] = [part == 0 || seed % 2 == 0 ? "\(written.count)" : "", written[written.count - 1]]
+                sheet.rows.append(cells + [part == 0 ? "\(hours)" : ["", "\(hours)", "1"][seed % 3]])
+                pasted.append(cells + [part == 0 ? "\(hours)" : "↑"])
+            }
+            sheet.merges.append("C\(first):C\(sheet.rows.count)")
+            total += hours
+            let end: [[String]] = [["", "Всего", "\(total)"], ["", "Методист", "Зуева А.А."], ["", "Заказчик:", ""]]
+            let below: [[String]] = [["", "Итого по разделу", "\(hours)"]] + (section == 3 ? end : [])
+            sheet.rows += below
+            pasted += below
+        }
+        let book: SampleBook = SampleBook([sheet])
+        let text: String = pasted.map { $0.joined(separator: "\t") }.joined(separator: "\n")
+        for (data, name) in [(book.xlsx, "план.xlsx"), (book.ods, "план.ods"), (book.odt, "план.odt"), (Data(text.utf8), nil)] {
+            let plan: PlanFile = try PlanFile(data, name: name, grade: 7)
+            let read: [String] = topics(plan).flatMap { $0.components(separatedBy: ". ") }
+            #expect(plan.lines.count == total && plan.totals.whole == total && plan.totals.differing == 0, "\(plan.account.lines)")
+            #expect(read == read.sorted() && Set(read) == Set(written) && says(plan, "Заказчик"))
+        }
+    }
+
+    @Test("lesson numbers divide merged hours, and hours that may be a sum are pointed out") func dividedHours() throws {
+        let book: SampleBook = SampleBook("№;Тема;Часов\n1-2;Дроби;3\n3;Доли", merges: ["C2:C3"])
+        expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Дроби", "Доли"])
+        try expect(says(read("Тема;Часов\nДроби;3\nДоли;1\nСравнение;2"), "only a sum: 2."))
+    }
+
     @Test("what we fill in is said: a lesson for empty hours, a section's name for its topic") func filled() throws {
         let plan: PlanFile = try read("№;Раздел;Тема;Часов\n1;Введение;;1\n2;Числа;Дроби;\n;Итого;;2")
         #expect(topics(plan) == ["Введение", "Дроби"] && plan.totals.whole == 2)

@@ -36,7 +36,7 @@ extension PlanFile {
 
     init(_ content: Data, name: String?, grade: Int, chosen: PlanColumns.Chosen = [:]) throws(FileRefused) {
         self.chosen = chosen
-        if let name, [".odt", ".rtf"].contains(where: name.lowercased().hasSuffix) {
+        if let name, name.lowercased().hasSuffix(".rtf") {
             throw FileRefused(
                 Sentence("This document cannot be read: save it as .docx, or paste its table into the field above."))
         }
@@ -72,6 +72,7 @@ extension PlanFile {
             let lines = try Self.bounded(grid.rows).map { Sheet.Row(number: $0.number - 1, cells: $0.cells) }
             let word = separator == "\t" ? WordRows(lines) : nil
             let sheet = Sheet(name: "", rows: word?.rows ?? lines, damage: grid.damage.map { ($0.row - 1, $0.why) })
+                .merging(cellsMarked: "↑")
             if separator != "," { tried.append(sheet) }
             let known = PlanTable.head(of: sheet, chosen: chosen)?.roles.count { $0 != nil }
             guard let known, known > best?.known ?? 0 else { continue }
@@ -92,7 +93,7 @@ extension PlanFile {
     private mutating func sources(in file: TableFile, grade: Int) throws(FileRefused) -> [Source] {
         let sheets: [Sheet] = try file.grids()
         let taken: [PlanSheets.Taken] =
-            file.form == .docx
+            [.docx, .odt].contains(file.form)
             ? PlanSheets.ofDocument(sheets, grade: grade, chosen: chosen)
             : PlanSheets.ofWorkbook(sheets, grade: grade, chosen: chosen)
         guard !taken.isEmpty else {

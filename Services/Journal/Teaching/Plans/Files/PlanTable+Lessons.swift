@@ -16,23 +16,29 @@ extension PlanTable {
             let role = columns.roles.dropFirst(index).first.flatMap(\.self)
             if role == nil || role == .date, unread[index, default: []].count < 3 { unread[index, default: []].append(row[index]) }
         }
-        if !cell(.section, of: row).isEmpty { try begin(section: cell(.section, of: row), in: row) }
         let own = text(.topic, of: row).map { columns == .bare ? Self.withoutNumber($0) : $0 }
+        let isSharing: Bool = row.number <= lastSharing
+        let left: Int = isSharing && own != nil ? releaseOpenLessons() : 0
+        if !cell(.section, of: row).isEmpty { try begin(section: cell(.section, of: row), in: row) }
         guard let topic = own ?? above?.topic else { return skip(row, Sentence("It has no topic.")) }
         var line = PlanLine(section: sections.name, topic: topic)
         line.work = text(.work, of: row, longest: PlanLine.longestWork) ?? (isFromAbove(.work) ? above?.work : nil)
         line.homework = text(.homework, of: row) ?? (isFromAbove(.homework) ? above?.homework : nil)
         line.minutes = minutes(of: row) ?? (isFromAbove(.minutes) ? above?.minutes : nil) ?? line.homework.flatMap(PlanWords.closingMinutes)
-        if own == nil || isFromAbove(.hours), open > 0, cell(.hours, of: row).isEmpty {
-            file.lines[file.lines.count - open] = line
-            open -= 1
-            return check(number, count: 1, row)
+        if own == nil, open > 0, isSharing || cell(.hours, of: row).isEmpty {
+            let taken: Int = min(open, number?.count ?? 1)
+            for index in file.lines.indices.suffix(open).prefix(taken) { file.lines[index] = line }
+            defer { open -= taken }
+            return check(number, count: open, row)
         }
-        let count = hours(of: row, number: number)
+        if isSharing, left == 0 { return join(line, of: row) }
+        if isSharing { file.account.guess(Sentence("Hours in a merged cell count once, and its topics share them in their order.")) }
+        let shared: Sheet.Merge? = sharedHours(of: row, among: merges)
+        let count = isSharing ? left : shared == nil ? hours(of: row, number: number) : PlanWords.hours(cell(.hours, of: row)) ?? 1
         guard count > 0 else { return skip(row, Sentence("It has no hours.")) }
         guard file.lines.count + count <= LessonPlan.longest else { throw PlanFile.tooLong }
         check(number, count: count, row)
-        if columns[.hours] != nil, cell(.hours, of: row).isEmpty, count == 1,
+        if columns[.hours] != nil, !isSharing, cell(.hours, of: row).isEmpty, count == 1,
             row.cells.count(where: { !$0.isEmpty }) > 1
         {
             withoutHours.append(place(row))
@@ -40,7 +46,11 @@ extension PlanTable {
         // A total above this lesson was not the plan's.
         file.totals.whole = nil
         file.lines += Array(repeating: line, count: count)
-        open = count - 1
+        if let shared { lastSharing = shared.rows.upperBound }
+        // Under merged hours a row keeps the lessons that its own numbers name.
+        let sharesNumber: Bool = merges.contains { $0.rows.upperBound > row.number && $0.columns.lowerBound == columns[.number] }
+        let numbered: Int = row.number <= lastSharing && !sharesNumber ? number?.count ?? 1 : 1
+        open = count - (numbered < count ? numbered : shared == nil ? count : 1)
         if [.work, .control, .practical].allSatisfy({ columns[$0] == nil }), let work = PlanWords.work(inTopic: topic) {
             file.lines[file.lines.count - 1].work = work
             file.account.guess(Sentence("There is no column «Вид работы»: the kinds of work are taken from the topics."))

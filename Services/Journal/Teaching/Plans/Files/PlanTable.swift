@@ -24,6 +24,12 @@ struct PlanTable {
     private var lastSummed: Int?
     /// The rows whose empty hours were taken as one lesson.
     var withoutHours: [String] = []
+    /// The last row that the merged hours of the latest lesson cover.
+    var lastSharing: Int = 0
+    /// The rows whose hours may be those of the rows under them.
+    var possibleSums: [String] = []
+    /// The last row of the current table that has a topic.
+    private var lastTopic: Int = 0
 
     init(into file: PlanFile) { self.file = file }
 
@@ -55,11 +61,13 @@ struct PlanTable {
         let merges: [Int: [Sheet.Merge]] = sheet.mergesByRow
         self.name = name
         lastSummed = nil
+        lastSharing = 0
         columns = given ?? columns
         // The last row that a merged title of the head covers.
         var headEnd = -1
         var index = 0
         var hasHead = given != nil
+        var closing: Set<Int> = hasHead ? findEnd(of: rows, from: 0, merges: merges) : []
         while index < rows.count {
             let row = rows[index]
             let isLesson = hasHead && (columns.roles.count == 1 || numbers(of: row) != nil)
@@ -73,6 +81,7 @@ struct PlanTable {
                 (columns, hasHead) = (head.columns, true)
                 headEnd = merges[index]?.first { $0.columns.lowerBound == columns[.topic] }?.rows.upperBound ?? -1
                 index += head.height
+                closing = findEnd(of: rows, from: index, merges: merges)
                 if file.beginning.isEmpty {
                     let below = rows[index...].prefix(20).filter { $0.cells.count { !$0.isEmpty } > 1 }
                     file.beginning = [Sheet.Row(number: 0, cells: columns.titles)] + below
@@ -81,6 +90,8 @@ struct PlanTable {
             }
             if row.number <= headEnd {
                 skip(row, Sentence("It belongs to the head of the table."))
+            } else if closing.contains(index) {
+                skip(row, ClosingRows.why)
             } else if hasHead {
                 try read(row, merges: merges[index] ?? [], before: rows[(index + 1)...])
             } else {
@@ -91,9 +102,31 @@ struct PlanTable {
         nameUnread()
     }
 
+    /// Notes the last topic of the table whose lessons begin at an index, and returns the indices of its closing rows.
+    private mutating func findEnd(of rows: [Sheet.Row], from start: Int, merges: [Int: [Sheet.Merge]]) -> Set<Int> {
+        let own: Range<Int> = rows.indices.dropFirst(start).prefix { index in
+            columns.roles.count == 1 || numbers(of: rows[index]) != nil || Self.head(at: index, of: rows, file.chosen) == nil
+        }
+        let listed: [Int] = own.suffix(100).filter { index in
+            let row: Sheet.Row = rows[index]
+            let label: String = row.cells.first { $0.contains(where: \.isLetter) } ?? ""
+            guard !label.isEmpty, numbers(of: row) == nil else { return !label.isEmpty }
+            return side(row) == nil && !PlanWords.isTotal(label) && !PlanWords.namesPeriod(label) && !PlanWords.namesHolidays(label)
+                && !PlanWords.namesSection(label) && PlanWords.titleAndHours(label).hours == nil && !label.folded.hasPrefix("резерв")
+        }
+        let closing: Set<Int> = ClosingRows.find(among: listed, of: rows, merges: merges, content: .things)
+        lastTopic = rows.indices.last { !closing.contains($0) && !cell(.topic, of: rows[$0]).isEmpty }.map { rows[$0].number } ?? 0
+        return closing
+    }
+
     /// Ends the open sections, after the last sheet.
     mutating func finish() throws(FileRefused) {
         try endSections(keepingOuter: false)
+        if !possibleSums.isEmpty, file.totals.whole != file.lines.count, file.totals.parts == 0 || file.totals.differing > 0 {
+            let rows: String = possibleSums.prefix(12).joined(separator: ", ") + (possibleSums.count > 12 ? "…" : "")
+            file.account.guess(
+                Sentence("These rows have as many hours as the rows under them, and both count. Delete any that is only a sum: %@.", rows))
+        }
         guard !withoutHours.isEmpty else { return }
         let rows: String = withoutHours.prefix(12).joined(separator: ", ") + (withoutHours.count > 12 ? "…" : "")
         file.account.guess(Sentence("Where the hours are empty, one lesson is taken. Rows: %@.", rows))
@@ -102,7 +135,7 @@ struct PlanTable {
     func cell(_ role: PlanColumns.Role, of row: Sheet.Row) -> String { columns[role].map { row[$0] } ?? "" }
 
     /// Returns a row's lesson numbers, from the number column («№ п/п», «№ урока») that names the most lessons.
-    private func numbers(of row: Sheet.Row) -> PlanWords.Numbers? {
+    func numbers(of row: Sheet.Row) -> PlanWords.Numbers? {
         columns.roles.indices.filter { columns.roles[$0] == .number }.compactMap { PlanWords.numbers(row[$0]) }.max { $0.count < $1.count }
     }
 
@@ -146,6 +179,8 @@ struct PlanTable {
         if let label, number == nil, isHolidays(row, label: label, before: following) {
             return skip(row, Sentence("Lessons get their days from the timetable."))
         }
+        if row.number <= lastSharing { return try lesson(row, number: number, merges: merges) }
+        let isShared: Bool = sharedHours(of: row, among: merges) != nil
         let isSummed: Bool = lastSummed.map { row.number <= $0 } ?? false
         if lastSummed != nil, !isSummed {
             lastSummed = nil
@@ -153,7 +188,7 @@ struct PlanTable {
         }
         if let label, !isSummed,
             isSection(row, label: label, number: number, merges: merges, next: following.first)
-                || label == columns[.topic] && takeAsSum(row, number: number, of: following)
+                || label == columns[.topic] && !isShared && takeAsSum(row, number: number, of: following)
         {
             try begin(heading: row, label: label)
             let others = filled.filter { $0 > label && PlanWords.hours(row[$0]) == nil }.map { row[$0] }
@@ -161,8 +196,7 @@ struct PlanTable {
         }
         let isMerged = merges.contains { $0.rows.lowerBound < row.number && $0.columns.contains(columns[.topic] ?? 0) }
         if cell(.topic, of: row).isEmpty, !isMerged {
-            guard number != nil, !file.lines.isEmpty, following.contains(where: { !cell(.topic, of: $0).isEmpty }) || filled.count > 1
-            else {
+            guard number != nil, !file.lines.isEmpty, row.number < lastTopic || filled.count > 1 else {
                 return skip(row, Sentence("It has no topic."))
             }
             file.account.guess(Sentence("Row %@ has no topic, and gets the one above it.", place(row)))
@@ -170,6 +204,7 @@ struct PlanTable {
         if filled == [columns[.topic]], let next = following.first, !cell(.hours, of: next).isEmpty {
             file.account.guess(Sentence("Row %@ has no hours and is taken as one lesson. If it is a section, delete the row.", place(row)))
         }
+        if !isShared { doubtHours(of: row, before: following) }
         try lesson(row, number: number, merges: merges)
     }
 

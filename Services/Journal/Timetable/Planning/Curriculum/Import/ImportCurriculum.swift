@@ -13,6 +13,9 @@ struct ImportCurriculum {
         let why: Sentence
     }
 
+    private static let mergedHours: Sentence = Sentence(
+        "Its hours are merged with the row above and count once. If subgroups share them, name the subgroups.")
+
     private let table: Table
     private let context: CurriculumContext
     private let index: NameIndex
@@ -73,11 +76,18 @@ struct ImportCurriculum {
         var teacher: String = ""
         var bad: [ListOutcome.BadRow] = []
         let cellCounts: [Int: Int] = Dictionary(table.rows.map { ($0.line, 1) }, uniquingKeysWith: +)
+        // Whose hours the current cell has given. A merged one counts once for each class, subgroup and subject of a block.
+        var counted: Set<[String]> = []
         for row in table.rows {
             if isByTeachers, row["teacher"].isEmpty, !teacher.isEmpty {
                 account.guess(CurriculumList.teacherAbove)
             } else {
                 teacher = row["teacher"]
+            }
+            if !row.continued.contains("hours") { counted = [] }
+            guard counted.insert([row["class"], row["group"], row["block"].isEmpty ? "" : row["subject"]]).inserted else {
+                account.skip(table.place(ofLine: row.line), cells: row.cells, why: Self.mergedHours)
+                continue
             }
             do throws(Refusal) { try read(row, teacher: teacher) } catch {
                 let subject: String = "\(row["class"]) \(row["subject"])".shortenedCell
