@@ -32,6 +32,7 @@ import Web
     static func concerns(_ parts: Parts) -> [ReadinessCheck] { [WatchStandbys.check(parts.database)] }
 
     static func afterLosing(_ period: DateInterval, in transaction: borrowing Transaction, outbox: Outbox) throws {
+        try PartnerNumbers.jump(in: transaction)
         try RecoverDebits.noteLoss(of: period, in: transaction)
         try outbox.publish(BooksRewound(rewindID: .v7(), from: period.start, until: period.end), in: transaction)
     }

@@ -112,6 +112,27 @@ extension Cabinet {
         }
     }
 
+    @Test("after lost writes a partner gets no number that a lost payment had, and a repeat keeps its number")
+    func numbersAfterRestore() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let school = cabinet.school
+            let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
+            var numbers: [Int64] = []
+            for payment in ["1", "2", "3"] {
+                let answer = try await terminal.pay(payment, "0270000001", "1000.00")
+                numbers.append(try #require(answer["prv_txn"].flatMap { Int64($0) }))
+                // The same backup is restored each time.
+                try await school.database.transaction { transaction in
+                    _ = try transaction.first(
+                        "select setval(pg_get_serial_sequence('partner_payment', 'own_number'), 1, false)", as: Int64.self)
+                    try LedgerService.afterLosing(DateInterval(), in: transaction, outbox: school.outbox)
+                }
+            }
+            #expect(numbers[0] < numbers[1] && numbers[1] < numbers[2])
+            try await expectEqual(terminal.pay("1", "0270000001", "1000.00")["prv_txn"], "\(numbers[0])")
+        }
+    }
+
     @Test("AC-03: every refusal has its code, and none of them moves money")
     func refusals() async throws {
         try await Cabinet.story(school) { cabinet in
