@@ -18,6 +18,7 @@ from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, t
 
 # isort: split
 import office
+import restore_steps
 import upgrade_steps
 from conftest import wait_for
 from empty_school import Hour, School, follow, need, register
@@ -150,6 +151,7 @@ def test_the_director_takes_papers_and_the_export(story: Story, new_page: Callab
 def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
     units = [f"zvonok-{service}.service" for service in (*SERVICES, "bridge")]
     units += [f"zvonok-{task}@ledger.{kind}" for task in ("backup", "drill") for kind in ("service", "timer")]
+    units += ["zvonok-archive.service", "zvonok-archive.timer"]
     story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
     assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""
     story.type("journalctl -u zvonok-ledger")
@@ -244,19 +246,22 @@ def test_backups_are_encrypted_from_now_on(story: Story) -> None:
 
 
 def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
-    """Of all that zvonok-setup made or was given, only /etc/zvonok and /var/backups/zvonok are left."""
-    story.first.run(f"""
-        systemctl stop {' '.join(f'zvonok-{service}' for service in SERVICES)} rabbitmq-server postgresql
-        pg_dropcluster 15 main; pg_createcluster 15 main
-        rm -r /var/lib/rabbitmq/mnesia/* /var/lib/zvonok /etc/rabbitmq/zvonok* /etc/rabbitmq/conf.d /etc/nginx/sites-*/zvonok-setup
-        rm -r /etc/rabbitmq/enabled_plugins /etc/systemd/system/zvonok-* /etc/systemd/enabled/zvonok-* /etc/ssl/school""")
-    story.type("zvonok-setup --certificate /etc/zvonok/tls")
-    story.type("zvonok-restore all")
+    restore_steps.restore_dumps_after_a_night(story)
     page.context.clear_cookies()
     story.sign_in(page, story.login)
     assert page.goto("/identity/people").status == 200 and "sign-in" not in page.url
     story.pass_the_turnstile()
     assert RIGHT_BOOKS in story.type("ledger verify")
+
+
+def test_a_new_machine_is_restored_to_the_latest_payment_and_to_a_minute(story: Story, page: Page) -> None:
+    restore_steps.restore_to_a_minute_on_a_new_machine(story)
+    expect_every_service_to_answer(page)
+    story.pass_the_turnstile()
+
+
+def test_a_staging_copy_has_the_data_and_stays_isolated(story: Story) -> None:
+    restore_steps.make_a_staging_copy(story)
 
 
 def test_the_lines_for_servers_of_ones_own(story: Story) -> None:

@@ -23,17 +23,17 @@ print(urllib.request.urlopen(request, context=ssl.create_default_context(cafile=
 
 
 class Terminal:
-    def __init__(self, story: Story) -> None:
-        self.story = story
-        said = story.command("ledger partners add kiosk --title Kiosk --dialect osmp --from 127.0.0.0/8")
+    def __init__(self, story: Story, name: str = "kiosk") -> None:
+        self.story, self.name = story, name
+        said = story.command(f"ledger partners add {name} --title {name} --dialect osmp --from 127.0.0.0/8")
         self.password = re.findall(r"password (\S+)", said)[0]
         self.account = office.first_to_pass(story, "u.account_number")
 
     def pay(self, number: int) -> str:
         """Pays 1,000 roubles, and returns Ledger's number of the payment. A terminal repeats until it gets an answer."""
         now = self.story.sql("select to_char(now() at time zone 'Europe/Moscow', 'YYYYMMDDHH24MISS')")
-        address = f"{ADDRESS}/ledger/partners/kiosk?command=pay&txn_id={number}&txn_date={now}&account={self.account}&sum=1000.00"
-        command = shlex.join(["python3", "-c", ASK, address, f"kiosk:{self.password}"])
+        address = f"{ADDRESS}/ledger/partners/{self.name}?command=pay&txn_id={number}&txn_date={now}&account={self.account}&sum=1000.00"
+        command = shlex.join(["python3", "-c", ASK, address, f"{self.name}:{self.password}"])
         wait_for(lambda: "<result>0<" in self.story.first.attempt(command).stdout, "Ledger takes the payment", 180)
         return re.findall(r"<prv_txn>(\d+)", self.story.first.run(command))[0]
 

@@ -8,8 +8,6 @@ DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
 OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md", DEPLOY / "manual" / "going-back.md"]
-#: The section of backup.md whose lines test_point_in_time.py types instead.
-RECIPE = re.compile(r"^## Restoring to a minute\n.*?(?=^## )", re.MULTILINE | re.DOTALL)
 #: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.
 RUNNABLE = ("identity", "ledger", "canteen", "access", "journal", "notifier", "PROGRAM", "zvonok-topology", "openssl", "echo")
 #: Beginnings of lines that its installation cannot run, each with what does.
@@ -33,12 +31,6 @@ def lines_of(block: str) -> list[str]:
     return [re.sub(r"(^|\s+)#.*", "", line).strip() for line in block.replace("\\\n", " ").splitlines()]
 
 
-def recipe(language: str) -> list[str]:
-    """The blocks of the recipe for restoring to a minute."""
-    (section,) = RECIPE.findall(OF_A_MACHINE[1].read_text())
-    return [text for its, text in BLOCK.findall(section) if its == language]
-
-
 def commands(page: Path) -> list[str]:
     """The lines of the page's `sh` blocks without their comments, then the commands in its sentences; each once."""
     lines = [line for block in blocks(page, "sh") for line in lines_of(block)]
@@ -53,8 +45,7 @@ def for_operations() -> list[str]:
 
 
 def for_packages() -> set[str]:
-    lines = {line for page in OF_A_MACHINE for line in commands(page) if not line.startswith("deploy/test")}
-    return lines - {line for block in recipe("sh") for line in lines_of(block)}
+    return {line for page in OF_A_MACHINE for line in commands(page) if not line.startswith("deploy/test")}
 
 
 def named(beginning: str, lines: Collection[str]) -> str:

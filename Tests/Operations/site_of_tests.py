@@ -11,6 +11,8 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path += [str(ROOT / "deploy"), str(ROOT / "deploy" / "demo"), str(ROOT / "Tests" / "Released")]
+# zvonok_tools imports Debian's psycopg2.
+sys.path.append("/usr/lib/python3/dist-packages")
 
 from school import Demo  # noqa: E402
 from stack import services  # noqa: E402

@@ -122,6 +122,23 @@ def test_a_dump_that_fails_on_the_way_destroys_nothing(site: Site, tmp_path: Pat
         assert complaint in site.refused("restore", "access", "--from", dump)
 
 
+def test_the_empty_backups_of_a_new_machine_do_not_hide_the_real_one(site: Site, tmp_path: Path) -> None:
+    def next_partner_number() -> int:
+        return int(site.value("select nextval('ledger.partner_payment_own_number_seq')"))
+
+    site.deploy("backup", "ledger", "--folder", tmp_path)
+    lost_number = next_partner_number()
+    site.lose("ledger")
+    for _night in range(2):
+        site.deploy("backup", "ledger", "--folder", tmp_path)
+    real = min(tmp_path.glob("ledger/ledger-*"))
+    assert f"has no school, but {real.name} has" in site.refused("restore", "ledger", "--folder", tmp_path, "--other-schools")
+    assert f"from {real}" in site.deploy("restore", "ledger", "--folder", tmp_path, "--skip-empty")
+    assert next_partner_number() > lost_number
+    real.write_text("damaged")
+    assert "an older backup cannot be checked" in site.refused("restore", "ledger", "--folder", tmp_path, "--skip-empty")
+
+
 def test_a_copy_that_is_still_connected_stops_the_restore(site: Site) -> None:
     secrets = services.secrets_file.load(site.layout.secrets, [])
     conninfo = services.connection(site.layout, "access", secrets["postgres.access"])

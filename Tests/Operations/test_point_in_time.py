@@ -1,121 +1,157 @@
-"""The manual's recipe for restoring to a minute, line by line, with this installation's paths and its supervisor for systemd."""
+"""The WAL archive with a real pgBackRest, on this installation's server. The tests are one story, in their order."""
 
 import os
-import shutil
-import subprocess
 import tempfile
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
-import manual
 import pytest
 from site_of_tests import SERVICES, Site, eventually
 
 # isort: split
-from stack import servers, services
+from stack import services
+from zvonok_tools.installation import Checkout
+from zvonok_tools.pitr import archiving, health, moments, recovery
+from zvonok_tools.pitr.archive import Archive
+from zvonok_tools.pitr.command import back_up_if_due
+from zvonok_tools.pitr.server import Server, give_to_postgres
+from zvonok_tools.system import Failed
 
-INSTALL, PREPARE, CHECK, RESTORE, RESUME = manual.recipe("sh")
-(CONFIGURATION,) = manual.recipe("ini")
 
-
-class Operator:
-    def __init__(self, site: Site, folder: Path) -> None:
-        self.site = site
-        self.values = {
-            "/var/lib/pgbackrest": f"{folder}/repository",
-            "/var/lib/postgresql/15/main": site.value("show data_directory"),
-            "/etc/cron.d": str(folder),
-            "pgbackrest --": f"pgbackrest --config={folder}/pgbackrest.conf --",
-            "[global]": f"[global]\nlog-path={folder}\nlock-path={folder}\nspool-path={folder}",
-            "[zvonok]": f"[zvonok]\npg1-socket-path={folder}\npg1-port={site.layout.ports.postgres}\npg1-user=postgres",
-            **({} if os.geteuid() == 0 else {"runuser -u postgres -- ": ""}),
-        }
-        self.environment = os.environ | {
-            "PGHOST": str(folder), "PGPORT": str(site.layout.ports.postgres), "PGUSER": "postgres",
-            "PGPASSWORD": services.secrets_file.load(site.layout.secrets, [])["postgres"]}
-
-    def filled(self, text: str) -> str:
-        for printed, ours in self.values.items():
-            text = text.replace(printed, ours)
-        return text
-
-    def shell(self, line: str) -> str:
-        done = subprocess.run(["bash", "-c", line], cwd="/", env=self.environment, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, f"{line}\n{done.stdout}{done.stderr}"
-        return done.stdout.strip()
-
-    def systemctl(self, verb: str, *units: str) -> None:
-        for name in ("postgres" if unit == "postgresql@15-main" else unit.removeprefix("zvonok-") for unit in units):
-            if verb != "start":
-                self.site.stop(name)
-            if verb != "stop":
-                (self.site.layout.hold / name).unlink()
-                eventually("PostgreSQL answers", lambda: servers.postgres_answers(self.site.layout))
-
-    def type(self, block: str) -> None:
-        for line in manual.lines_of(block):
-            if line.startswith("systemctl "):
-                self.systemctl(*self.shell(line.replace("systemctl", "echo")).split())
+@pytest.fixture(scope="module")
+def archive(site: Site) -> Iterator[Archive]:
+    class Supervised(Server):
+        def control(self, verb: str) -> None:
+            if verb == "stop":
+                site.stop("postgres")
             else:
-                self.shell(self.filled(line))
+                (site.layout.hold / "postgres").unlink()
 
-
-@pytest.fixture
-def operator(site: Site) -> Iterator[Operator]:
     # Not `tmp_path`, which PostgreSQL's account cannot enter.
-    with tempfile.TemporaryDirectory() as name:
+    with tempfile.TemporaryDirectory() as name, pytest.MonkeyPatch.context() as patch:
         folder = Path(name)
-        if os.geteuid() == 0:
-            shutil.chown(folder, "postgres")
-        made = Operator(site, folder)
-        (folder / "pgbackrest.conf").write_text(made.filled(CONFIGURATION))
-        (folder / "pgbackrest.conf").chmod(0o644)
-        settings = Path(site.value("show data_directory")) / "postgresql.auto.conf"
-        before = settings.read_text()
+        give_to_postgres(folder)
+        patch.setenv("PGPASSWORD", services.secrets_file.load(site.layout.secrets, [])["postgres"])
+        server = Supervised("15", str(site.layout.ports.postgres), Path(site.value("show data_directory")), folder)
+        before = (server.data / "postgresql.auto.conf").read_text()
         # pgBackRest connects through a socket, as Debian's server has one.
         site.demo.ask(f"alter system set unix_socket_directories = '{folder}'")
-        made.systemctl("restart", "postgres")
+        server.stop()
+        server.start()
+        made = Archive(server, folder / "settings.conf", folder / "pgbackrest.conf")
+        made.create_settings(folder / "none")
+        paths = "".join(f"\n{kind}-path={folder}" for kind in ("log", "lock", "spool"))
+        made.settings.write_text(made.settings.read_text().replace("/var/lib/pgbackrest", f"{folder}/repository{paths}"))
         yield made
-        settings.write_text(before)
-        made.systemctl("restart", "postgres")
+        server.stop()
+        (server.data / "postgresql.auto.conf").write_text(before)
+        server.control("start")
     services.wait_until_ready(site.layout, 180)
 
 
-def test_the_server_goes_back_to_a_minute_and_the_services_catch_up(site: Site, operator: Operator, tmp_path: Path) -> None:
-    def enter(number: str, name: str) -> None:
-        (tmp_path / "pupils.csv").write_text(
+def enter(site: Site, number: str, name: str) -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "pupils.csv").write_text(
             f"school,class,pupil_number,surname,given_name,patronymic,gender,birth_date\nfive,1А,{number},{name},Ильинична,f,2019-06-01\n")
-        site.demo.run("identity", "import-roster", tmp_path)
+        site.demo.run("identity", "import-roster", folder)
 
-    def who_knows(number: str) -> set[str]:
-        question = f"select count(*) from {{}}.directory_pupil where roster_number = '{number}' and not ended"
-        return {service for service in SERVICES if site.value(question.format(service)) == "1"}
 
-    def epochs() -> list[int]:
-        return [int(site.value(f"select epoch from {service}.owner_epoch")) for service in SERVICES]
+def who_knows(site: Site, number: str) -> set[str]:
+    question = f"select count(*) from {{}}.directory_pupil where roster_number = '{number}' and not ended"
+    return {service for service in SERVICES if site.value(question.format(service)) == "1"}
 
-    operator.type(PREPARE)
-    # At the chosen moment the news of a pupil is on its way to Journal. After the restore neither an outbox nor the broker has it.
-    site.stop("journal")
-    enter("EARLY", "Рябова,Ольга")
-    eventually("the others know her", lambda: who_knows("EARLY") == set(SERVICES) - {"journal"})
-    eventually("Identity has sent everything", lambda: site.value("select count(*) from identity.outbox") == "0")
+
+def next_moment(site: Site) -> float:
     moment = site.value("select date_trunc('second', now()) + interval '2 seconds'")
     site.demo.ask(f"select pg_sleep_until('{moment}')")
-    operator.systemctl("start", "journal")
-    enter("LATE", "Зимина,Дарья")
-    eventually("all know both", lambda: who_knows("EARLY") == who_knows("LATE") == set(SERVICES))
+    return moments.parsed(moment)
+
+
+def restore(site: Site, archive: Archive, target: float) -> recovery.Outcome:
+    """Restores and starts the services, whose epochs and partners' numbers must end above those of before."""
+    def counters() -> list[int]:
+        epochs = [f"select epoch from {service}.owner_epoch" for service in SERVICES]
+        return [int(site.value(sql)) for sql in [*epochs, "select last_value from ledger.partner_payment_own_number_seq"]]
+
+    before = counters()
+    outcome = recovery.recover(Checkout(), archive, target)
+    for service in SERVICES:
+        Checkout().start(service)
+    eventually("every counter is ahead", lambda: all(new > old for new, old in zip(counters(), before, strict=True)))
+    eventually("all have caught up", lambda: all(map(site.has_caught_up, SERVICES)))
+    assert health.of_archive(archive).faults() == []
+    return outcome
+
+
+def drop_wal(archive: Archive) -> None:
+    """With a bound of nothing, pgBackRest drops each segment as it does when the queue is full."""
+    usual = archive.settings.read_text()
+    archive.settings.write_text(usual.replace("4GiB", "0"))
+    archive.write_config()
+    archive.server.sql("select pg_logical_emit_message(true, '', ''); select pg_switch_wal()")
+    eventually("the gap is reported", lambda: health.of_archive(archive).has_gap)
+    archive.settings.write_text(usual)
+    archive.write_config()
+    archive.flush()
+
+
+def test_an_empty_folder_becomes_an_archive_only_on_request(site: Site, archive: Archive) -> None:
+    with pytest.raises(Failed, match="not mounted"):
+        archiving.switch_on(archive, may_begin=False)
+    archiving.switch_on(archive, may_begin=True)
+    archiving.switch_on(archive, may_begin=False)
+    assert len(archive.base_backups()) == 1 and health.of_archive(archive).faults() == []
+    services.wait_until_ready(site.layout, 180)
+
+
+def test_the_server_goes_to_a_moment_to_a_later_one_and_to_where_it_was(site: Site, archive: Archive) -> None:
+    # At the first moment the news of a pupil is on its way to Journal. After the restore neither an outbox nor the broker has it.
+    site.stop("journal")
+    enter(site, "EARLY", "Рябова,Ольга")
+    eventually("the others know her", lambda: who_knows(site, "EARLY") == set(SERVICES) - {"journal"})
+    eventually("Identity has sent everything", lambda: site.value("select count(*) from identity.outbox") == "0")
+    first = next_moment(site)
+    Checkout().start("journal")
+    enter(site, "LATE", "Зимина,Дарья")
+    eventually("all know both", lambda: who_knows(site, "EARLY") == who_knows(site, "LATE") == set(SERVICES))
+    second = next_moment(site)
     site.settle()
-    operator.type(CHECK)
-    epochs_before = epochs()
     dead_letters = site.demo.queued()[1]
 
-    operator.type(RESTORE.replace("2026-12-26 11:40:00+03", moment))
-    eventually("the recovery ends", lambda: operator.shell(operator.filled(manual.lines_of(RESTORE)[-1])) == "f")
-    assert who_knows("EARLY") == set(SERVICES) - {"journal"} and not who_knows("LATE")
-    operator.type(RESUME)
-    eventually("every epoch is raised", lambda: all(now > before for now, before in zip(epochs(), epochs_before, strict=True)))
-    eventually("all have caught up", lambda: all(map(site.has_caught_up, SERVICES)))
-    assert who_knows("EARLY") == set(SERVICES) and not who_knows("LATE")
+    assert restore(site, archive, first).reached <= first
+    assert who_knows(site, "EARLY") == set(SERVICES) and not who_knows(site, "LATE")
+    enter(site, "BETWEEN", "Лосева,Анна")
+    (undo,) = restore(site, archive, second).notes
+    assert who_knows(site, "LATE") == set(SERVICES) and not who_knows(site, "BETWEEN")
+    restore(site, archive, moments.parsed(undo.split('"')[1]))
+    assert who_knows(site, "BETWEEN") == set(SERVICES) and not who_knows(site, "LATE")
     site.settle()
     assert "The books are right" in site.demo.run("ledger", "verify") and site.demo.queued()[1] == dead_letters
+    assert os.listdir(archive.server.data.parent) == ["data"]
+
+
+def test_a_failure_is_reported_while_it_lasts_and_a_gap_until_a_new_base_backup(archive: Archive) -> None:
+    archive.server.sql("alter system set archive_command = 'false'; select pg_reload_conf()")
+    eventually("the failure is reported", lambda: archive.server.sql("select pg_switch_wal()") and health.of_archive(archive).failure)
+    assert not health.of_archive(archive).has_gap
+    archiving.switch_on(archive, may_begin=False)
+    eventually("the queue is archived", lambda: not health.of_archive(archive).faults())
+    drop_wal(archive)
+    state = health.of_archive(archive)
+    assert state.has_gap and not state.failure
+    back_up_if_due(archive)
+    assert health.of_archive(archive).faults() == []
+
+
+def test_a_moment_after_a_gap_changes_nothing_and_latest_says_where_it_stopped(site: Site, archive: Archive) -> None:
+    drop_wal(archive)
+    after_gap = time.time()
+    enter(site, "BEYOND", "Белова,Ирина")
+    with pytest.raises(Failed, match="has a gap before that time"):
+        recovery.recover(Checkout(), archive, next_moment(site))
+    eventually("all run and know her", lambda: all(map(site.has_caught_up, SERVICES)) and who_knows(site, "BEYOND") == set(SERVICES))
+    outcome = restore(site, archive, moments.LATEST)
+    assert outcome.reached < after_gap and not who_knows(site, "BEYOND")
+    (kept,) = archive.server.data.parent.glob("data.before-restore-*")
+    assert "has a gap" in outcome.notes[0] and str(kept) in outcome.notes[1]

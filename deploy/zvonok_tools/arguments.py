@@ -9,9 +9,16 @@ from .installation import SERVICES, Installation
 from .system import ERRORS, Failed
 
 
-def parser_for(description: str | None, installation: Installation) -> argparse.ArgumentParser:
+def service_name(text: str) -> str:
+    if text not in (*SERVICES, "all"):
+        raise argparse.ArgumentTypeError(f"«{text}» is none of {', '.join(SERVICES)}, all")
+    return text
+
+
+def parser_for(description: str | None, installation: Installation, needs_services: bool = True) -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("services", nargs="+", choices=[*SERVICES, "all"], metavar="SERVICE", help=f"{', '.join(SERVICES)}, or all")
+    parser.add_argument(
+        "services", nargs="+" if needs_services else "*", type=service_name, metavar="SERVICE", help=f"{', '.join(SERVICES)}, or all")
     parser.add_argument("--folder", type=Path, default=installation.backups, help="has a folder for each service (%(default)s)")
     return parser
 

@@ -81,6 +81,21 @@ class BackupFolder:
             return backups[-1]
         raise Failed(f"{self.path} holds no backup")
 
+    def older_with_schools(self, dump: Dump, private_key: Path | None) -> Path | None:
+        """The newest backup before `dump` that has a school. Fails if there is none but one that cannot be read, which may have some."""
+        unreadable = None
+        backups = self.backups()
+        for path in reversed(backups[:backups.index(dump.path)] if dump.path in backups else backups):
+            try:
+                with Dump.opened(path, self.service, private_key) as older:
+                    if older.schools:
+                        return path
+            except Failed as error:
+                unreadable = unreadable or error
+        if unreadable:
+            raise Failed(f"{dump.path} has no school, and an older backup cannot be checked: {unreadable}")
+        return None
+
     def new_name(self, prefix: str) -> Path:
         moment = datetime.datetime.now(datetime.UTC)
         while any(self.path.glob(f"{prefix}-{moment:%Y%m%dT%H%M%SZ}.*")):

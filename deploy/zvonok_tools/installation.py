@@ -33,6 +33,21 @@ class Installation:
 
     configs = CONFIGS
     backups = Path("/var/backups/zvonok")
+    #: It lies outside the configurations, which a staging copy gets from the real installation.
+    staging_mark = Path("/var/lib/zvonok/staging")
+
+    @property
+    def is_staging(self) -> bool:
+        return os.path.exists(self.staging_mark)
+
+    @property
+    def archive_settings(self) -> Path:
+        """Exists once `zvonok-setup --pitr` has run."""
+        return self.configs / "pgbackrest.conf"
+
+    @property
+    def archives_wal(self) -> bool:
+        return self.archive_settings.exists() and not self.is_staging
 
     @property
     def public_keys(self) -> Path:
@@ -127,6 +142,7 @@ class Checkout(Installation):
         self.layout = demo_layout()
         self.configs = self.layout.config
         self.backups = self.layout.folder / "backups"
+        self.staging_mark = self.layout.folder / "staging"
 
     def program(self, service: str) -> Path:
         return self.layout.binary(service)

@@ -2,20 +2,28 @@
 
 It checks the dumps, stops the services, copies what it is about to replace, loads and migrates, raises the epochs, starts the services,
 and waits until they have caught up. A dump that is damaged, too new, another service's or another installation's changes nothing.
+With --to, all services go to one moment of the WAL archive instead.
 """
 
+import argparse
 import contextlib
 import datetime
+import os
+import subprocess
 import urllib.parse
 from dataclasses import dataclass
 from pathlib import Path
 
-from . import arguments, catching_up, management
+from . import arguments, catching_up, management, partner_numbers
 from .drill import data_checks
 from .dumps import BackupFolder, Dump
-from .installation import SERVICES, Installation, of_this_machine
+from .installation import SERVICES, Checkout, Installation, of_this_machine
+from .pitr import archiving, moments, recovery
+from .pitr.archive import Archive
 from .schema import Schema
-from .system import ERRORS, Failed, say, wait_for, write_file
+from .setup import staging
+from .setup.command import host_name
+from .system import ERRORS, Failed, say, write_file
 
 #: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
 FACTS = {("ledger", "canteen.ledger"): "ledger.charges.booked.v1"}
@@ -80,15 +88,6 @@ def republications(installation: Installation, services: list[str]) -> list[tupl
         if (reader := queue.partition(".")[0]) in SERVICES and (owner in services or reader in services)]
 
 
-def refuse_running_copies(target: Target) -> None:
-    def are_gone() -> None:
-        if sessions := target.schema.other_sessions():
-            raise Failed(f"stop every copy of {target.service} first; still connected: {', '.join(sessions)}")
-
-    # The server notices a moment later that a process has left.
-    wait_for(are_gone, seconds=5)
-
-
 def copy_present_contents(target: Target) -> None:
     if not target.safety_copy:
         return
@@ -112,6 +111,8 @@ def load(installation: Installation, target: Target) -> None:
     target.is_replaced = True
     schema.analyze()
     installation.run(target.service, "migrate")
+    if target.service == "ledger":
+        schema.query(partner_numbers.JUMP)
     for outcome in outcomes if schema.has_table("backup_outcome") else []:
         schema.query(f"delete from {schema.name}.backup_outcome where task = %s", outcome[0])
         schema.record("values (%s, %s, %s, %s, %s)", *outcome)
@@ -127,7 +128,7 @@ def replace_all(installation: Installation, targets: list[Target]) -> list[str]:
             if installation.stop(target.service):
                 stopped.append(target.service)
         for target in targets:
-            refuse_running_copies(target)
+            target.schema.refuse_other_sessions()
         for target in targets:
             copy_present_contents(target)
         for target in targets:
@@ -187,38 +188,74 @@ def restore(installation: Installation, targets: list[Target]) -> None:
     # A day earlier, because the school's day is not the machine's.
     left += republish(installation, pairs, min(target.dump.made_at for target in targets).date() - datetime.timedelta(days=1))
     left += catching_up.wait(installation, ready)
-    for service in services:
+    conclude(installation, {target.service: str(target.dump.made_at) for target in targets}, left)
+
+
+def conclude(installation: Installation, restored_to: dict[str, str], left: list[str]) -> None:
+    """Checks the data, and says what each service has lost and what is left to do."""
+    for service in restored_to:
         try:
             for check in data_checks(installation, service):
                 say(f"{service}: " + installation.run(service, check).strip())
         except Failed as error:
             left.append(str(error))
-    for target in targets:
-        aftermath = AFTERMATH.get(target.service, "Tell the school.")
-        say(f"{target.service}: what it accepted after {target.dump.made_at} is lost. {aftermath}")
+    for service, moment in restored_to.items():
+        if installation.is_staging:
+            say(f"{service}: this staging copy has the data of {moment}")
+        else:
+            say(f"{service}: what it accepted after {moment} is lost. {AFTERMATH.get(service, 'Tell the school.')}")
     if left:
         raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
-    say(f"restored: {', '.join(services)}")
+    say(f"restored: {', '.join(restored_to)}")
 
 
-def main() -> None:
-    installation = of_this_machine()
-    parser = arguments.parser_for(__doc__, installation)
-    parser.add_argument("--from", dest="file", type=Path, help="this dump instead of the newest; for one service")
-    parser.add_argument("--no-copy", action="store_true", help="do not copy what is replaced: for a schema that cannot be read any more")
-    parser.add_argument("--other-schools", action="store_true", help="accept a dump that knows none of this installation's schools")
-    arguments.add_private_key(parser)
-    options = parser.parse_args()
-    services = arguments.chosen(options.services, installation)
-    if options.file and len(services) > 1:
-        parser.error("--from goes with one service")
+def run_setup(*options: str) -> bool:
+    return subprocess.run(["zvonok-setup", *options], check=False).returncode == 0
+
+
+def restore_to_moment(installation: Installation, target: float) -> None:
+    outcome = recovery.recover(installation, Archive.of(installation), target)
+    reached = moments.printed(outcome.reached)
+    try:
+        # The restored server has the passwords and the migrations of its time.
+        if run_setup():
+            # What was in the broker at that moment is in no database.
+            left = republish(installation, list(FACTS), datetime.date.fromtimestamp(outcome.reached) - datetime.timedelta(days=1))
+        else:
+            left = ["zvonok-setup has failed, as it says above: remove the cause and run it again"]
+        conclude(installation, dict.fromkeys(SERVICES, reached), left)
+    finally:
+        say("\n".join([f"The restore reached {reached}, the time of its last transaction.", *outcome.notes]))
+
+
+def refuse_to_ignore_archive(installation: Installation) -> None:
+    """On a new machine, dumps would lose what the lost server archived after them."""
+    if installation.archives_wal and not any(known_schools(installation).values()):
+        raise Failed(
+            "this installation has a WAL archive, which is usually newer than the dumps: restore with `--to latest`. "
+            "--ignore-archive takes the dumps all the same")
+
+
+def open_dump(folder: BackupFolder, options: argparse.Namespace, held: contextlib.ExitStack) -> Dump:
+    """A new machine's nightly backup may have run before the restore; its empty dumps must not hide the real ones."""
+    dump = held.enter_context(Dump.opened(options.file or folder.newest(), folder.service, options.private_key))
+    if dump.schools or (options.file and options.other_schools) or not (older := folder.older_with_schools(dump, options.private_key)):
+        return dump
+    if not options.skip_empty:
+        raise Failed(f"{dump.path} has no school, but {older.name} has. --skip-empty takes each service's newest dump that has one")
+    return held.enter_context(Dump.opened(older, folder.service, options.private_key))
+
+
+def restore_dumps(installation: Installation, services: list[str], options: argparse.Namespace) -> None:
+    if not options.ignore_archive:
+        refuse_to_ignore_archive(installation)
     with contextlib.ExitStack() as held:
         targets = []
         for service in services:
             folder = BackupFolder(options.folder, service, installation.public_keys)
             schema = Schema(service, installation.setting(service, "postgres.url"))
             held.enter_context(folder.locked())
-            dump = held.enter_context(Dump.opened(options.file or folder.newest(), service, options.private_key))
+            dump = open_dump(folder, options, held)
             if not schema.exists():
                 raise Failed(f"the database has no schema {service}; zvonok-setup or `{service} migrate --admin` makes it")
             say(f"{service}: from {dump.path}, made at {dump.made_at}")
@@ -227,3 +264,52 @@ def main() -> None:
         if not options.other_schools:
             refuse_other_schools(installation, targets)
         restore(installation, targets)
+
+
+def parse_options(installation: Installation) -> argparse.Namespace:
+    parser = arguments.parser_for(__doc__, installation, needs_services=False)
+    parser.add_argument("--from", dest="file", type=Path, help="this dump instead of the newest; for one service")
+    parser.add_argument("--no-copy", action="store_true", help="do not copy what is replaced: for a schema that cannot be read any more")
+    parser.add_argument("--other-schools", action="store_true", help="accept a dump that knows none of this installation's schools")
+    parser.add_argument("--skip-empty", action="store_true", help="pass over newer dumps that have no school")
+    parser.add_argument("--ignore-archive", action="store_true", help="fill a new machine from dumps although there is a WAL archive")
+    arguments.add_private_key(parser)
+    parser.add_argument("--to", type=moments.parsed, metavar="TIME", help="from the WAL archive: «2026-12-26 11:40+03», or `latest`")
+    parser.add_argument("--staging", type=host_name, metavar="HOST", help="make this new machine a copy that calls nobody, under this name")
+    options = parser.parse_args()
+    if options.to is None and not options.services:
+        parser.error("name the services, or `all`, or give --to")
+    if (options.to is not None or options.staging) and (options.services not in ([], ["all"]) or options.file):
+        parser.error("--to and --staging restore all services together")
+    for_dumps = [options.no_copy, options.other_schools, options.skip_empty, options.ignore_archive, options.private_key]
+    if options.to is not None and (any(for_dumps) or options.folder != installation.backups):
+        parser.error("--to reads no dumps, and takes none of their options")
+    if options.file and len(arguments.chosen(options.services, installation)) > 1:
+        parser.error("--from goes with one service")
+    return options
+
+
+def main() -> None:
+    installation = of_this_machine()
+    options = parse_options(installation)
+    if (options.to is not None or options.staging) and (isinstance(installation, Checkout) or os.geteuid() != 0):
+        raise Failed("--to and --staging are for root on a machine with the packages")
+    # `su` leaves root without the folder of runuser.
+    os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
+    if options.to is not None:
+        if not installation.archive_settings.exists():
+            raise Failed(f"{installation.archive_settings} is missing: --to needs the archive of `zvonok-setup --pitr`")
+        archiving.require_pgbackrest()
+    if options.staging:
+        staging.mark(installation, options.staging)
+    # Without the flag too: a fresh copy of the real configurations must not lead a restore to the real servers.
+    if installation.is_staging:
+        staging.isolate(installation)
+    if options.staging and not run_setup("--host", options.staging):
+        raise Failed("the staging copy is not set up, so nothing is restored: remove the cause and repeat the command")
+    if options.to is not None:
+        restore_to_moment(installation, options.to)
+    else:
+        restore_dumps(installation, arguments.chosen(options.services, installation), options)
+        if options.ignore_archive and installation.archives_wal:
+            say("To archive the WAL of this server: zvonok-setup --pitr")

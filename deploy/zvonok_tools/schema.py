@@ -11,7 +11,7 @@ from typing import Any
 import psycopg2
 from psycopg2.extensions import make_dsn, parse_dsn
 
-from .system import ERRORS, Failed, run
+from .system import ERRORS, Failed, run, wait_for
 
 # The role may drop its schema but not make it again, so the schema stays and everything in it goes. Tables come first: their sequences
 # cannot be dropped alone.
@@ -89,6 +89,14 @@ class Schema:
             select distinct application_name || ' from ' || coalesce(host(client_addr), 'the server') from pg_stat_activity
             where usename = current_user and datname = current_database() and application_name <> 'zvonok-tools'""")
         return [row[0] for row in rows]
+
+    def refuse_other_sessions(self) -> None:
+        def are_gone() -> None:
+            if sessions := self.other_sessions():
+                raise Failed(f"stop every copy of {self.name} first; still connected: {', '.join(sessions)}")
+
+        # The server notices a moment later that a process has left.
+        wait_for(are_gone, seconds=5)
 
     def dump(self, target: Path) -> None:
         conninfo, environment = without_password(self.parameters)

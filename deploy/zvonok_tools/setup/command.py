@@ -19,9 +19,10 @@ from pathlib import Path
 from .. import encryption
 from ..dumps import BackupFolder
 from ..installation import SERVICES, Installation
+from ..pitr import archiving
 from ..programs import Programs
 from ..system import Failed, run, say
-from . import back, broker, choices, configs, database, own_servers, proxy, units, upgrade
+from . import back, broker, choices, configs, database, own_servers, proxy, staging, units, upgrade
 from .choices import Choices
 
 #: Programs by which the servers' packages are recognised.
@@ -55,6 +56,7 @@ def command_line() -> argparse.ArgumentParser:
     parser.add_argument(
         "--encrypt-backups", action="append", metavar="KEY", help="to this public key of age from now on; may be repeated; `none` ends it")
     parser.add_argument("--no-backup", action="store_true", help="migrate without a backup first: you have made your own")
+    parser.add_argument("--pitr", action="store_true", help="archive the WAL from now on, for `zvonok-restore --to TIME`")
     way = parser.add_argument_group("after an upgrade")
     way.add_argument("--back", choices=SERVICES, metavar="SERVICE", help="return this service to its previous program; its data stays")
     way.add_argument("--forward", choices=SERVICES, metavar="SERVICE", help="undo --back: bring the installed package into service")
@@ -149,14 +151,20 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
             units.run_service(installation, service)
     say("proxy")
     proxy.prepare(chosen, installation.settings("access").get("bridge.port", ""))
-    say("backups")
-    schedule_backups(installation)
+    if not installation.is_staging:
+        say("backups")
+        schedule_backups(installation)
+    archive_warning = archiving.prepare(installation, is_asked=options.pitr)
     files = {service: configs.for_other_machine(installation, service, chosen) for service in chosen.places}
     upgrade.finish(installation, here)
     say(f"Zvonok runs at https://{chosen.host}")
     for service, place in chosen.places.items():
         say(f"Copy {files[service]} to {installation.config(service)} of {place}, and run there: zvonok-setup --only {service}")
-    if not installation.settings("notifier").get("mail.url"):
+    if archive_warning:
+        say(archive_warning)
+    if installation.is_staging:
+        say("This is a staging copy: it calls nobody, and makes no nightly backups.")
+    elif not installation.settings("notifier").get("mail.url"):
         say(f"No letter is sent until {installation.config('notifier')} has mail.url and mail.from.")
     if options.school:
         given = {"--name": options.school, "--curator": options.curator, "--gender": options.gender, "--zone": options.zone}
@@ -190,6 +198,10 @@ def main() -> None:
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
     with open(Path("/run/zvonok-setup.lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
+        if Installation().is_staging:
+            if options.pitr or options.place:
+                raise Failed("a staging copy stays on one machine and archives no WAL")
+            staging.isolate(Installation())
         if options.back:
             back.go_back(options.back)
             return

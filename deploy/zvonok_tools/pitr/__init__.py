@@ -1,0 +1,1 @@
+"""Point-in-time recovery: the WAL archive of pgBackRest, its health, and restoring from it."""
