@@ -25,7 +25,7 @@ public struct NameColumn: Sendable {
     /// What the file's author should check.
     public private(set) var guesses: [Sentence] = []
 
-    /// More names than these are asked about together.
+    /// More names than these are asked about in groups, by the order that each suggests.
     private static let maximumAsked = 20
 
     /// Reads a column, with the answers to its ``questions`` by their keys.
@@ -43,15 +43,19 @@ public struct NameColumn: Sendable {
             (isSettled ? shown.first : nil) ?? (isMostlyGivenFirst ? .givenFirst : .surnameFirst)
         var doubtful: [Int] = []
         for (index, name) in written.enumerated() {
-            let own: WrittenName.Order? = name.leaning.flatMap { shown.contains($0) ? $0 : nil }
+            // Where a column has both orders, «Богдан Мэй» may be in either.
+            let own: WrittenName.Order? = name.leaning.flatMap { name.isSure || shown == [$0] ? $0 : nil }
             names.append(name[own ?? usual])
             if own == nil, name.leaning != nil || !isSettled, name.readings.count == 2 { doubtful.append(index) }
         }
         let isTogether: Bool = leanings.isEmpty || doubtful.count > Self.maximumAsked
-        for group in isTogether ? [doubtful] : doubtful.map({ [$0] }) {
+        let alike: [[Int]] = [nil, WrittenName.Order.surnameFirst, .givenFirst].map { leaning in
+            doubtful.filter { written[$0].leaning == leaning }
+        }
+        for group in isTogether ? alike : doubtful.map({ [$0] }) {
             guard let first = group.first else { continue }
-            let key: String = isTogether ? title : "\(title) \(first)"
-            let order: WrittenName.Order = answers[key] ?? (isTogether ? nil : written[first].leaning) ?? usual
+            let key: String = "\(title) \(first)"
+            let order: WrittenName.Order = answers[key] ?? written[first].leaning ?? usual
             for index in group { names[index] = written[index][order] }
             questions.append(
                 Question(

@@ -128,7 +128,7 @@ private struct Gate: Sendable {
     func cardLists() async throws {
         try await gate.story { [gate] client in
             let reader = try await gate.browser(client, gate.guardsman)
-            let list = "ФИО;Класс;Номер карты\nБелова Маша;7-Б;123456\nБелов Егор;7Б;23456789\nНиктоев Пётр;7Б;23456790\n"
+            let list = "ФИО;Класс;Номер карты\nБелова Маша;7-Б;123456\nЕгор Белов;7Б;23456789\nНиктоев Пётр;7Б;23456790\n"
             let path = "/access/schools/\(gate.school.text)/card-lists"
             Self.isWhole(try await reader.get(path))
             let address = try #require(try await reader.post(path, [:], file: "file", named: "карты.csv", Data(list.utf8)).location)
@@ -137,9 +137,14 @@ private struct Gate: Sendable {
             for text in ["Что изменит список", "Белова Маша", "карт выдано", "Строка", "нет человека"] { #expect(seen.body.contains(text), "\(text)") }
             try await expectEqual(gate.database.rows("select count(*) from card", as: Int.self), [0])
             let done = try await reader.visit(try #require(try await reader.post(address).location))
-            #expect(done.body.contains("Список загружен") && done.body.contains("1 строка не загружена"))
+            #expect(done.body.contains("Список загружен частично") && done.body.contains("1 строка не загружена"))
             try await expectEqual(gate.database.rows("select written from card order by 1", as: String.self), ["0000123456", "0023456789"])
             try await expect(reader.bytes(address + "/refused").starts(with: Data("PK".utf8)))
+            let early = Data("person_number;number\n777001;23456791\n".utf8)
+            let waiting: String = try #require(try await reader.post(path, [:], file: "file", named: "карты.csv", early).location)
+            _ = try await reader.post(waiting)
+            let result: String = try await reader.get(waiting).body
+            #expect(result.contains("Ни одна карта пока не выдана") && !result.contains("Список загружен"))
             try await expectEqual(gate.get(client, gate.mother, path).status, .notFound)
         }
     }
