@@ -4,6 +4,7 @@ import Foundation
 import Kernel
 import Postgres
 import Service
+import Tables
 import Web
 
 /// `identity found-school --name "Школа № 5" --curator "Савина Инна Петровна"`
@@ -35,7 +36,7 @@ extension FoundSchool {
     ///
     /// - Throws: `ValidationError`.
     init(typedCode code: String, name: String, zone: String, person: (option: String, name: String), gender: String?) throws {
-        guard let first = PersonName(written: person.name) else {
+        guard let first = WrittenName(person.name).likeliest else {
             throw ValidationError("\(person.option) is surname, name and patronymic, not «\(person.name)».")
         }
         if let fault = NameRule.fault(of: first) { throw ValidationError("\(person.option): \(fault.text)") }

@@ -14,6 +14,10 @@ struct ListRoutes: Sendable {
             "/identity/schools/{school}/lists/{upload}/posts", .administer, about: .school(parameter: "school"),
             inputs: UnknownPosts.role
         ) { try await importer.choosePosts($0) }
+        book.post(
+            "/identity/schools/{school}/lists/{upload}/names", .managePeople, about: .school(parameter: "school"),
+            inputs: UnclearNames.order
+        ) { try await importer.orderNames($0) }
         book.form(
             "/identity/schools/{school}/lists/{upload}/missing", .managePeople, about: .school(parameter: "school"),
             inputs: MissingCells.fields,

@@ -156,6 +156,8 @@ struct ListPage: Page {
     /// The page of newcomers, where the list's people wait for the change of year.
     let newcomers: String?
     let isDone: Bool
+    /// Whether loading has changed anything.
+    let isNews: Bool
     let alarm: String?
     let loading: LoadingNow?
     let liveAddress: String
@@ -192,6 +194,8 @@ struct ListPage: Page {
     let mayTake: Bool
     /// The question about posts that no role is known for; only for a reader who gives roles.
     let posts: UnknownPosts.Question?
+    /// The question which word of a name is the surname.
+    let names: UnclearNames.Question?
     /// The question about classes, birth dates and sexes that the pupils' rows lack.
     var missing: MissingCells.Question?
     /// Whether the reader's menu may be from before the school had classes.
@@ -203,9 +207,8 @@ struct ListPage: Page {
     ) {
         let report = upload.outcome ?? tried?.report ?? ImportRoster.Report()
         isDone = upload.outcome != nil
-        title =
-            loading != nil
-            ? visit.tr("The list is being loaded") : isDone ? visit.tr("The list is loaded") : visit.tr("What the list would do")
+        isNews = upload.outcome?.isNews ?? false
+        title = loading != nil ? visit.tr("The list is being loaded") : Self.title(of: upload, visit)
         self.school = school.name
         fileName = upload.fileName
         action = Routes.address("/identity/schools/{school}/lists/{upload}", school.id, upload.id)
@@ -233,7 +236,7 @@ struct ListPage: Page {
         // Classes that a list of people opens are named apart.
         let counted = roster.classes.isEmpty ? [report.pupils, report.guardians, report.staff] : sums
         counts = loading != nil ? [] : Self.counts(counted, isDone: isDone, visit)
-        groups = tried.map { visit.groups($0) } ?? []
+        groups = tried.map { visit.dividedCells(of: roster) + visit.groups($0) } ?? []
         let lines = report.badLines
         let stale = lines.count { $0.why.text == LastYearsPlaces.refusal }
         lastYears = stale == 0 ? nil : visit.tr("This looks like last year's list. Rows with classes from before the change: %@.", stale)
@@ -262,11 +265,19 @@ struct ListPage: Page {
                 "%d rows name the children by their numbers alone: I have checked that they are these parents' children")
         isTrustTicked = form.reader?[UploadInputs.loading.trustsNumbers] ?? false
         posts = tried == nil ? nil : Self.posts(in: roster, of: upload, at: school.id, visit)
+        names = tried == nil ? nil : UnclearNames(in: roster, of: upload.id).question(at: school.id, visit)
         hasOldMenu = isDone && !roster.pupils.isEmpty && !visit.sections.contains("consents")
-        mayTake = !isDone && (sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil)
+        let hasWork: Bool = sums.contains { $0.added + $0.changed > 0 } || others + doubtful > 0 || leaving != nil
+        mayTake = !isDone && hasWork && names?.isOpen != true
     }
 
     static let shownLines = 40
+
+    private static func title(of upload: ListUpload, _ visit: Visit) -> String {
+        guard let report = upload.outcome else { return visit.tr("What the list would do") }
+        if upload.isOfNewcomers, report.isNews { return visit.tr("The newcomers wait for the change of year") }
+        return visit.titleOfLoadedList(isNews: report.isNews, hasRefusals: !report.badLines.isEmpty)
+    }
 
     private static func posts(
         in roster: Roster, of upload: ListUpload, at school: UUID, _ visit: Visit
@@ -311,7 +322,23 @@ struct ListPage: Page {
     }
 }
 
+extension ImportRoster.Report {
+    fileprivate var isNews: Bool { [pupils, guardians, staff, classes].contains { $0.added + $0.changed + $0.ended > 0 } }
+}
+
 extension Visit {
+    /// Returns the group that shows what each adult of a shared cell gets; none where no cell is shared.
+    fileprivate func dividedCells(of roster: Roster) -> [ListPage.Group] {
+        let lines: [Roster.Line<GuardianLine>] = roster.guardians.filter { roster.dividedLines.contains($0.number) }
+        guard let table = roster.tables.first, !lines.isEmpty else { return [] }
+        let people: [ListPage.Person] = lines.prefix(TriedList.shown).map { line in
+            let what: [String] = [tr(table.place(ofLine: line.number)), line.content.relation] + line.content.contact.shown
+            return ListPage.Person(name: line.content.person.name.full, what: what.filter { !$0.isEmpty }.joined(separator: " · "))
+        }
+        let more: String? = lines.count > people.count ? tr("and %@ more", lines.count - people.count) : nil
+        return [ListPage.Group(heading: tr("How shared cells are divided"), people: people, more: more, self)]
+    }
+
     /// Returns the preview's groups: new classes, and the first of the new and of the changed people.
     fileprivate func groups(_ tried: TriedList) -> [ListPage.Group] {
         func what(_ person: ListedPerson) -> String {

@@ -77,7 +77,7 @@ struct MissingCells: Sendable {
     }
 
     private static func child(in row: Table.Row, of kind: RosterKind) -> PersonName? {
-        guard kind != .guardians else { return PersonName(written: row["pupil_name"]) }
+        guard kind != .guardians else { return WrittenName(row["pupil_name"]).likeliest }
         guard !row["surname"].isEmpty, !row["given_name"].isEmpty else { return nil }
         return PersonName(surname: row["surname"], given: row["given_name"], patronymic: row["patronymic"])
     }

@@ -143,6 +143,16 @@ struct PeopleImporter: TableImporter {
         return .seeOther(endpoint.address(of: upload.id, at: school))
     }
 
+    /// Stores which word of an upload's unclear names is the surname, and leads back to its preview.
+    func orderNames(_ visit: Visit) async throws -> Answer {
+        let upload: ListUpload = try await upload(namedBy: visit)
+        let reader: FormReader = try await visit.formReader()
+        if let roster: Roster = try await readableRoster(upload, visit) {
+            try await database.transaction { try UnclearNames(in: roster, of: upload.id).store(reader, in: $0) }
+        }
+        return .seeOther(endpoint.address(of: upload.id, at: try visit.uuid("school")))
+    }
+
     /// Stores the classes, birth dates and sexes that were typed for an upload, and leads back to its preview.
     func complete(_ visit: Visit) async throws -> Answer {
         let upload: ListUpload = try await upload(namedBy: visit)
@@ -219,7 +229,11 @@ struct PeopleImporter: TableImporter {
         let file = try await TableFile.read(upload.content, name: upload.fileName)
         let school: UUID = try visit.uuid("school")
         let posts: [String: Role] = try await database.read { try UnknownPosts.chosen(at: school, in: $0) }
-        return try Roster(file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts, typed: typed)
+        let orders: [String: WrittenName.Order] = try await database.read {
+            try UnclearNames.answers(for: upload.id, in: $0)
+        }
+        return try Roster(
+            file, as: ListUpload.kinds, names: await columnNames(visit), posts: posts, typed: typed, nameOrders: orders)
     }
 
     private static func question(_ school: UUID, _ names: ColumnNames, about file: TableFile) -> ColumnQuestion {

@@ -150,7 +150,9 @@ struct ExpectNewcomers: Sendable {
     private static func child(of line: GuardianLine, among expected: [ExpectedPupil]) -> Int? {
         let found = expected.indices.filter { place in
             let pupil = expected[place]
-            func isCalled(_ name: PersonName) -> Bool { pupil.name.listed.foldedLine == name.listed.foldedLine }
+            func isCalled(_ name: PersonName) -> Bool {
+                [name, name.turned].contains { $0.listed.foldedLine == pupil.name.listed.foldedLine }
+            }
             return switch line.child {
             case .number(let number, let name): pupil.number == number && name.map(isCalled) ?? true
             case .name(let name, let className): isCalled(name) && (className ?? pupil.className) == pupil.className

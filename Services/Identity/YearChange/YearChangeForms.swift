@@ -172,7 +172,7 @@ struct YearChangeForms: Sendable {
         let relation = reader.read(inputs.relation, noting: &errors)
         let contact = RosterContact(phone: reader.read(inputs.phone, noting: &errors), email: reader.read(inputs.email, noting: &errors))
         guard written != nil || relation != nil || contact != RosterContact() else { return nil }
-        guard let name = written.flatMap({ PersonName(written: $0)?.withCapitals }) else {
+        guard let name = written.flatMap({ WrittenName($0).likeliest?.withCapitals }) else {
             if errors[inputs.parent] == nil { errors[inputs.parent] = visit.tr("Write the parent's surname and name.") }
             return nil
         }

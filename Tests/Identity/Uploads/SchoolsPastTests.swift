@@ -29,6 +29,39 @@ import Testing
         try await school.database.rows(statement, as: String.self)
     }
 
+    @Test("Unclear names are asked about, shared cells are shown divided, and the result says what was loaded")
+    func names() async throws {
+        try await story { browser, place in
+            let list = """
+                Ученик;Класс;Дата рождения;Пол;Адрес регистрации;Родители;Телефоны
+                Мэй Ли;5А;14.03.2015;ж;Тверь, Речная, 5;Ада Пробина, Глеб Пробин;89000000101, 89000000102
+                """
+            let stored: SQL = """
+                select concat_ws('|', p.surname, b.address, (select count(*) from guardianship where child_id = p.id))
+                from person p join book_entry b on b.person_id = p.id where 'Ли' in (p.surname, p.given_name)
+                """
+            // A wrong answer is mended by the same list, and makes no second child.
+            for (order, surname) in [("surname-first", "Мэй"), ("given-first", "Ли")] {
+                let preview: String = try await bring(list, to: place, browser)
+                let asked: String = try await browser.get(preview).body
+                #expect(asked.contains("фамилия Ли, имя Мэй") && !asked.contains(">Загрузить</button>"))
+                #expect(asked.contains("Пробин Глеб") && asked.contains("отец · +7 900 000-01-02"))
+                let field = String(try #require(asked.firstMatch(of: /order-[0-9a-f-]{36}/)).output)
+                try await expectEqual(browser.post(preview + "/names", [field: order]).location, preview)
+                try await expect(browser.get(preview).body.contains(">Загрузить</button>"))
+                _ = try await browser.post(preview)
+                try await expectEqual(texts(stored), ["\(surname)|Тверь, Речная, 5|2"])
+            }
+            let refused: String = try await bring("ФИО;Класс;Дата рождения\nЯна Тестова;5А;вчера", to: place, browser)
+            _ = try await browser.post(refused)
+            let result: String = try await browser.get(refused).body
+            #expect(result.contains("Ничего не загружено") && !result.contains("Готово."))
+        }
+        let both = "ФИО;Класс;Дата рождения;Адрес регистрации;Адрес проживания\nЯна Тестова;5А;06.05.2015;Ржев;Тверь"
+        let roster = try Roster(files: [("list.csv", both)])
+        #expect(roster.pupils.map(\.content.address) == ["Тверь"] && !roster.hasDoubts)
+    }
+
     @Test("MV-2: day of admission, identifier and address are kept; the list again changes nothing and moves no day")
     func past() async throws {
         try await story { browser, place in

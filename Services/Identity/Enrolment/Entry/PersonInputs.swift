@@ -1,6 +1,7 @@
 import Events
 import Foundation
 import Kernel
+import Tables
 import Web
 
 /// The name, gender and number inputs that all person forms share.
@@ -28,7 +29,7 @@ struct PersonInputs: Inputs {
             // A birthday or a second person was pasted with the name.
             let hasMore =
                 last.contains(",") || last.split(separator: " ").contains { $0.count(where: \.isNumber) > $0.count(where: \.isLetter) }
-            guard !hasMore, let whole = PersonName(written: last) else {
+            guard !hasMore, let whole = WrittenName(last).likeliest else {
                 errors[surname] = visit.tr("Write surname, name and patronymic each into its own field.")
                 return nil
             }

@@ -36,7 +36,12 @@ enum AdultColumns: String, CaseIterable, Sendable {
                 [
                     "родителя", "законного представителя", "представителя", "родителя законного представителя", "родителей",
                     "родителей законных представителей", "родителя 1", "первого родителя", "представителя 1", "законного представителя 1",
-                ], ["родитель", "законный представитель", "родитель законный представитель", "родитель 1", "представитель 1"]
+                    "законных представителей", "матери и отца", "мамы и папы",
+                ],
+                [
+                    "родитель", "законный представитель", "родитель законный представитель", "родитель 1", "представитель 1", "родители",
+                    "законные представители", "родители законные представители",
+                ]
             )
         case .mother: (["матери", "мамы"], ["мать", "мама"])
         case .father: (["отца", "папы"], ["отец", "папа"])
@@ -69,13 +74,15 @@ enum AdultColumns: String, CaseIterable, Sendable {
     }
 
     /// The adult of a row; nil where the row names none.
-    func person(in row: Table.Row) throws -> RosterPerson? {
+    ///
+    /// - Parameter whole: the name that stands in one cell, as its column takes it apart.
+    func person(in row: Table.Row, whole: PersonName?) throws -> RosterPerson? {
         let isWhole = !row[key(.name)].isEmpty && row[key(.surname)].isEmpty
         let column = key(isWhole ? .name : .surname)
         guard !Self.meansNobody(row[column]) else { return nil }
         let parts = PersonName(surname: row[column], given: row[key(.given)], patronymic: row[key(.patronymic)])
         // Digits are a phone or a date in the same cell, but «1» also stands for the palochka, as in «Ц1аева».
-        guard let name = isWhole ? PersonName(written: row[column]) : parts, !name.given.isEmpty, name.full.count <= 200,
+        guard let name = isWhole ? whole : parts, !name.given.isEmpty, name.full.count <= 200,
             !name.full.contains(where: { $0.isNumber && $0 != "1" || "@;,()/".contains($0) })
         else { throw LineRefused("Write surname, name and patronymic of one adult here, and nothing else.", at: column) }
         if let why = row.refusal(of: key(.number)) { throw LineRefused(why, at: key(.number)) }

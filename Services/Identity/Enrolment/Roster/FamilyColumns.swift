@@ -107,5 +107,6 @@ struct FamilyColumns {
         let ofChild: [String] = ["school", "class", "pupil_number", "full_name", "address"]
         return !isAnswered && doubts.isEmpty
             && table.places.keys.allSatisfy { $0.hasPrefix("parent_") || ofChild.contains($0) }
+            && table.rows.allSatisfy { AdultColumns.parent.shared(in: $0, at: table.places["parent_name"]) == nil }
     }
 }

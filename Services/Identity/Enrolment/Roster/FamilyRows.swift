@@ -10,6 +10,9 @@ struct FamilyRows {
     private(set) var guardians: [Roster.Line<GuardianLine>] = []
     private(set) var bad: [BadLine] = []
     private(set) var account = CellAccount()
+    private(set) var nameQuestions: [NameColumn.Question] = []
+    /// The lines in which several adults share a cell, by the key of their column of phones.
+    private(set) var divided: [String: Set<Int>] = [:]
     private let table: Table
     private let names: RowNames
     /// Each child's index in ``pupils``, keyed by school and child key.
@@ -18,7 +21,7 @@ struct FamilyRows {
     static let phoneColumns: [String] = ["pupil_phone"] + AdultColumns.allCases.map { $0.key(.phone) }
 
     /// - Parameter typed: by line. A birth date enters the child of its row, whatever the list is.
-    init(_ table: Table, today: Day, typed: [Int: TypedCells] = [:]) {
+    init(_ table: Table, today: Day, typed: [Int: TypedCells] = [:], nameOrders: [String: WrittenName.Order] = [:]) {
         self.table = table
         names = RowNames(table)
         let entersChildren = table.places["birth_date"] != nil
@@ -37,7 +40,12 @@ struct FamilyRows {
                 column: table.header[place], at: place, values: known.map { $0[key] },
                 why: Sentence("Without birth dates the list changes nothing about the children."))
         }
-        for row in table.rows {
+        let adults: [AdultCells] = AdultColumns.allCases
+            .filter { adult in AdultColumns.Field.allCases.contains { table.places[adult.key($0)] != nil } }
+            .map { AdultCells($0, in: table, answers: nameOrders) }
+        nameQuestions = adults.flatMap(\.names.questions)
+        for guess in adults.flatMap(\.names.guesses) { account.guess(guess) }
+        for (index, row) in table.rows.enumerated() {
             do {
                 let enters: Bool = entersChildren || typed[row.line]?.birthDate != nil
                 let child: GuardianLine.Child =
@@ -45,7 +53,7 @@ struct FamilyRows {
                     ? .line(try enterChild(of: row, today: today, typed: typed[row.line]))
                     : try Self.knownChild(of: row)
                 let before = guardians.count + bad.count
-                for adult in AdultColumns.allCases { read(adult, in: row, of: child) }
+                for cells in adults { read(cells, inRow: index, of: child) }
                 if !enters, guardians.count + bad.count == before {
                     account.skip(table.place(ofLine: row.line), cells: row.cells, why: Sentence("It names no adult."))
                 }
@@ -80,16 +88,25 @@ struct FamilyRows {
         return try GuardianLine.Child(row, name: name.surname.isEmpty || name.given.isEmpty ? nil : name, column: "full_name")
     }
 
+    private mutating func read(_ cells: AdultCells, inRow index: Int, of child: GuardianLine.Child) {
+        let shares: [AdultCells.Share] = cells.shares(ofRow: index, in: table, account: &account)
+        for share in shares { read(cells.adult, share, isAlone: shares.count == 1, of: child) }
+        guard shares.count > 1 else { return }
+        divided[cells.adult.key(.phone), default: []].insert(table.rows[index].line)
+        account.guess(Sentence("Cells that name several adults are divided. Their contacts are read in the order of the names."))
+    }
+
     /// Reads one adult of a row. An invalid adult is refused alone; the child and the other adults are imported.
-    private mutating func read(_ adult: AdultColumns, in row: Table.Row, of child: GuardianLine.Child) {
+    private mutating func read(_ adult: AdultColumns, _ share: AdultCells.Share, isAlone: Bool, of child: GuardianLine.Child) {
+        let row: Table.Row = share.row
         do {
-            guard let person = try adult.person(in: row) else {
+            guard let person = try adult.person(in: row, whole: share.name) else {
                 let cells = AdultColumns.Field.allCases.map { row[adult.key($0)] }.filter { NamedPhones($0) == nil }
                 return account.skip(table.place(ofLine: row.line), cells: cells, why: Sentence("No adult's name stands beside this."))
             }
             let owner = NamedPhones.Owner(relation: adult.relation(in: row), gender: person.gender)
             let contact = try RosterContact(
-                row, phone: adult.key(.phone), email: adult.key(.email), of: owner, orIn: Self.phoneColumns)
+                row, phone: adult.key(.phone), email: adult.key(.email), of: owner, orIn: isAlone ? Self.phoneColumns : [])
             var line = GuardianLine(child: child, person: person, relation: adult.relation(in: row), contact: contact)
             (line.school, line.childsClass) = (row["school"], ClassName(row["class"]))
             guardians.append(Roster.Line(content: line, file: table.name, number: row.line, rows: names))
@@ -100,7 +117,7 @@ struct FamilyRows {
         } catch {
             let name = [AdultColumns.Field.name, .surname, .given].map { row[adult.key($0)] }.filter { !$0.isEmpty }
             var line = BadLine(error, in: row, of: table)
-            line.subject = String(name.joined(separator: " ").prefix(100))
+            line.subject = String(((isAlone ? nil : share.name?.full) ?? name.joined(separator: " ")).prefix(100))
             bad.append(line)
         }
     }

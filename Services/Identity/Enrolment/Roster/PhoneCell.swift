@@ -29,8 +29,10 @@ struct PhoneCell {
 extension CellAccount {
     /// Reports as skipped the phone numbers of a cell that nobody gets.
     ///
-    /// - Parameter adults: the parents who were read from the table.
-    mutating func noteFurtherPhones(in table: Table, beside adults: ArraySlice<Roster.Line<GuardianLine>>) {
+    /// `adults` are the parents who were read from the table, and `divided` is ``FamilyRows/divided``.
+    mutating func noteFurtherPhones(
+        in table: Table, beside adults: ArraySlice<Roster.Line<GuardianLine>>, divided: [String: Set<Int>]
+    ) {
         let keys: [String] = ["phone"] + FamilyRows.phoneColumns
         let byLine: [Int: [Roster.Line<GuardianLine>]] = Dictionary(grouping: adults, by: \.number)
         let why = Sentence("Only the first phone number of a cell is stored.")
@@ -47,6 +49,7 @@ extension CellAccount {
                     }
                     continue
                 }
+                if divided[key]?.contains(row.line) == true { continue }
                 guard key != "pupil_phone", let phones = PhoneCell.read(row[key]), !phones.others.isEmpty else {
                     continue
                 }

@@ -41,6 +41,12 @@ struct Roster: Sendable {
     private(set) var posts: [String: Role] = [:]
     /// What was typed into the preview for the pupils' rows, by line.
     private(set) var typed: [Int: TypedCells] = [:]
+    /// The names in which either end could be the surname.
+    private(set) var nameQuestions: [NameColumn.Question] = []
+    /// The answers to ``nameQuestions``.
+    private var nameOrders: [String: WrittenName.Order] = [:]
+    /// The lines in which several adults share a cell.
+    private(set) var dividedLines: Set<Int> = []
     /// Whether it was read as ``RosterKind/classList``.
     private(set) var isClassList: Bool = false
     /// The latest day that it is anywhere, after which nobody was born.
@@ -91,11 +97,12 @@ struct Roster: Sendable {
     /// - Throws: `FileRefused`.
     init(
         _ file: TableFile, as kinds: [RosterKind], names: ColumnNames = ColumnNames(), posts: [String: Role] = [:],
-        typed: [Int: TypedCells] = [:]
+        typed: [Int: TypedCells] = [:], nameOrders: [String: WrittenName.Order] = [:]
     ) throws(FileRefused) {
+        self.nameOrders = nameOrders
         self.posts = posts
         self.typed = typed
-        let kind: TableKind = names.callsColumns(of: RosterKind.classList)
+        let kind: TableKind = names.callsColumns(of: RosterKind.classList).ordering(names: nameOrders)
         // Names beside classes make no list of classes, however long their title is.
         let namesPupils: Bool = kinds.contains(.pupils) && FileColumns(of: file, as: kind)?.missing.isEmpty == true
         do throws(FileRefused) { try read(file, as: kinds.filter { $0 != .classes || !namesPupils }, names) } catch {
@@ -126,7 +133,8 @@ struct Roster: Sendable {
     private mutating func read(
         _ file: TableFile, as kinds: [RosterKind] = RosterKind.allCases, _ names: ColumnNames = ColumnNames()
     ) throws(FileRefused) {
-        func kind(_ kind: RosterKind) -> TableKind { names.callsColumns(of: kind.table) }
+        let orders: [String: WrittenName.Order] = nameOrders
+        func kind(_ kind: RosterKind) -> TableKind { names.callsColumns(of: kind.table).ordering(names: orders) }
         guard kinds.contains(.families), let columns = FamilyColumns(file, names: names) else {
             // Lists of staff have birth dates and addresses too, and may then fill more of the pupils' columns.
             let ofPupils: FileColumns? = FileColumns(of: file, as: kind(.pupils))
@@ -136,7 +144,7 @@ struct Roster: Sendable {
             return read(
                 try Table(file, as: kinds.filter { $0 != .families && ($0 != .pupils || !isOfStaff) }.map(kind)))
         }
-        var table = try Table(file, as: [columns.kind])
+        var table = try Table(file, as: [columns.kind.ordering(names: orders)])
         if typed.isEmpty, columns.isOfParentsOnly(table), let parents = try? Table(file, as: [kind(.guardians)]) {
             return read(parents)
         }
@@ -153,6 +161,8 @@ struct Roster: Sendable {
         let file = table.name
         let (today, before) = (today, (pupils: pupils.count, guardians: guardians.count, staff: staff.count))
         var accounted = table
+        var divided: [String: Set<Int>] = [:]
+        nameQuestions += table.nameQuestions
         if !table.doubts.isEmpty { hasDoubts = true }
         bad += table.damage.map { BadLine(file: file, line: $0.line, why: $0.why) }
         switch kind {
@@ -164,7 +174,10 @@ struct Roster: Sendable {
             guardians += lines(table, { [try GuardianLine($0)] }, key: \.key)
             accounted.account.noteColumnsOfChildren(in: table)
         case .families:
-            let rows = FamilyRows(table, today: today, typed: typed)
+            let rows = FamilyRows(table, today: today, typed: typed, nameOrders: nameOrders)
+            divided = rows.divided
+            dividedLines.formUnion(divided.values.joined())
+            nameQuestions += rows.nameQuestions
             (pupils, guardians, bad) = (pupils + rows.pupils, guardians + rows.guardians, bad + rows.bad)
             accounted.account.add(rows.account)
         case .staff:
@@ -177,7 +190,7 @@ struct Roster: Sendable {
             for index in pupils[before.pupils...].indices { pupils[index].content.hasIdentifier = true }
             for index in guardians[before.guardians...].indices { guardians[index].content.hasIdentifier = true }
         }
-        accounted.account.noteFurtherPhones(in: table, beside: guardians[before.guardians...])
+        accounted.account.noteFurtherPhones(in: table, beside: guardians[before.guardians...], divided: divided)
         accounted.account.notePast(of: pupils[before.pupils...], in: table)
         let (children, adults) = (pupils[before.pupils...].map(\.content), guardians[before.guardians...].map(\.content))
         accounted.account.noteGenders(of: children.map(\.person) + adults.map(\.person) + staff[before.staff...].map(\.content.person))

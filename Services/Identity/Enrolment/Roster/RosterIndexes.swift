@@ -107,7 +107,7 @@ struct PupilIndex: Sendable {
     /// Looks up the line's pupil by name and birth date, preferring present pupils to leavers.
     func number(of line: PupilLine) -> Meant {
         let person = line.person
-        let alike = (byName[person.name.listed.foldedLine] ?? []).filter { entry in
+        let alike = entries(called: person.name).filter { entry in
             let isSame =
                 entry.name.patronymic == nil || person.name.patronymic == nil
                 || (entry.name.patronymic ?? "").foldedLine == (person.name.patronymic ?? "").foldedLine
@@ -118,6 +118,11 @@ struct PupilIndex: Sendable {
         return found.count > 1 ? .several : found.first.map { .known($0.number) } ?? .new
     }
 
+    /// Returns the pupils of a name, or else of its two words in the other order, in which either side may have them.
+    private func entries(called name: PersonName) -> [Entry] {
+        byName[name.listed.foldedLine] ?? byName[name.turned.listed.foldedLine] ?? []
+    }
+
     /// The number that was made here for the only pupil of this name.
     func madeNumber(of name: PersonName) -> String? {
         let found = numbers(called: name, in: nil)
@@ -126,7 +131,7 @@ struct PupilIndex: Sendable {
 
     /// The numbers of pupils who are called so, and are in this class where one is given.
     func numbers(called name: PersonName, in className: ClassName?) -> [String] {
-        (byName[name.listed.foldedLine] ?? []).filter { entry in
+        entries(called: name).filter { entry in
             !entry.hasLeft && (className == nil || entry.className == className)
                 && (entry.name.patronymic == nil || name.patronymic == nil
                     || (entry.name.patronymic ?? "").foldedLine == (name.patronymic ?? "").foldedLine)
@@ -191,6 +196,7 @@ struct FamilyIndex {
         let key = line.person.name.listed.foldedLine
         let patronymic = line.person.name.patronymic?.folded
         let child = "\(line.pupilNumber) \(key)"
+        if byChild[child] == nil { byChild[child] = byChild["\(line.pupilNumber) \(line.person.name.turned.listed.foldedLine)"] }
         let ways = [line.contact.phone, line.contact.email].compactMap(\.self)
         let alike = ways.flatMap { way in
             (byContact["\(way) \(key)"] ?? []).filter { $0.patronymic == nil || patronymic == nil || $0.patronymic == patronymic }
@@ -248,7 +254,9 @@ struct StaffIndex: Sendable {
         return index
     }
 
-    func numbers(called name: PersonName, at school: String) -> Set<String> { byName["\(school) \(name.full.foldedLine)"] ?? [] }
+    func numbers(called name: PersonName, at school: String) -> Set<String> {
+        byName["\(school) \(name.full.foldedLine)"] ?? byName["\(school) \(name.turned.full.foldedLine)"] ?? []
+    }
 
     func holds(_ number: String, _ role: Role, at school: String) -> Bool { held.contains("\(school) \(number) \(role.rawValue)") }
 }

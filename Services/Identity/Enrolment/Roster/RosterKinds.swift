@@ -7,13 +7,13 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
 
     var table: TableKind {
         switch self {
-        case .pupils: Self.ofPupils.preferringOthers(to: Self.identifiers)
+        case .pupils: Self.ofPupils.preferringOthers(to: Self.identifiers + Self.registeredAddress)
         case .guardians: Self.ofGuardians.preferringOthers(to: Self.identifiers)
         case .staff: Self.ofStaff
         case .contacts: Self.ofContacts
         case .schools: Self.ofSchools
         case .classes: Self.ofClasses
-        case .families: Self.ofFamilies.preferringOthers(to: Self.identifiers)
+        case .families: Self.ofFamilies.preferringOthers(to: Self.identifiers + Self.registeredAddress)
         }
     }
 
@@ -28,6 +28,12 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
     static let pupil = ["ученика", "учащегося", "обучающегося", "ребёнка", "воспитанника"]
     /// Another system's identifier is a pupil's number only in a list that has no other.
     private static let identifiers: [String] = titles(["идентификатор"], of: pupil, alone: true)
+    /// The address of registration is the home address only in a list that does not say where the pupil lives.
+    static let registeredAddress: [String] = titles(
+        [
+            "адрес регистрации", "адрес по регистрации", "адрес постоянной регистрации", "адрес регистрации по месту жительства",
+            "адрес по месту регистрации", "место регистрации", "адрес прописки", "адрес по прописке", "прописка",
+        ], of: pupil, alone: true)
     private static let guardian = [
         "родителя", "законного представителя", "представителя", "родителя законного представителя", "матери", "отца",
     ]
@@ -74,7 +80,7 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
                     [
                         "домашний адрес", "адрес", "адрес проживания", "адрес места жительства", "место жительства",
                         "фактический адрес", "адрес фактического проживания",
-                    ], of: pupil, alone: true), value: .line),
+                    ], of: pupil, alone: true) + registeredAddress, value: .line),
         ])
 
     /// A list of pupils that has classes but no birth dates. Only a page takes it, because its preview asks for them.
@@ -87,7 +93,7 @@ enum RosterKind: String, CaseIterable, Sendable, Codable {
                 gives: column.gives,
                 isBlockwise: column.isBlockwise)
         }
-    ).preferringOthers(to: identifiers)
+    ).preferringOthers(to: identifiers + registeredAddress)
 
     /// A child and its adults in one row. The child may be named by its number alone, and needs no birth date if it is there already.
     private static let ofFamilies = TableKind(

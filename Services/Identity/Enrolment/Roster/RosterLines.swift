@@ -253,7 +253,8 @@ struct GuardianLine: Equatable, Sendable {
     }
 
     init(_ row: Table.Row) throws {
-        let child: Child = try Child(row, name: PersonName(written: row["pupil_name"]), column: "pupil_name")
+        let written = WrittenName(row["pupil_name"])
+        let child: Child = try Child(row, name: written.likeliest ?? written.readings.first, column: "pupil_name")
         let person: RosterPerson = try RosterPerson(row, number: "guardian_number", surname: "guardian_surname")
         let owner: NamedPhones.Owner = NamedPhones.Owner(relation: row["relation"], gender: person.gender)
         self.init(child: child, person: person, relation: row["relation"], contact: try RosterContact(row, of: owner))

@@ -27,9 +27,13 @@ struct BookList {
             .init("patronymic", "отчество", "отчество ученика", value: .line),
             .init("birth_date", "дата рождения", "д.р.", "дата рожд.", "born", "date of birth", value: .day),
             .init(
-                "address", "адрес", "домашний адрес", "адрес проживания", "адрес места жительства", "место жительства", "home address",
-                value: .line),
-        ])
+                "address",
+                titles: [
+                    "адрес", "домашний адрес", "адрес проживания", "адрес места жительства", "место жительства", "home address",
+                    "фактический адрес", "адрес фактического проживания",
+                ] + RosterKind.registeredAddress, value: .line),
+        ]
+    ).preferringOthers(to: RosterKind.registeredAddress)
 
     static let door = ListDoor(
         "/identity/schools/{school}/book-lists", .keepOrders,
@@ -181,8 +185,9 @@ struct BookList {
         guard !row["surname"].foldedWords.isEmpty, !row["given_name"].foldedWords.isEmpty else {
             throw Refused(Sentence("Write the surname and the name."))
         }
+        let turned: [BookEntry]? = patronymic.isEmpty ? entries[row["given_name"].foldedWords + row["surname"].foldedWords] : nil
         // A patronymic that one side lacks tells no two children apart.
-        let alike = (entries[name.foldedWords] ?? []).filter { entry in
+        let alike = (entries[name.foldedWords] ?? turned ?? []).filter { entry in
             let own = entry.name.patronymic?.foldedWords ?? []
             return own == patronymic || own.isEmpty || patronymic.isEmpty
         }
@@ -191,7 +196,7 @@ struct BookList {
         guard alike.isEmpty || !fitting.isEmpty else { throw Refused(Sentence("The pupil of this name has another birth date.")) }
         let written = row["file_number"]
         let address = row["address"]
-        let file = FileNumber(written, surname: row["surname"])
+        let file = FileNumber(written, surname: fitting.first?.name.surname ?? row["surname"])
         guard written.isEmpty || file != nil else { throw Refused(Sentence("Write a letter and a number, like К-41.")) }
         guard file != nil || !address.isEmpty else { throw Refused(Sentence("The row has neither a number nor an address.")) }
         guard file != nil || !fitting.isEmpty else { throw Refused(Sentence("No pupil of the school has this name.")) }

@@ -153,7 +153,8 @@ struct RegisterList {
         // A patronymic that one side lacks tells no two children apart.
         let fitting = (children[born] ?? []).filter { child in
             let own = child.name.patronymic?.foldedWords ?? []
-            return child.name.surname.foldedWords == surname && child.name.given.foldedWords == given
+            let words: [[String]] = [child.name.surname.foldedWords, child.name.given.foldedWords]
+            return (words == [surname, given] || patronymic.isEmpty && words == [given, surname])
                 && (own == patronymic || own.isEmpty || patronymic.isEmpty)
         }
         guard let child = fitting.first else { throw Refused(Sentence("No child of this register has this name and birth date.")) }

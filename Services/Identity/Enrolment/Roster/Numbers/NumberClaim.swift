@@ -52,12 +52,13 @@ struct NumberClaim: Sendable {
         return differences(from: name) < 2 || person.name.given.foldedLine == name.given.foldedLine
     }
 
-    /// How many parts of the name differ.
+    /// How many parts of the name differ. Surname and given name in each other's place are one mistake.
     func differences(from other: PersonName) -> Int {
         let name = person.name
         var parts = [(name.surname, other.surname), (name.given, other.given)]
         if let own = name.patronymic, let others = other.patronymic { parts.append((own, others)) }
-        return parts.count { $0.foldedLine != $1.foldedLine }
+        let count: Int = parts.count { $0.foldedLine != $1.foldedLine }
+        return count == 2 && name.listed.foldedLine == other.turned.listed.foldedLine ? 1 : count
     }
 }
 
