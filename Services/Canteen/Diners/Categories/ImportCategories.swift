@@ -82,7 +82,7 @@ struct ImportCategories {
         var endless = 0
     }
 
-    private typealias Term = (from: Day?, until: Day?, isEndless: Bool)
+    private typealias Term = (from: Day?, until: Day?, isEndless: Bool, endsWithSchoolYear: Bool)
 
     private let categories: [MealCategory]
     private let chosen: MealCategory?
@@ -133,6 +133,9 @@ struct ImportCategories {
                 if isNews { (news, isPast) = (news + 1, isPast || given.validFrom < today) }
                 if isNews, term.from == nil, given.validFrom == today { filled.fromToday += 1 }
                 if isNews, !term.isEndless, given.validUntil == nil { filled.endless += 1 }
+                if term.endsWithSchoolYear, let last = term.until {
+                    filled.account.guess(Sentence("A term of a school year is read as ending on %@.", CellValue.day.shown(last.iso)))
+                }
                 stored.append(shown(given, give))
                 children.append(give.child)
             } catch let wrong as Bad {
@@ -223,8 +226,14 @@ struct ImportCategories {
             }
             return term
         }
-        let firsts: Set<Day> = Set(terms.compactMap(\.from))
-        let lasts: Set<Day> = Set(terms.compactMap(\.until))
+        var firsts: Set<Day> = Set(terms.compactMap(\.from))
+        var lasts: Set<Day> = Set(terms.compactMap(\.until))
+        if firsts.isEmpty { firsts = Set(terms.compactMap(\.yearsFirstDay)) }
+        let isOfYear: Bool = terms.contains(where: \.endsWithSchoolYear)
+        if isOfYear, lasts.isEmpty, let year = WrittenTerm.schoolYear(with: firsts.min() ?? today) {
+            lasts = [year.upperBound]
+            if firsts.isEmpty, today < year.lowerBound { firsts = [year.lowerBound] }
+        }
         let isEndless: Bool = terms.contains(where: \.isEndless)
         guard firsts.count <= 1, lasts.count <= (isEndless ? 0 : 1) else {
             throw Bad(why: Sentence("«%@» and «%@» contradict each other.", row["from"], row["until"]))
@@ -232,7 +241,7 @@ struct ImportCategories {
         if let far = firsts.union(lasts).filter({ !DocumentInputs.days.contains(today.days(until: $0)) }).min() {
             throw Bad(why: Sentence("The day %@ is too far from today.", CellValue.day.shown(far.iso)))
         }
-        return (firsts.first, lasts.first, isEndless)
+        return (firsts.first, lasts.first, isEndless, isOfYear)
     }
 
     private static func name(in row: Table.Row) -> String {

@@ -1,13 +1,21 @@
 import Foundation
 import Kernel
 
-/// A document's days as one cell has them: «с 01.09.2026 по 31.05.2027», «01.09.26-31.05.27», «до 31.05.2027».
+/// A document's days as one cell has them: «с 01.09.2026 по 31.05.2027», «01.09.26-31.05.27», «на учебный год».
 struct WrittenTerm: Equatable {
     private(set) var from: Day?
     private(set) var until: Day?
     /// Whether it says that there is no last day.
     private(set) var isEndless = false
+    /// Whether it lasts to the end of a school year. Unless it says of which, it has no ``until``.
+    private(set) var endsWithSchoolYear = false
+    /// The first day of the school year that it names, which any other first day overrides.
+    private(set) var yearsFirstDay: Day?
 
+    private static let ofSchoolYear: Set<String> = [
+        "на", "в", "течение", "и", "до", "по", "конца", "конец", "окончания", "весь", "всего", "текущий", "текущего",
+        "период", "учебный", "учебного", "учеб", "уч", "гг",
+    ]
     private static let endless: Set<String> = ["бессрочно", "бессрочная", "бессрочный", "без срока"]
     private static let fillers: Set<String> = ["г", "год", "года", "включительно"]
 
@@ -32,8 +40,13 @@ struct WrittenTerm: Equatable {
         }
         let last: String = Self.words(rest)
         isEndless = Self.endless.contains(last)
-        guard isEndless || last.isEmpty else { return nil }
         let beginnings: [String] = ["с", "со", "c"]
+        guard isEndless || last.isEmpty else {
+            guard days.count <= 1, gaps.allSatisfy((beginnings + [""]).contains) else { return nil }
+            from = days.first
+            guard readSchoolYear(rest) else { return nil }
+            return
+        }
         let ends: [String] = ["по", "до"]
         switch days.count {
         case 0 where isEndless: break
@@ -45,6 +58,31 @@ struct WrittenTerm: Equatable {
             until = days[1]
         default: return nil
         }
+    }
+
+    /// Returns the first and last day of the school year that has a day. July and August count towards the coming one.
+    static func schoolYear(with day: Day) -> ClosedRange<Day>? { schoolYear(day.month >= 7 ? day.year : day.year - 1) }
+
+    private static func schoolYear(_ year: Int) -> ClosedRange<Day>? {
+        guard let first = Day(year: year, month: 9, day: 1), let last = Day(year: year + 1, month: 8, day: 31) else {
+            return nil
+        }
+        return first...last
+    }
+
+    /// Reads «на учебный год», «до конца уч. года» or «2026/27 уч. г.»; false for any other text.
+    private mutating func readSchoolYear(_ text: Substring) -> Bool {
+        let words: [String] = text.split { !$0.isLetter }.map { String($0) }
+        let numbers: [Int] = text.split { !$0.isNumber }.map { Int($0) ?? 0 }
+        guard words.allSatisfy({ Self.ofSchoolYear.contains($0) || Self.fillers.contains($0) }) else { return false }
+        endsWithSchoolYear = true
+        guard !numbers.isEmpty else { return words.contains { $0.hasPrefix("уч") } }
+        guard numbers.count == 2, (2000...2100).contains(numbers[0]), let year = Self.schoolYear(numbers[0]),
+            [numbers[0] + 1, (numbers[0] + 1) % 100].contains(numbers[1])
+        else { return false }
+        until = year.upperBound
+        if !words.contains("до"), !words.contains("по") { yearsFirstDay = year.lowerBound }
+        return true
     }
 
     private static func words(_ text: Substring) -> String {
