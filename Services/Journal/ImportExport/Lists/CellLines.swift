@@ -101,7 +101,7 @@ struct CellLines {
         let fields = line.fields
         let key = lesson.key
         let pupil = line.pupil.id
-        guard let value = CellMarks.value(fields["value"] ?? ""), rules.gives(value) else {
+        guard let value = CellMarks.value(GridCell.withoutZeros(fields["value"] ?? "")), rules.gives(value) else {
             throw .init("«\(fields["value"] ?? "")» is no mark from \(rules.givesOnes ? 1 : 2) to 5")
         }
         let place = try self.place(of: fields["work"], for: pupil, in: lesson)
@@ -111,7 +111,7 @@ struct CellLines {
                 "the list has a \(other.value) for lesson \(key.number) on \(key.day) already: another mark needs a work of its own")
         }
         if let text = fields["weight"] {
-            guard let tenths = LessonWork.tenths(text) else { throw .init("«\(text)» is no weight from 0 to 10") }
+            guard let tenths = GridWork.weight(text) else { throw .init("«\(text)» is no weight from 0 to 10") }
             work.tenths = tenths
         }
         work.title = fields["work"] ?? work.title

@@ -33,7 +33,8 @@ package struct ImportResults {
                 report.refuse(row.line, "«\(row["part"])» is neither the number of a period nor year, exam or final")
                 continue
             }
-            guard !row["subject"].isEmpty, let entry = try? ResultEntry(row["value"], by: rules), entry.value != nil, entry.reason == nil
+            guard !row["subject"].isEmpty, let entry = try? ResultEntry(GridCell.withoutZeros(row["value"]), by: rules),
+                entry.value != nil, entry.reason == nil
             else {
                 report.refuse(row.line, "«\(row["value"])» in «\(row["subject"])» is no result")
                 continue

@@ -68,6 +68,30 @@ import Testing
         ])
     func shapes(text: String, expected: [String]) throws { expectEqual(cells(try read(text)), expected) }
 
+    @Test(
+        "A kind of work and a weight stand in a day's title, or in rows of their own",
+        arguments: [
+            ("ФИО;15.12 к/р;16.12 с/р №2;17.12", "15 Контрольная работа 3|16 Самостоятельная работа №2 2|17"),
+            ("ФИО;Диктант 15 дек;16.12.2026 (тест, вес 1,5);17.12 ×2", "15 Диктант 2|16 Тест 1,5|17 2"),
+            ("ФИО;15.12 Итоговая к/р;16.12 дроби;17.12 ср. балл", "15 Итоговая к/р 3|16 Дроби 1"),
+            ("ФИО;15.12 вт;16.12 ср;17.12 чт КР", "15|16|17 Контрольная работа 3"),
+            ("ФИО;15.12 СР;16.12 2 урок;01.09 по 17.12", "15 Самостоятельная работа 2|16"),
+            ("ФИО;Декабрь;;\n;15 л.р.;16.0;17", "15 Лабораторная работа 2|16|17"),
+            ("ФИО;15.12;16.12;17.12\nВид работы;К;д/з;\nВес;2,50;;0", "15 Контрольная работа 2,5|16 Домашняя работа 1|17 0"),
+            ("Тип задания;тест;;\nФИО;15.12;16.12;17.12", "15 Тест 2|16|17"),
+            ("ФИО;15.12;16.12;17.12\n;;к/р;", "15|16 Контрольная работа 3|17"),
+            ("ФИО;15.12;16.12;17.12\n;вт;ср;чт", "15|16|17"), ("ФИО;12/02/2026;12/16/2026", "2|16"),
+        ])
+    func works(header: String, expected: String) throws {
+        let grids: [MarkGrid] = try read(header + "\nАгеев Иван;5.0;4;3").grids
+        let columns: [String] = grids.flatMap(\.columns).map { column in
+            let day: String? = column.heading?.day(inYear: 2026).map { "\($0.day)" }
+            return [day, column.work?.title, column.work?.stored.weightText].compactMap(\.self).joined(separator: " ")
+        }
+        #expect(columns.joined(separator: "|") == expected)
+        #expect(grids.flatMap(\.rows).map(\.pupil) == ["Агеев Иван"])
+    }
+
     @Test("A list without days or periods is refused") func noTable() {
         #expect(throws: FileRefused.self) { try read("ФИО;Телефон\nАгеев Иван;5") }
     }
@@ -80,10 +104,11 @@ import Testing
         }
         let texts: [String: String] = [
             "5 4": "5 4", "5/4-": "5 4-", "4,5": "4 5", "Н": "н", "н/3": "н 3", "н5": "н 5", "У": "у/п", "б": "б",
-            "н/п": "н/п", "оп 10": "оп", "зач": "зач", "н н": "н н",
+            "н/п": "н/п", "оп 10": "оп", "зач": "зач", "н н": "н н", "5.0": "5", "4,00 3.0": "4 3",
+            "5 (к/р), 4 (тест)": "5 4", "5×2": "5",
         ]
         for (text, meant) in texts { #expect(read(text) == meant, "\(text)") }
-        for text in ["54", "1", "н/а", "5 за доску", "4.67", "."] { #expect(read(text) == nil, "\(text)") }
+        for text in ["54", "1", "н/а", "5 за доску", "4.67", ".", "5 (2)", "5×11", "5 к/р 4"] { #expect(read(text) == nil, "\(text)") }
     }
 
     @Test("A title names one subject, in any case") func titles() {

@@ -126,6 +126,26 @@ import Web
         }
     }
 
+    @Test("MK-5: a mark keeps its kind of work and weight, and gives them to no other mark") func works() async throws {
+        try await school.story { client in
+            let head: Browser = try await school.reader(school.director, client)
+            try await load("Биология", "ФИО;11.11\nБелова Маша;5", by: head)
+            let text = "ФИО;11.11 к/р;11.11;18.11\nБелова Маша;5.0;5;4 (тест, вес 1,5)\nАгапов Егор;3;;2"
+            let preview: String = try await load("Биология", text, by: head)
+            #expect(preview.contains("5×3") && preview.contains("взят обычный — 3"))
+            let marks: [String] = try await school.database.rows(
+                """
+                select concat_ws(' ', to_char(day, 'DD'), value, \(LessonWork.joinedTitle), \(LessonWork.joinedTenths))
+                from mark join lesson on lesson.id = mark.lesson_id \(LessonWork.joined) order by day, mark.place, value
+                """, as: String.self)
+            let expected: [String] = [
+                "11 5 10", "11 3 Контрольная работа 30", "11 5 Контрольная работа 30", "18 4 Тест 15", "18 2 Ответ на уроке 10",
+            ]
+            #expect(marks == expected)
+            try await expect(!load("Биология", text, by: head).contains("name=\"take\""))
+        }
+    }
+
     @Test("A stored mark stays on the page, and a command names what it replaces") func ownMark() async throws {
         try await school.story { client in
             let head: Browser = try await school.reader(school.director, client)

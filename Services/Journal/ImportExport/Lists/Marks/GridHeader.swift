@@ -38,6 +38,7 @@ struct GridHeader {
         /// Nil where the column names only a subject.
         var heading: GridHeading?
         var subject: String?
+        var work: GridWork?
     }
 
     /// The indices of its rows in the sheet.
@@ -45,6 +46,8 @@ struct GridHeader {
     private(set) var columns: [Column] = []
     /// The titles to the left of the marks, by column.
     private(set) var labels: [Int: Label] = [:]
+    /// How its dates with slashes are read, where that needs saying.
+    private(set) var dayOrder: Sentence?
 
     /// The beginnings of the titles of columns and rows that sum up marks.
     private static let summaries: [String] = [
@@ -62,16 +65,26 @@ struct GridHeader {
     init?(at index: Int, of sheet: Sheet, spread: [Sheet.Row], _ subjects: GridSubjects) {
         rows = index...index
         let own: Sheet.Row = sheet.rows[index]
-        let row: Sheet.Row = spread[index]
+        var row: Sheet.Row = spread[index]
         let isLabelled: Bool = row.cells.prefix(6).contains { Label($0) != nil }
         let first: String = row.cells.first { !$0.isEmpty } ?? ""
         // Most rows begin with a name, or with a number and a name.
         guard isLabelled || row[0].isEmpty || own.cells.count(where: { $0.utf8.count >= 5 }) > 3, !first.isEmpty
         else { return nil }
         let above: [Int] = (max(0, index - 2)..<index).reversed().filter { row.number - spread[$0].number <= 2 }
+        let order = DayOrder(settledBy: row.cells)
+        dayOrder = order.guess
+        let titles: [(day: String, work: GridWork?)] = GridWork.withoutWednesdays(row.cells).map { cell in
+            let title: String = order.read(GridCell.withoutZeros(cell))
+            return GridWork.split(title: title, isSurelyTitle: isLabelled) ?? (title, nil)
+        }
+        row = Sheet.Row(number: row.number, cells: titles.map(\.day))
         readDays(row, above: above, of: sheet, spread: spread)
         if columns.isEmpty { readTitles(row, above: above.first.map { ($0, sheet.rows[$0]) }, subjects) }
         guard let start = columns.first?.index, columns.contains(where: { !own[$0.index].isEmpty }) else { return nil }
+        for (place, column) in columns.enumerated() where column.index < titles.count {
+            columns[place].work = titles[column.index].work
+        }
         let left: [String] = row.cells.prefix(start).filter { !$0.isEmpty }
         let written: Int = columns.count { $0.heading != nil && row[$0.index].utf8.count >= 5 }
         let hasMarks: Bool = row.cells.contains { $0.count == 1 && $0 != "№" }

@@ -16,6 +16,7 @@ enum GridHeading: Hashable, Sendable {
         "i": 1, "ii": 2, "iii": 3, "iv": 4, "v": 5, "vi": 6, "первая": 1, "первое": 1, "первый": 1, "вторая": 2,
         "второе": 2, "второй": 2, "третья": 3, "третий": 3, "четвертая": 4,
     ]
+    private static let weekdays: Set<[String]> = Set(WeekdayName.all.flatMap { [[$0.shortRussian.folded], [$0.russian.folded]] })
     private static let fillers: Set<String> = ["я", "й", "е", "ая", "ое", "ий", "ой", "ый", "за", "оценка", "отметка"]
     private static let finals: Set<String> = ["итог", "итоги", "итоговая", "итоговые"]
 
@@ -37,12 +38,12 @@ enum GridHeading: Hashable, Sendable {
         }
     }
 
+    /// Whether a word names a day of the week. «С/р» does not.
+    static func isWeekday(_ word: String) -> Bool { weekdays.contains(word.foldedWords) }
+
     private static func day(_ cell: String) -> GridHeading? {
         guard cell.contains(where: \.isNumber) else { return nil }
-        let words: [Substring] = cell.split { $0.isWhitespace || ",()".contains($0) }.filter { word in
-            let bare: String = String(word).foldedWords.joined()
-            return !WeekdayName.all.contains { [$0.shortRussian.folded, $0.russian.folded].contains(bare) }
-        }
+        let words: [Substring] = cell.split { $0.isWhitespace || ",()".contains($0) }.filter { !isWeekday(String($0)) }
         let text: String = words.joined(separator: " ")
         if let written = try? WrittenDay(text) { return .day(written.day) }
         let numbers: [String] = text.foldedWords

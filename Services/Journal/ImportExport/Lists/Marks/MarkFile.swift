@@ -42,17 +42,25 @@ struct MarkFile: Sendable {
             return account.skip(sheet, why: Sentence("It has no table of marks."))
         }
         var titles: [Int] = Array(0..<first.rows.lowerBound)
+        // Rows of kinds and weights stand above every header of a sheet if they stand above its first.
+        let raised: Int = titles.suffix(2).reversed().prefix { WorkRow(sheet.rows[$0], under: first.columns) != nil }.count
         for (place, header) in headers.enumerated() {
+            if let guess = header.dayOrder { account.guess(guess) }
             var body: Range<Int> = header.rows.upperBound + 1..<spread.count
             var next: [Int] = []
             if place + 1 < headers.count {
                 let all: Range<Int> = body.lowerBound..<headers[place + 1].rows.lowerBound
-                let last: Int? = all.last { row in header.columns.contains { !sheet.rows[row][$0.index].isEmpty } }
+                let ofNext: Int = all.suffix(raised).reversed()
+                    .prefix { WorkRow(sheet.rows[$0], under: headers[place + 1].columns) != nil }.count
+                let last: Int? = all.dropLast(ofNext).last { row in header.columns.contains { !sheet.rows[row][$0.index].isEmpty } }
                 body = all.lowerBound..<(last.map { $0 + 1 } ?? all.lowerBound)
                 next = Array(body.upperBound..<all.upperBound)
             }
             var grid: MarkGrid = grid(header, body, of: sheet, spread: spread, subjects)
             guard cells <= Self.maximumCells else { throw Self.tooLarge }
+            for index in titles.suffix(raised) where readWorks(sheet.rows[index], into: &grid) {
+                titles.removeAll { $0 == index }
+            }
             for row in sheet.rows[header.rows].dropLast().reversed() {
                 let corner: [String] = row.cells.prefix(header.columns[0].index).filter {
                     !$0.isEmpty && GridHeader.Label($0) == nil
@@ -106,6 +114,12 @@ struct MarkFile: Sendable {
         var taken: [Sheet.Row] = []
         for index in body where !sheet.rows[index].isEmpty {
             let own: Sheet.Row = sheet.rows[index]
+            // A kind or a weight may be merged over several days, and a title down over its row.
+            let start: Int = header.columns[0].index
+            let widened: [String] = spread[index].cells.enumerated().map { column, cell in
+                column < start || cell == spread[header.rows.upperBound][column] ? own[column] : cell
+            }
+            if readWorks(Sheet.Row(number: own.number, cells: widened), into: &grid) { continue }
             func text(_ column: Int?) -> String { String(column.map { spread[index][$0].prefix(200) } ?? "") }
             var names: [String] = []
             for name in sides.pupil.map(text) where !name.isEmpty && !names.contains(name) { names.append(name) }
@@ -137,6 +151,15 @@ struct MarkFile: Sendable {
         }
         account.add(rest)
         return grid
+    }
+
+    /// Gives the table's columns the kinds or weights of a row; false where it is no such row.
+    private mutating func readWorks(_ row: Sheet.Row, into grid: inout MarkGrid) -> Bool {
+        guard let works = WorkRow(row, under: grid.columns) else { return false }
+        works.apply(to: &grid.columns)
+        let why = Sentence("It is no kind of work and no weight from 0 to 10.")
+        account.skip(row: row.number, of: grid.sheet, cells: works.unread, why: why)
+        return true
     }
 
     /// Returns why a row below a header is no pupil's and no subject's; nil for one that is.

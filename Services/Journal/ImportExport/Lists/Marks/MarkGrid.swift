@@ -16,7 +16,7 @@ struct MarkGrid: Sendable {
     }
 
     let sheet: String
-    let columns: [GridHeader.Column]
+    var columns: [GridHeader.Column]
     let side: Side
     /// The rows above the header, the nearest first.
     var titles: [(row: Int, text: String)] = []

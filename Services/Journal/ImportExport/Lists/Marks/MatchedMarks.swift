@@ -18,6 +18,8 @@ struct MarkEntry: Sendable {
     let row: Int
     /// Tells its row from the others of the file.
     let line: Int
+    /// What its column says that the marks are for.
+    let work: GridWork?
 
     var name: String { pupil.name?.listed ?? "" }
 
@@ -104,7 +106,7 @@ struct MatchedMarks {
                 entries.append(
                     MarkEntry(
                         pupil: pupil, subject: meant, heading: heading, year: year, order: orders[place], text: text,
-                        sheet: grid.sheet, row: row.number, line: lines))
+                        sheet: grid.sheet, row: row.number, line: lines, work: column.work))
             }
         }
     }

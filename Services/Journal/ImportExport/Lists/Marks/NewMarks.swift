@@ -28,6 +28,8 @@ struct NewMarks {
     private let held: HeldLessons
     private let names: TeacherNames
     private let classNames: [UUID: String]
+    /// Whether the file gives any mark a kind of work or a weight.
+    private let namesWorks: Bool
     private var stored: StoredCells
     /// The days without a lesson; under no reason, those on which one is added.
     private var gaps: [Gap: Set<Day>] = [:]
@@ -57,6 +59,7 @@ struct NewMarks {
             }
         }
         all.removeAll(where: \.slots.isEmpty)
+        namesWorks = all.contains { $0.read.contains { $0.entry.work != nil || !$0.cell.works.isEmpty } }
         self.held = held
         self.classNames = classNames
         self.tally = tally
@@ -135,66 +138,115 @@ struct NewMarks {
 
     /// Adds the marks that the pupil's day lacks. A day that has a mark which the file has not is a teacher's own.
     private mutating func addMarks(of one: Cells) {
-        var others: [String] = stored.marks[Self.storedKey(one)] ?? []
+        var others: [(value: String, work: LessonWork)] = stored.marks[Self.storedKey(one)] ?? []
         var erased: [String] = stored.erased[Self.storedKey(one)] ?? []
-        let written: String = others.joined(separator: " ")
-        var new: [(entry: MarkEntry, mark: String)] = []
+        let written: String = others.map(\.value).joined(separator: " ")
+        var unmatched: [(entry: MarkEntry, mark: String, work: GridWork)] = []
+        // Of two equal marks, the stored one is that of the same work.
         for (entry, cell) in one.read {
-            for mark in cell.marks {
-                if let index = others.firstIndex(of: mark) {
+            for (place, mark) in cell.marks.enumerated() {
+                let work: GridWork = (cell.works[place] ?? GridWork()).over(entry.work)
+                if let index = others.firstIndex(where: { $0.value == mark && work.isMeant(by: $0.work) }) {
                     others.remove(at: index)
                     tally.known += 1
-                } else if let index = erased.firstIndex(of: mark) {
-                    erased.remove(at: index)
-                    entry.skip(
-                        why: Sentence("A teacher has erased the %@ of this day: it is not put back.", mark),
-                        in: &tally.account)
                 } else {
-                    new.append((entry, mark))
+                    unmatched.append((entry, mark, work))
                 }
+            }
+        }
+        var new: [(entry: MarkEntry, mark: String, work: GridWork)] = []
+        for (entry, mark, work) in unmatched {
+            if let index = others.firstIndex(where: { $0.value == mark }) {
+                others.remove(at: index)
+                tally.known += 1
+                guard work != GridWork() else { continue }
+                tally.account.guess(
+                    Sentence(
+                        "%@, %@: marks that the gradebook has already keep their kind of work and weight.",
+                        one.key.subject, one.key.day.short))
+            } else if let index = erased.firstIndex(of: mark) {
+                erased.remove(at: index)
+                entry.skip(
+                    why: Sentence("A teacher has erased the %@ of this day: it is not put back.", mark),
+                    in: &tally.account)
+            } else {
+                new.append((entry, mark, work))
             }
         }
         if let first = new.first, !others.isEmpty {
             return first.entry.skip(why: Self.differs(written), in: &tally.account)
         }
-        for (entry, mark) in new {
-            var lesson: WriteLessons.Lesson = lesson(one.slots[min(entry.order, one.slots.count - 1)], of: one)
-            let seat: StoredCells.Seat = .init(lesson: lesson.id, pupil: one.key.pupil)
-            guard let place = LessonWork.places.first(where: { stored.places[seat]?.contains($0) != true }) else {
-                let why = Sentence("A lesson has room for %@ marks of a pupil.", "\(LessonWork.places.count)")
-                entry.skip(why: why, in: &tally.account)
-                continue
-            }
-            stored.places[seat, default: []].insert(place)
-            let work: LessonWork? = stored.works[lesson.id]?[place]
-            if work == nil, place != LessonWork.first {
-                lesson.works[place, default: WriteLessons.Work()].title = WorkKind.answer.title
-            }
-            lesson.works[place, default: WriteLessons.Work()].marks[seat.pupil] = .init(value: mark, comment: nil)
-            lessons[lesson.key] = lesson
-            tally.marks += 1
-            tally.show(mark, under: one.key.day.short, of: entry, in: classNames[one.classID] ?? "")
-            explain(work, of: one)
+        for (entry, mark, work) in new { add(mark, for: work, entry, of: one) }
+    }
+
+    private mutating func add(_ mark: String, for wanted: GridWork, _ entry: MarkEntry, of one: Cells) {
+        var lesson: WriteLessons.Lesson = lesson(one.slots[min(entry.order, one.slots.count - 1)], of: one)
+        let seat: StoredCells.Seat = .init(lesson: lesson.id, pupil: one.key.pupil)
+        guard let place = place(for: wanted, seat, in: lesson) else {
+            let why = Sentence("A lesson has room for %@ marks of a pupil.", "\(LessonWork.places.count)")
+            return entry.skip(why: why, in: &tally.account)
         }
+        stored.places[seat, default: []].insert(place)
+        let joined: LessonWork? = teachersWork(at: place, of: lesson.id)
+        if joined == nil, lesson.works[place] == nil {
+            lesson.works[place] = WriteLessons.Work(
+                title: wanted.title ?? (place == LessonWork.first ? nil : WorkKind.answer.title),
+                tenths: wanted == GridWork() ? nil : wanted.stored.tenths)
+        }
+        lesson.works[place, default: WriteLessons.Work()].marks[seat.pupil] = .init(value: mark, comment: nil)
+        lessons[lesson.key] = lesson
+        tally.marks += 1
+        let work: LessonWork = joined ?? wanted.stored
+        let shown: String = work.tenths == 10 ? mark : "\(mark)×\(work.weightText)"
+        tally.show(shown, under: one.key.day.short, of: entry, in: classNames[one.classID] ?? "")
+        explain(wanted, joining: joined, of: one)
+    }
+
+    /// Returns a stored work, unless it is a lesson's first and nobody has named it or given a mark in it.
+    private func teachersWork(at place: Int, of lesson: UUID) -> LessonWork? {
+        let work: LessonWork? = stored.works[lesson]?[place]
+        return work == LessonWork() && !stored.marked.contains(lesson) ? nil : work
+    }
+
+    /// Returns the place of the lesson's work that a mark belongs to, or else one that has no work yet.
+    ///
+    /// Marks of a file that names no works join whatever the lesson has.
+    private func place(for wanted: GridWork, _ seat: StoredCells.Seat, in lesson: WriteLessons.Lesson) -> Int? {
+        let free: [Int] = LessonWork.places.filter { stored.places[seat]?.contains($0) != true }
+        guard namesWorks else { return free.first }
+        let same: Int? = free.first { place in
+            if let work = teachersWork(at: place, of: lesson.id) { return wanted.isMeant(by: work) }
+            guard let work = lesson.works[place]?.after(nil), work.tenths == wanted.stored.tenths else { return false }
+            return work.title ?? WorkKind.answer.title == wanted.title ?? WorkKind.answer.title
+        }
+        return same ?? free.first { lesson.works[$0] == nil && teachersWork(at: $0, of: lesson.id) == nil }
     }
 
     static func differs(_ stored: String) -> Sentence {
         Sentence("The gradebook has «%@» here, and that stays.", stored)
     }
 
-    private mutating func explain(_ work: LessonWork?, of one: Cells) {
+    private mutating func explain(_ wanted: GridWork, joining work: LessonWork?, of one: Cells) {
         if one.slots.count > 1 {
             tally.account.guess(
                 Sentence("Where a day has two lessons of a subject, its columns and signs go to them in their order."))
         }
         guard let work, work.tenths != 10 || LessonWork.isTelling(work.title) else {
-            return tally.account.guess(
-                Sentence("Kinds of work and weights are not read: a mark counts as an answer in class, with weight 1."))
+            return tally.account.guess(Self.note(on: wanted))
         }
         tally.account.guess(
             Sentence(
                 "%@, %@: the marks join the lesson's work «%@», with weight %@.", one.key.subject, one.key.day.short,
                 work.title ?? WorkKind.answer.title, work.weightText))
+    }
+
+    private static func note(on work: GridWork) -> Sentence {
+        let weight: String = work.stored.weightText
+        guard work.tenths == nil else {
+            return Sentence("«%@» has the weight %@, as the file says.", work.title ?? WorkKind.answer.title, weight)
+        }
+        return work.title.map { Sentence("The file gives «%@» no weight, so it has the usual one: %@.", $0, weight) }
+            ?? Sentence("A mark without a kind of work counts as an answer in class, with weight 1.")
     }
 
     private mutating func addSigns(of one: Cells) {

@@ -43,7 +43,7 @@ struct NewResults {
         var seen: Set<UUID> = []
         for entry in entries {
             do throws(Refused) {
-                guard let read = try? ResultEntry(entry.text, by: rules), let value = read.value, read.reason == nil
+                guard let read = try? ResultEntry(GridCell.withoutZeros(entry.text), by: rules), let value = read.value, read.reason == nil
                 else { throw Refused(why: Sentence("It is no result: write 5 to 2, н/а, осв, зач or незач.")) }
                 let batch: ListedResults.Batch = try batch(of: entry)
                 let id: UUID = SubjectResult.id(entry.pupil.id, batch.year, batch.part, batch.subject)

@@ -17,12 +17,14 @@ struct StoredCells {
         let pupil: UUID
     }
 
-    private(set) var marks: [PupilDay: [String]] = [:]
+    private(set) var marks: [PupilDay: [(value: String, work: LessonWork)]] = [:]
     /// The marks that a teacher has taken away.
     private(set) var erased: [PupilDay: [String]] = [:]
     /// The works in which a pupil has a mark, had one, or owes one.
     var places: [Seat: Set<Int>] = [:]
     var attendances: [Seat: WriteLessons.Attendance] = [:]
+    /// The lessons in whose first work anybody has a mark, had one, or owes one.
+    private(set) var marked: Set<UUID> = []
     let works: [UUID: [Int: LessonWork]]
 
     init(_ days: [PupilDay], lessons: [UUID], school: UUID, in tx: borrowing Transaction) throws {
@@ -52,13 +54,17 @@ struct StoredCells {
             if mark.isErased {
                 erased[mark.day, default: []].append(mark.value)
             } else {
-                marks[mark.day, default: []].append(mark.value)
+                marks[mark.day, default: []].append((mark.value, works[mark.seat.lesson]?[mark.place] ?? LessonWork()))
             }
         }
         let owed: [(UUID, UUID, Int)] = try tx.rows(
             "select lesson_id, person_id, place from owed_mark where lesson_id = any(\(written))",
             as: UUID.self, UUID.self, Int.self)
         for (lesson, pupil, place) in owed { places[Seat(lesson: lesson, pupil: pupil), default: []].insert(place) }
+        marked = Set(
+            try tx.rows(
+                "select distinct lesson_id from mark where lesson_id = any(\(written)) and place = \(LessonWork.first)",
+                as: UUID.self) + owed.filter { $0.2 == LessonWork.first }.map(\.0))
         let noted = try tx.records(
             """
             select lesson_id, person_id, state, late_minutes, reason from attendance where lesson_id = any(\(written))
