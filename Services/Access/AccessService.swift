@@ -52,10 +52,7 @@ import Web
                     }
                 ]),
             WhenStatusArrives.hearing(replies: owedReplies),
-            Hearing(
-                queue: "access.edge", exchange: .edge, order: .single, prefetch: 600, batch: 300,
-                afterBatch: { await GateNews.passagesHeard.tell($0) },
-                [.raw(routingKey: "device.*.reading") { try WhenReadingArrives.react(to: $0, in: $1, outbox: $2, report: report) }]),
+            ReadingQueue.hearing(report: report),
         ]
     }
 
@@ -84,7 +81,7 @@ import Web
         var work: [any ServiceLifecycle.Service] = [
             ListenForChanges(GateNews.passagesHeard, parts.database), DeleteOldLists(context: context),
             AnswerQuestions(parts: parts, watch: questionsHeard), SendGateModes(parts), SweepEarlyLeave(parts), SweepRollCalls(parts),
-            NoticeSilentDevices(context: context), SweepWaitingCards(context: context), NoteUptime(context: context),
+            NoticeSilentDevices(context: context), SweepWaitingCards(context: context), NoteUptime(context: context), SendCheckpoints(parts),
             ReviewDeviceMessages(context: context), RemindOfBooks(context: context), EndTemporaryCards(context: context),
             SendLists(context: context, post: GatePost(parts)), ModeReplies(context: context, owed: owedReplies, post: GatePost(parts)),
             EraseVisitors(context: context), SweepGateRecords(parts), MeasureDevices(context: context), EndLeaversCards(context: context),

@@ -32,7 +32,8 @@ enum ListedRounds {
         ],
         "only keeps what the acquirer says of each shop, with no rule of a school": ["WatchShops"],
         "one piece of work for the whole service": [
-            "CompareSales", "DatabaseWatch", "NoteUptime", "ReportMailSetting", "RepublishStates", "RollUpOrganisations", "VerifyNightly",
+            "CompareSales", "DatabaseWatch", "NoteUptime", "ReportMailSetting", "RepublishStates", "RollUpOrganisations", "SendCheckpoints",
+            "VerifyNightly",
         ],
         "delete by age, with no rule of a school": [
             "DeleteOldLists", "SweepEarlyLeave", "SweepInbox", "SweepLetters", "SweepMealDocuments", "SweepNotices", "SweepRollCalls",

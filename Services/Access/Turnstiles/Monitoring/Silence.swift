@@ -12,7 +12,7 @@ import Service
 /// they are silent after an hour without a message only if the same hour was busy a week ago, and today is a school day by the calendar
 /// or the building's other devices are busy. Pupils who stay at home today do not count among those of a week ago.
 enum Silence {
-    static let withoutSigns: TimeInterval = 15 * 60
+    static let withoutSigns: TimeInterval = GateProgress.withoutSigns
     static let withoutPassages: TimeInterval = 3600
     /// Passages in an hour.
     static let busy = 20

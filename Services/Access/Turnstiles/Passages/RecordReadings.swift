@@ -19,6 +19,9 @@ struct RecordReadings {
 
         /// What the device's clock showed when it sent the message, where that is known.
         var clockAtSending: Date? { sentAt ?? (isStored ? nil : reading.deviceTime) }
+
+        /// Whether the reading has waited in its device, so that more of that time may follow.
+        var isOfBacklog: Bool { isStored && reading.deviceTime.map { $0 < (sentAt ?? receivedAt) - DeviceClock.tolerance } == true }
     }
 
     let arrivals: [Arrival]

@@ -51,6 +51,8 @@ enum WhenReadingArrives {
             }
         }
         try note(messages, from: names, findings, in: transaction)
+        let behind: [UUID] = arrivals.filter(\.isOfBacklog).compactMap { senders.devices[$0.reading.device]?.id }
+        try GateProgress.note(Array(senders.devices.values), withBacklog: Set(behind), in: transaction)
         GateNews.note(senders.devices.values.map(\.schoolID), in: transaction)
         let devices = arrivals.map(\.reading.device)
         transaction.afterCommit { [unreadable] in report?.add(result, from: devices, unreadable: unreadable) }
