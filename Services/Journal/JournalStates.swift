@@ -24,6 +24,7 @@ enum JournalStates {
         .of(SubmissionChanged.self, PublishSubmissions.page),
         .of(PickupChanged.self, DoorPress.page),
         .of(PickupPermissionChanged.self, PickupPermission.page),
+        .of(AttendanceCheckChanged.self, AttendanceChecks.page),
         .of(ExitAlarmChanged.self, ExitAlarms.page),
         .of(ClassDayChanged.self, revision: 3) { page, tx in
             try tx.records(

@@ -384,6 +384,7 @@ struct School: Sendable {
                 "journal.enrolment.changed.v1", "journal.school-hours.changed.v1", "journal.school-days.changed.v1",
                 "journal.funding.requested.v1", "journal.gradebook-reminder.changed.v1", "journal.year-results.changed.v1",
                 "journal.term-risk.changed.v1", "journal.busy-times.changed.v1", "journal.submission.changed.v1",
+                "journal.attendance-check.changed.v1",
                 "journal.pickup.changed.v1", "journal.pickup-permission.changed.v1", "journal.exit-alarm.changed.v1",
             ])
     }

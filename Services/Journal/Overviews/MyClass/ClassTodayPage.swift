@@ -60,6 +60,10 @@ struct ClassTodayPage: Page {
     let absent: String?
     /// Why and until when the class is at home; nil on an ordinary day.
     let atHome: String?
+    /// Since when the turnstiles' data are missing; nil if they are not.
+    let gateGap: String?
+    /// Whether they have been missing for so long that the class teacher should check who is at school.
+    let needsCheck: Bool
     let notes: [Note]
     let hasNotes: Bool
     /// The address that confirms all pending notes at once; nil unless there are several and the user may confirm.
@@ -124,13 +128,15 @@ extension ClassTodayPage {
             return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
         }
         isFree = today.pupils.allSatisfy(\.day.lessons.isEmpty)
+        gateGap = AbsenceWords.gateGap(today, visit)
+        needsCheck = AttendanceChecks.dueSince(in: today, at: visit.now, visit.zone) != nil
         parts = [
             part("missing", visit.tr("Missing, nobody knows why"), isOpen: true) { $0 == .missing },
             part("excused", visit.tr("Away with a reason"), isOpen: true) { $0 == .excused },
             part("left", visit.tr("Went out"), isOpen: true) { if case .left = $0 { true } else { false } },
             part("here", visit.tr("Here"), isOpen: false) { if case .here = $0 { true } else { false } },
             part("home", visit.tr("At home"), isOpen: false) { $0 == .atHome },
-            part("unknown", visit.tr("Not noted yet"), isOpen: false) { $0 == .unknown },
+            part("unknown", visit.tr("Not noted yet"), isOpen: gateGap != nil) { $0 == .unknown },
         ].compactMap(\.self)
         meals = hasMeals ? Routes.address("/canteen/classes/{class}/today", schoolClass) : nil
         self.risks = sight == .everything ? Self.part(risks, today.members, visit) : nil

@@ -46,7 +46,8 @@ extension MyClassPage {
                     Row(
                         name: schoolClass.name.description,
                         detail: today.period(on: visit.today).map { AtHomeWords.sentence($0, visit) }
-                            ?? AbsenceWords.count(today, visit) ?? "",
+                            ?? [AbsenceWords.gateGap(today, visit), AbsenceWords.count(today, visit)].compactMap(\.self).joined(
+                                separator: "; "),
                         waiting: today.waiting.isEmpty ? nil : visit.trn(today.waiting.count, "%d note to confirm", "%d notes to confirm"),
                         address: address(schoolClass))
                 }, isEmpty: classes.isEmpty))

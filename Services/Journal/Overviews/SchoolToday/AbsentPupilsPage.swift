@@ -25,6 +25,8 @@ struct AbsentPupilsPage: Page {
     let section = "school"
     let back: String
     let summary: String
+    /// Since when the turnstiles' data of some building are missing; nil if none are.
+    let gateGap: String?
     let classes: [Row]
     /// The address of this page for all grades; nil unless it is filtered by grade.
     let everybody: String?
@@ -48,8 +50,10 @@ extension AbsentPupilsPage {
         }
         title = grade.map { visit.tr("Who is absent: grade %@", $0) } ?? visit.tr("Who is absent")
         back = SchoolTodayPage.address(school)
+        let presence: SchoolPresence? = SchoolPresence(present, of: school, visit)
+        gateGap = presence?.gateGap
         summary =
-            SchoolPresence(present, of: school, visit).map { [$0.heading, $0.alarm].compactMap(\.self).joined(separator: "; ") }
+            presence.map { [$0.heading, $0.alarm].compactMap(\.self).joined(separator: "; ") }
             ?? visit.tr("There are no lessons today.")
         everybody = grade == nil ? nil : Self.address(school)
         let ordered = present.sorted { ($1.missing.count, $0.record.name) < ($0.missing.count, $1.record.name) }

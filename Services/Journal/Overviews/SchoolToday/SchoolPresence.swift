@@ -22,6 +22,7 @@ struct ClassPresence: Sendable {
     let size: Int
     /// Whether the class is at home today, or has been sent there from its next school day.
     var isSentHome: Bool = false
+    let gateDataMissingSince: Date?
     let isTaught: Bool
     let isDayOver: Bool
 
@@ -37,6 +38,7 @@ struct ClassPresence: Sendable {
         size = pupils.count
         self.record = record
         self.isDayOver = isDayOver
+        gateDataMissingSince = pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min()
         isTaught = pupils.contains { !$0.day.lessons.isEmpty }
         for (child, day) in pupils {
             switch day.place(at: time) {
@@ -123,6 +125,8 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
     /// The number of pupils whose shift is over or still to come; nil for none.
     let ofOtherShift: Int?
     let alarm: String?
+    /// Since when the turnstiles' data of some building are missing; nil if none are.
+    let gateGap: String?
     /// Names the class with the most unexplained absences; nil if there is a tie, or no class has more than one.
     let worst: String?
     let address: String
@@ -144,6 +148,7 @@ struct SchoolPresence: Encodable, Sendable, Equatable {
         let count: String = isDayOver ? visit.tr("Came today: %@ of %@", here, all) : visit.tr("In school: %@ of %@", here, all)
         heading = all == 0 && shifted == 0 ? visit.tr("Everybody is at home") : count
         alarm = missing == 0 ? nil : visit.trn(missing, "%d has not come, without a reason", "%d have not come, without a reason")
+        gateGap = classes.compactMap(\.gateDataMissingSince).min().map { GateCoverage.words(missingSince: $0, visit) }
         let most = classes.map(\.missing.count).max() ?? 0
         let first = classes.filter { $0.missing.count == most }
         worst = most > 1 && first.count == 1 ? visit.tr("%@ of them in %@", most, first[0].record.name.text) : nil

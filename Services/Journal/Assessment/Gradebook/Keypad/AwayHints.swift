@@ -13,6 +13,8 @@ struct AwayHints: Sendable {
     let isGateInUse: Bool
     /// Whether the gates have seen every pupil who has no entry in the lesson and no release.
     let haveAllEntered: Bool
+    /// Since when the gates' data are missing; nil if they are not, or reach to the lesson's end.
+    let dataMissingSince: Date?
 
     init(_ lesson: KeypadLesson, _ releases: Releases, _ visit: Visit, in tx: borrowing Transaction) throws {
         let day = lesson.key.day
@@ -20,8 +22,8 @@ struct AwayHints: Sendable {
         let school: UUID = lesson.learners.school
         var passed: [UUID] = []
         var gates: WatchingGates = WatchingGates()
+        let ends: Date = lesson.bell.map { visit.zone.date(day, $0.ends) } ?? visit.now
         if day == visit.today, lesson.begins <= visit.now {
-            let ends = lesson.bell.map { visit.zone.date(day, $0.ends) } ?? visit.now
             passed = try tx.rows(
                 """
                 select person_id from gate_passage
@@ -29,8 +31,18 @@ struct AwayHints: Sendable {
                 """, as: UUID.self)
             gates = try WatchingGates(of: [school], over: all.map(\.id), on: day, in: tx)
         }
+        func coverage(_ pupil: UUID) -> GateCoverage? {
+            guard lesson.home.days[pupil]?.isExpectedAtSchool == true else { return nil }
+            return gates.coverage(of: lesson.home.classes[pupil] ?? lesson.key.classID, at: school)
+        }
+        dataMissingSince = all.compactMap { coverage($0.id)?.missingSince(at: visit.now, upTo: ends) }.min()
+        // The data always lag a little, so they need to reach only the day's first lesson, not the one that has just begun.
+        let first: TimeOfDay? = lesson.timetable.slots(of: lesson.key.classID, on: day)
+            .compactMap { lesson.timetable.bell($0.number, of: lesson.key.classID, on: day)?.starts }.min()
+        let due: Date = first.map { visit.zone.date(day, $0) } ?? lesson.begins
         func isWatched(_ pupil: UUID) -> Bool {
-            lesson.home.days[pupil]?.isExpectedAtSchool == true
+            if let data = coverage(pupil), data.completeUntil < due || data.missingSince(at: visit.now, upTo: ends) != nil { return false }
+            return lesson.home.days[pupil]?.isExpectedAtSchool == true
                 && gates.watch(pupil, of: lesson.home.classes[pupil] ?? lesson.key.classID, at: school)
         }
         let open: [ChildRecord] = all.filter { pupil in

@@ -247,10 +247,11 @@ extension KeypadPage {
                 )
             }
             if lesson.begins > visit.now { return Strip(text: visit.tr("This lesson has not begun yet")) }
+            let gap: String = hints.dataMissingSince.map { GateCoverage.words(missingSince: $0, visit) + ". " } ?? ""
             if isRollDue, lesson.lock.mayWrite {
                 return Strip(
-                    text: hints.haveAllEntered ? visit.tr("Everybody has entered the school") : visit.tr("Who is absent?"), key: "present",
-                    button: visit.tr("Everybody was there"))
+                    text: hints.haveAllEntered ? visit.tr("Everybody has entered the school") : gap + visit.tr("Who is absent?"),
+                    key: "present", button: visit.tr("Everybody was there"))
             }
             let absent = all.count { [.absent, .excused].contains(lesson.cell(of: $0.id, place: LessonWork.first).attendance) }
             return Strip(text: isRollDue ? visit.tr("Who is absent?") : visit.tr("In the lesson: %@ of %@", all.count - absent, all.count))

@@ -37,6 +37,7 @@ struct DoorChild: Sendable {
     var lastPassage: Passage?
     /// Whether the gates would have seen him if he had come.
     var isWatched: Bool = false
+    var coverage: GateCoverage?
 
     var attendance: DoorPress.Attendance { DoorPress.Attendance(state: cell.attendance, reason: cell.reason, minutes: cell.lateMinutes) }
 

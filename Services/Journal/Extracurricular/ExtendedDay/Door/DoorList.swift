@@ -77,6 +77,7 @@ struct DoorList: Sendable {
             child.isAtHome = calendar.learningDay(day, of: home, pupil: id).areMealsOff
             child.lessonsEnd = bells.map(\.ends).filter { starts < $0 }.max()
             child.isWatched = gates.watch(id, of: home, at: school)
+            child.coverage = gates.coverage(of: home, at: school)
             child.lastPassage = passages.first { $0.0 == id }.map { _, passage, moment, isEntering in
                 DoorChild.Passage(id: passage, at: moment, time: zone.timeOfDay(of: moment), isEntering: isEntering)
             }

@@ -50,6 +50,11 @@ package enum AbsenceWords {
         return unexplained == 0 ? words : visit.tr("%@, reason unknown: %@", words, unexplained)
     }
 
+    /// Says since when the data of the class's gates are missing; nil if they are not.
+    package static func gateGap(_ today: ClassToday, _ visit: Visit) -> String? {
+        today.gateDataMissingSince(at: visit.zone.timeOfDay(of: visit.now)).map { GateCoverage.words(missingSince: $0, visit) }
+    }
+
     static func tag(_ state: AbsenceNoteState, _ visit: Visit) -> Tag {
         switch state {
         case .sent: .wait(visit.tr("sent"))

@@ -23,6 +23,9 @@ package struct ClassToday: Sendable {
     /// Returns the period that keeps the whole class at home on a day.
     package func period(on day: Day) -> HomePeriod? { timetable.schoolDays.learningDay(day, of: classID).namedPeriod }
 
+    /// Returns since when the data of the building's gates are missing; nil if they are not, or nobody's day depends on them.
+    package func gateDataMissingSince(at time: TimeOfDay) -> Date? { pupils.compactMap { $0.day.gateDataMissingSince(at: time) }.min() }
+
     /// How many pupils are not at school at a time by gate, register and notes, and of how many of them nobody has said
     /// why.
     func absent(at time: TimeOfDay) -> (all: Int, unexplained: Int) {
@@ -174,7 +177,8 @@ package struct ClassToday: Sendable {
                     notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) } + excuses,
                     day: day, isGateInUse: gates.watch(child.id, of: schoolClass, at: timetable.school),
                     trips: going.compactMap { $0.hours(on: day) },
-                    learning: timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child.id))
+                    learning: timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child.id),
+                    coverage: gates.coverage(of: schoolClass, at: timetable.school), hasCard: gates.hasCard(child.id))
                 return (child, own)
             }
             // Who came in before an order took him from the school still counts today, but no lesson waits for him.

@@ -32,6 +32,7 @@ extension PupilDay {
         let begun = lessons.filter { $0.starts <= time }
         // Who is at an olympiad in the school's own hall is absent for a good reason.
         let denied = begun.filter { $0.isMissed == true && $0.reason != .valid && isInside(during: $0, passages) }
+            .filter { gateDataMissingSince(at: time) == nil || arePassagesComplete(until: $0.starts) }
         if !denied.isEmpty {
             return Discrepancy(kind: .markedAbsent, lessons: denied.map(\.number), passedAt: passages.first(where: \.isEntering)?.time)
         }
@@ -48,10 +49,22 @@ extension PupilDay {
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
         if !open.isEmpty { return Discrepancy(kind: .absentWithoutReason, lessons: open.map(\.number)) }
-        guard isGateInUse, passages.isEmpty, let first = begun.first, first.starts.adding(minutes: Self.onTheWay) <= time,
+        guard passages.isEmpty, let first = begun.first, gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
             begun.allSatisfy({ $0.state == nil && !isExplained($0) })
         else { return nil }
         return Discrepancy(kind: .absentWithoutReason, lessons: [])
+    }
+
+    /// Whether the passages show that an alert was false when it was sent. What the pupil did afterwards does not make it false.
+    func refutes(_ told: Discrepancy, toldAt time: TimeOfDay) -> Bool {
+        let earlier: [Passage] = passages.filter { $0.time < time || $0.time == time && !$0.isEntering }
+        switch told.kind {
+        case .absentWithoutReason: return told.lessons.isEmpty && !earlier.isEmpty
+        case .leftEarly: return earlier.last?.isEntering == true
+        case .markedAbsent:
+            let named: [Lesson] = lessons.filter { told.lessons.contains($0.number) }
+            return !named.isEmpty && !named.contains { isInside(during: $0, earlier) }
+        }
     }
 
     /// Whether the gate says that he was at school from soon after a lesson's beginning to its end.

@@ -50,10 +50,13 @@ package struct PupilDay: Sendable {
     package let notes: [AbsenceNote]
     let day: Day
     /// Whether the gates would have seen him: only then does it mean something that he has not passed.
-    let isGateInUse: Bool
+    var isGateInUse: Bool
     var trips: [TripPlace.Hours] = []
     /// What the day is for him; nil stands for an ordinary school day.
     package var learning: LearningDay?
+    /// How far the data of his building's gates reach; nil where Access does not say, and they count as complete.
+    var coverage: GateCoverage?
+    var hasCard: Bool = false
 
     var isExpected: Bool { learning?.isExpectedAtSchool ?? true }
 
@@ -102,6 +105,6 @@ package struct PupilDay: Sendable {
         // Nothing has been heard of him: the lesson that is on, or comes next, decides.
         guard let lesson = lessons.first(where: { time < $0.ends }) ?? lessons.last else { return .unknown }
         if note(for: lesson.number) != nil { return .excused }
-        return isGateInUse && lessons.first.map { $0.starts <= time } ?? false ? .missing : .unknown
+        return lessons.first.map { gatesWouldTell(dueAt: $0.starts, at: time) } == true ? .missing : .unknown
     }
 }

@@ -7,35 +7,25 @@ import Postgres
 import Service
 
 /// Stores the discrepancies between gate, register and notes in the day of some classes, and publishes those that last
-/// for an hour.
+/// for an hour. One that only missing data of the gates suggest is stored too, so that its alert can go out when they arrive.
 struct WatchDiscrepancies {
-    /// How long the class teacher has to resolve a discrepancy before the parents are notified.
-    static let patience: TimeInterval = 3600
-
     /// The classes to check, all of one school.
     let classes: [ClassRecord]
     let zone: SchoolZone
 
-    private struct Known: Sendable {
-        let person: UUID
-        let discrepancy: Discrepancy
-        let foundAt: Date
-        let version: Int64
-        let hasEnded: Bool
-    }
-
+    /// - Parameter chosen: today by default. On a past day, only held alerts are decided and false ones withdrawn.
     /// - Returns: how many events were published.
     @discardableResult
-    func run(at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
+    func run(on chosen: Day? = nil, at now: Date, in transaction: borrowing Transaction, outbox: Outbox) throws -> Int {
         try Self.lock(classes.map(\.id), in: transaction)
-        let day = zone.day(of: now)
-        let known = try known(on: day, in: transaction)
-        var told: [DiscrepancyChanged] = []
-        for today in try ClassToday.of(classes, on: day, zone, in: transaction) {
-            told += try watch(today, known[today.classID] ?? [:], at: now, in: transaction)
-        }
+        let day: Day = chosen ?? zone.day(of: now)
+        let days: [ClassToday] = try ClassToday.of(classes, on: day, zone, in: transaction)
+        let told: [DiscrepancyChanged] = try watch(days, on: day, at: now, in: transaction)
         try outbox.publish(told, in: transaction)
-        return told.count
+        guard day == zone.day(of: now) else { return told.count }
+        let checks: [AttendanceCheckChanged] = try AttendanceChecks.follow(days, at: now, zone, in: transaction)
+        try outbox.publish(checks, in: transaction)
+        return told.count + checks.count
     }
 
     /// Locks the discrepancies of some classes, because a round and a button at once would give one version twice.
@@ -45,77 +35,47 @@ struct WatchDiscrepancies {
             "select pg_advisory_xact_lock(hashtextextended(id, 3)) from unnest(\(classes.map(\.text).sorted())) as id")
     }
 
-    /// Stores what has changed in one class, and gives the events to publish.
-    private func watch(
-        _ today: ClassToday, _ known: [UUID: Known], at now: Date, in transaction: borrowing Transaction
-    ) throws -> [DiscrepancyChanged] {
-        let day = zone.day(of: now)
-        let time = zone.timeOfDay(of: now)
-        var open: [UUID: (person: UUID, found: Discrepancy)] = [:]
-        for (child, pupilDay) in today.pupils {
-            guard let found = pupilDay.discrepancy(at: time) else { continue }
-            open[.derived(from: child.id, "discrepancy \(day) \(found.kind.rawValue)")] = (child.id, found)
-        }
-        var told: [DiscrepancyChanged] = []
-        func tell(_ id: UUID, _ person: UUID, _ found: Discrepancy, _ foundAt: Date, version: Int64, ended: Bool) {
-            told.append(
-                DiscrepancyChanged(
-                    discrepancyID: id, version: version, personID: person, schoolID: today.timetable.school, day: day, kind: found.kind,
-                    lessons: found.lessons, passedAt: found.passedAt, at: foundAt, ended: ended))
-        }
-        for (id, entry) in open {
-            let before = known[id]
-            let isNew = before?.hasEnded ?? true
-            let foundAt = isNew ? now : before?.foundAt ?? now
-            var version = before?.version ?? 0
-            // An even version means that the parents have no open notice of it.
-            if version.isMultiple(of: 2), now.timeIntervalSince(foundAt) >= Self.patience {
-                version += 1
-                tell(id, entry.person, entry.found, foundAt, version: version, ended: false)
+    /// Stores what has changed, and gives the events to publish.
+    private func watch(_ days: [ClassToday], on day: Day, at now: Date, in tx: borrowing Transaction) throws -> [DiscrepancyChanged] {
+        let isToday: Bool = day == zone.day(of: now)
+        let moment: Date = isToday ? now : zone.date(day + 1, .midnight) - 1
+        let pupils: [UUID: PupilDay] = Dictionary(days.flatMap(\.pupils).map { ($0.child.id, $0.day) }) { $1 }
+        let members: [UUID] = days.flatMap(\.members).map(\.id).filter { pupils[$0] != nil }
+        var open: [UUID: StoredDiscrepancy] = standing(in: days, on: day, at: moment)
+        var told: [DiscrepancyChanged?] = []
+        for before in try StoredDiscrepancy.all(in: classes.map(\.id), orOf: members, on: day, in: tx) {
+            var row: StoredDiscrepancy = before
+            if let pupil = pupils[row.person] { told.append(row.withdraw(by: pupil, at: now, zone)) }
+            if isToday || row.isHeld && !row.hasEnded {
+                if let current = open.removeValue(forKey: row.id), let pupil = pupils[row.person] {
+                    row.school = current.school
+                    row.classID = current.classID
+                    told.append(row.keep(current.found, of: pupil, at: moment, isToday: isToday, zone))
+                } else {
+                    told.append(row.end())
+                }
             }
-            guard isNew || version != before?.version || entry.found != before?.discrepancy else { continue }
-            try save(id, entry.person, entry.found, today, day, foundAt, version: version, ended: false, in: transaction)
+            if row.hasEnded, row.version == 0 { try row.delete(in: tx) } else if row != before { try row.save(in: tx) }
         }
-        for (id, before) in known where open[id] == nil && !before.hasEnded {
-            var version = before.version
-            if !version.isMultiple(of: 2) {
-                version += 1
-                tell(id, before.person, before.discrepancy, before.foundAt, version: version, ended: true)
-            }
-            try save(id, before.person, before.discrepancy, today, day, before.foundAt, version: version, ended: true, in: transaction)
-        }
-        return told
+        for new in open.values where isToday { try new.save(in: tx) }
+        return told.compactMap(\.self)
     }
 
-    /// Returns a day's stored discrepancies, by class ID and discrepancy ID.
-    private func known(on day: Day, in transaction: borrowing Transaction) throws -> [UUID: [UUID: Known]] {
-        let rows = try transaction.records(
-            """
-            select id, class_id, person_id, kind, lessons, passed_at, found_at, version, ended from discrepancy
-            where class_id = any(\(classes.map(\.id))) and day = \(day)
-            """
-        ) { row -> (classID: UUID, id: UUID, known: Known)? in
-            guard let kind = DiscrepancyKind(rawValue: try row["kind"]) else { return nil }
-            let known = try Known(
-                person: row["person_id"], discrepancy: Discrepancy(kind: kind, lessons: row["lessons"], passedAt: row["passed_at"]),
-                foundAt: row["found_at"], version: row["version"], hasEnded: row["ended"])
-            return try (row["class_id"], row["id"], known)
+    /// Returns what is found or suspected at a moment, by discrepancy ID.
+    private func standing(in days: [ClassToday], on day: Day, at moment: Date) -> [UUID: StoredDiscrepancy] {
+        let time: TimeOfDay = zone.timeOfDay(of: moment)
+        var all: [UUID: StoredDiscrepancy] = [:]
+        for today in days {
+            for (child, pupil) in today.pupils {
+                for found in [pupil.suspicion(at: time), pupil.discrepancy(at: time)].compactMap(\.self) {
+                    let id: UUID = .derived(from: child.id, "discrepancy \(day) \(found.kind.rawValue)")
+                    all[id] = StoredDiscrepancy(
+                        id: id, person: child.id, day: day, school: today.timetable.school, classID: today.classID, found: found,
+                        foundAt: moment)
+                }
+            }
         }
-        return rows.compactMap(\.self).reduce(into: [:]) { $0[$1.classID, default: [:]][$1.id] = $1.known }
-    }
-
-    private func save(
-        _ id: UUID, _ person: UUID, _ found: Discrepancy, _ today: ClassToday, _ day: Day, _ foundAt: Date, version: Int64, ended: Bool,
-        in transaction: borrowing Transaction
-    ) throws {
-        try transaction.execute(
-            """
-            insert into discrepancy (id, school_id, class_id, person_id, day, kind, lessons, passed_at, found_at, version, ended)
-            values (\(id), \(today.timetable.school), \(today.classID), \(person), \(day), \(found.kind.rawValue), \(found.lessons),
-                \(found.passedAt), \(foundAt), \(version), \(ended))
-            on conflict (id) do update set lessons = excluded.lessons, passed_at = excluded.passed_at, found_at = excluded.found_at,
-                version = excluded.version, ended = excluded.ended
-            """)
+        return all
     }
 }
 

@@ -11,8 +11,19 @@ struct WatchingGates: Sendable {
     private var schools: [UUID: SchoolRecord] = [:]
     /// The buildings that have a working gate.
     private var buildings: Set<UUID> = []
-    /// The pupils who have a card and use no silent gate.
-    private var holders: Set<UUID> = []
+    /// For each pupil who has a card, whether he uses no silent gate.
+    private var holders: [UUID: Bool] = [:]
+    /// By building ID.
+    private var coverages: [UUID: GateCoverage] = [:]
+
+    /// A working gate's building, a building's coverage, or a card's holder.
+    private struct Row {
+        let school: UUID?
+        let id: UUID?
+        let completeUntil: Date?
+        let expiresAt: Date?
+        let isHeard: Bool
+    }
 
     /// Watches nobody.
     init() {}
@@ -20,37 +31,57 @@ struct WatchingGates: Sendable {
     init(of schools: [UUID], over pupils: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
         let silent: SQL = "array(select device_id from gate_silence where school_id = any(\(schools)) and not ended)"
         // During an upgrade everybody has a card until the first one arrives. After that, a passage shows that a pupil has one.
-        let rows: [(UUID?, UUID?)] = try transaction.rows(
+        let rows: [Row] = try transaction.records(
             """
             with working as materialized (
                 select distinct school_id, building_id from gate_passage
                 where school_id = any(\(schools)) and day = \(day) and not ended and not is_by_hand
                     and (device_id = any(\(silent))) is not true)
-            select school_id, building_id from working
+            select school_id, building_id as id, null::timestamptz as complete_until, null::timestamptz as expires_at, true as is_heard
+            from working
             union all
-            select null, pupil from unnest(\(pupils)::uuid[]) as pupil
-            where exists (select from working)
+            select school_id, unnest(building_ids), unnest(complete_until), unnest(expires_at), true from gate_coverage
+            where school_id = any(\(schools))
+            union all
+            select null, pupil, null, null, cardinality(\(silent)) = 0
+                or not exists (select from gate_passage where person_id = pupil and device_id = any(\(silent)) offset 0)
+            from unnest(\(pupils)::uuid[]) as pupil
+            where (exists (select from working) or exists (select from gate_coverage where school_id = any(\(schools))))
                 and coalesce(
                     (select bool_or(is_active and (valid_until < \(day)) is not true) from gate_card where person_id = pupil),
                     not exists (select from gate_card)
                         or exists (select from gate_passage where person_id = pupil and not ended and not is_by_hand offset 0))
-                and (cardinality(\(silent)) = 0
-                    or not exists (select from gate_passage where person_id = pupil and device_id = any(\(silent)) offset 0))
-            """, as: UUID?.self, UUID?.self)
-        for (school, other) in rows {
-            if let school {
+            """
+        ) { row in
+            try Row(
+                school: row["school_id"], id: row["id"], completeUntil: row["complete_until"], expiresAt: row["expires_at"],
+                isHeard: row["is_heard"])
+        }
+        for row in rows {
+            if let school = row.school {
                 guard let record = try self.schools[school] ?? Directory.school(school, in: transaction) else { continue }
                 self.schools[school] = record
-                buildings.insert(record.buildingID(named: other))
-            } else if let other {
-                holders.insert(other)
+                if let building = row.id, let until = row.completeUntil, let expiry = row.expiresAt {
+                    coverages[building] = GateCoverage(completeUntil: until, expiresAt: expiry, zone: record.zone)
+                } else {
+                    buildings.insert(record.buildingID(named: row.id))
+                }
+            } else if let pupil = row.id {
+                holders[pupil] = row.isHeard
             }
         }
     }
 
+    func hasCard(_ pupil: UUID) -> Bool { holders[pupil] != nil }
+
+    /// Returns how far the data of a class's building reach. Beyond that, even a watched pupil may have passed unreported.
+    func coverage(of schoolClass: UUID, at school: UUID) -> GateCoverage? {
+        schools[school].flatMap { coverages[$0.buildingID(ofClass: schoolClass)] }
+    }
+
     /// Whether the gates would have seen this pupil if he had come.
     func watch(_ pupil: UUID, of schoolClass: UUID, at school: UUID) -> Bool {
-        holders.contains(pupil) && schools[school].map { buildings.contains($0.buildingID(ofClass: schoolClass)) } == true
+        holders[pupil] == true && schools[school].map { buildings.contains($0.buildingID(ofClass: schoolClass)) } == true
     }
 
     /// Returns those of a pupil's passages that say where he is.

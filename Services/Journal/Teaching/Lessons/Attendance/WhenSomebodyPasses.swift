@@ -20,13 +20,20 @@ package enum WhenSomebodyPasses {
                     let first = SchoolZone.moscow.day(of: Date()) - kept
                     let recent: [PassageRecorded] = received.map(\.event).filter { $0.day >= first }
                     try remember(recent, in: tx)
-                    try then(recent.compactMap(\.personID), tx, outbox)
+                    let people: [UUID] = recent.compactMap(\.personID)
+                    try then(people, tx, outbox)
+                    try WhenGateDataArrive.react(toPassagesOf: people, on: recent.map(\.day), at: Date(), in: tx, outbox)
                 },
                 .batch(PassageChanged.self) { received, tx, outbox in
                     let first = SchoolZone.moscow.day(of: Date()) - kept
                     let recent: [Received<PassageChanged>] = received.filter { $0.event.day >= first }
                     try follow(recent, in: tx)
-                    try then(recent.map(\.event.personID), tx, outbox)
+                    let people: [UUID] = recent.map(\.event.personID)
+                    try then(people, tx, outbox)
+                    try WhenGateDataArrive.react(toPassagesOf: people, on: recent.map(\.event.day), at: Date(), in: tx, outbox)
+                },
+                .batch(PassagesConfirmed.self) { received, tx, outbox in
+                    try WhenGateDataArrive.react(to: received.map(\.event), at: Date(), in: tx, outbox)
                 },
             ])
     }

@@ -1,0 +1,127 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+
+/// Times are minutes after 10:30, when the class's first lesson begins.
+@Suite("While the gates' data are missing", .serialized, .database(JournalService.migrations)) struct MissingGateDataTests {
+    private let school: School = School()
+    private let friday: Day = SchoolZone.moscow.day(of: School.noon)
+
+    private func at(_ minute: Int) -> Date { School.noon + TimeInterval((minute - 137) * 60) }
+
+    private func pass(_ pupil: UUID, _ direction: PassageDirection = .entered, at minute: Int, heard: Int) async throws {
+        let passage: PassageRecorded = PassageRecorded(
+            passageID: .v7(), personID: pupil, schoolID: school.school, deviceID: .v7(), place: "Вход", direction: direction,
+            occurredAt: at(minute), receivedAt: at(heard), day: friday, repaired: false)
+        try await school.database.transaction { tx in
+            try WhenSomebodyPasses.remember([passage], in: tx)
+            try WhenGateDataArrive.react(toPassagesOf: [pupil], on: [friday], at: at(heard), in: tx, school.outbox)
+        }
+    }
+
+    private func confirm(_ count: Int, until minute: Int, heard: Int? = nil) async throws {
+        let confirmed: PassagesConfirmed = PassagesConfirmed(
+            schoolID: school.school, checkedAt: at(minute), day: SchoolZone.moscow.day(of: at(minute)), passageCount: count,
+            buildings: [.init(buildingID: school.school, completeUntil: at(minute))])
+        try await school.database.transaction {
+            try WhenGateDataArrive.react(to: [confirmed], at: at(heard ?? minute), in: $0, school.outbox)
+        }
+    }
+
+    /// Runs rounds, and returns what has been published since the last call.
+    private func told(after rounds: Int...) async throws -> [String] {
+        for minute in rounds { try await DiscrepancyRound(context: JobContext(school.database, school.outbox)).round(at: at(minute)) }
+        let events: [String] = try await school.database.rows(
+            """
+            with said as (
+                delete from outbox where type = any(\([DiscrepancyChanged.name, AttendanceCheckChanged.name]))
+                returning convert_from(body, 'UTF8')::jsonb -> 'data' as data)
+            select concat_ws(' ', case data ->> 'personID' when \(school.masha.text) then 'Masha' when \(school.egor.text) then 'Egor' end,
+                coalesce(data ->> 'kind', 'check'), case when data ? 'refutedAt' then 'false' when data ->> 'ended' = 'true' then 'ended' end)
+            from said
+            """, as: String.self)
+        return events.sorted()
+    }
+
+    @Test("BY-08: pages call nobody absent, the class teacher is asked after 15 minutes, and a teacher's «н» does not wait")
+    func outage() async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        try await confirm(1, until: -4)
+        try await expectEqual(told(after: 10), [])
+        try await expectEqual(told(after: 11, 16), ["check"])
+        try await school.serve(at: at(20)) { client in
+            let whole: String = "/journal/schools/\(school.school.text)"
+            for (reader, path) in [
+                (school.classTeacher, "/journal/classes/\(school.schoolClass.text)/today"), (school.biologist, school.lesson + "/keypad"),
+                (school.director, whole + "/absent"), (school.director, SchoolTodayPage.address(school.school)),
+            ] {
+                let page: String = try await school.reader(reader, client).get(path).body
+                expect(page.contains("Нет данных турникетов с 10:26"), "\(path)")
+                expectEqual(page.contains("Проверьте, пожалуйста, кто в школе"), reader == school.classTeacher)
+                for claim in ["отсутствует 1", "Поставить им", "Нужно уточнить", "tag--alarm"] {
+                    expect(!page.contains(claim), "\(path) \(claim)")
+                }
+            }
+        }
+        try await expectEqual(told(after: 75), [])
+        try await school.serve(at: at(76)) { client in
+            _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.masha.text)": "н"])
+        }
+        try await expectEqual(told(after: 80), ["Masha absentWithoutReason", "check ended"])
+    }
+
+    @Test(
+        "BY-08: in any order of passages and confirmations, only the true alert goes out, when the data arrive", arguments: Seeds.of(1...12)
+    )
+    func anyOrder(seed: Int) async throws {
+        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        try await school.open()
+        try await confirm(0, until: -30)
+        try await expectEqual(told(after: 10, 70), ["check"])
+        for step in (0..<5).shuffled(using: &dice) + [3] {
+            switch step {
+            case 0..<3: try await pass(school.egor, step == 1 ? .left : .entered, at: step * 5 - 20, heard: 90)
+            case 3: try await confirm(3, until: 90)
+            default: try await confirm(1, until: -18, heard: 90)
+            }
+        }
+        try await expectEqual(told(), ["Masha absentWithoutReason", "check ended"])
+        try await confirm(1, until: -18, heard: 91)
+        try await expectEqual(told(after: 91), [])
+    }
+
+    @Test("a confirmation that overtakes a passage releases no alert") func overtaking() async throws {
+        try await school.open()
+        for pupil in [school.masha, school.egor] { try await pass(pupil, at: -20, heard: -20) }
+        for pupil in [school.masha, school.egor] { try await pass(pupil, .left, at: 5, heard: 5) }
+        try await confirm(4, until: 6)
+        try await expectEqual(told(after: 7, 70), ["check"])
+        try await confirm(5, until: 80)
+        try await expectEqual(told(after: 80), [])
+        try await pass(school.egor, at: 9, heard: 80)
+        try await confirm(5, until: 81)
+        try await expectEqual(told(), ["Masha leftEarly", "check ended"])
+        try await pass(school.masha, at: 30, heard: 90)
+        try await expectEqual(told(), ["Masha leftEarly false"])
+    }
+
+    @Test("BY-08: beside an older Access the alert goes out; coming late does not refute it, an earlier entry does, even a day later")
+    func withdrawal() async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        try await expectEqual(told(after: 10, 70), ["Masha absentWithoutReason"])
+        try await pass(school.masha, at: 75, heard: 75)
+        try await expectEqual(told(), ["Masha absentWithoutReason ended"])
+        for minute in [-10, -5] { try await pass(school.masha, at: minute, heard: 1400) }
+        try await expectEqual(told(), ["Masha absentWithoutReason false"])
+    }
+}
