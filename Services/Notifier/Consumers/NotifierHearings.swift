@@ -70,8 +70,9 @@ enum NotifierHearings {
             .batch(MarkChanged.self) { received, tx, _ in try tell(marks: received, in: tx) }.needing(revision: 2),
             told(ResultChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(TermRiskChanged.self) { received, tx, _ in try NewsOfTermRisks.tell(received, in: tx) },
-            told(AttendanceChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
-            told(DiscrepancyChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            .batch(AttendanceChanged.self) { received, tx, _ in try NewsOfAbsences.tell(received, at: Date(), in: tx) },
+            .batch(DiscrepancyChanged.self) { received, tx, _ in try NewsOfAbsences.tell(received, at: Date(), in: tx) },
+            .each(AttendanceCheckChanged.self) { heard, tx, _ in try WhenGateDataAreMissing.remember(heard, in: tx) },
             told(RemarkChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             told(CommentChanged.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(TopUpPosted.self) { received, tx, _ in
@@ -135,7 +136,7 @@ enum NotifierHearings {
 
     /// Writes the notices of a batch and wakes the pages of their children.
     static func tell<E: Event>(
-        _ received: [Received<E>], in tx: borrowing Transaction, _ notice: (Received<E>) -> Notice?
+        _ received: [Received<E>], at now: Date = Date(), in tx: borrowing Transaction, _ notice: (Received<E>) -> Notice?
     ) throws {
         let notices = received.compactMap { one -> Notice? in
             guard var told = notice(one) else { return nil }
@@ -143,7 +144,7 @@ enum NotifierHearings {
             return told
         }
         try Notice.tell(notices, in: tx)
-        try PlanAlerts.plan(notices, at: Date(), in: tx)
+        try PlanAlerts.plan(notices, at: now, in: tx)
         FeedBacklog.shared.note(eventOf: received.first?.time)
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1

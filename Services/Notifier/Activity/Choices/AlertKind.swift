@@ -55,8 +55,10 @@ enum AlertKind: String, Sendable, CaseIterable {
         }
     }
 
-    /// When an alert of this notice is no longer worth sending.
-    func expiry(of notice: Notice) -> Date { min(notice.at.addingTimeInterval(lifetime), notice.lesson?.staleAt ?? .distantFuture) }
+    /// When an alert of this notice is no longer worth sending. A withdrawal outlasts the quiet hours of a night.
+    func expiry(of notice: Notice) -> Date {
+        min(notice.at.addingTimeInterval(notice.withdrawsAlert ? 24 * 3600 : lifetime), notice.lesson?.staleAt ?? .distantFuture)
+    }
 
     /// Whether it goes before other pings and wakes a sleeping telephone.
     var isUrgent: Bool { [.passages, .absences, .lessons].contains(self) }

@@ -31,7 +31,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .purchase, .refusal, .complaintAnswer, .mealsCancelled, .documentEnds, .mealChangedByPupil: .canteen
         case .lowBalance, .topUp, .refund, .service, .movement, .recount: .wallet
         case .loanReminder: .library
-        case .mark, .attendance, .discrepancy, .remark, .comment, .lesson, .transfer, .course: nil
+        case .mark, .attendance, .discrepancy, .withdrawnAlert, .remark, .comment, .lesson, .transfer, .course: nil
         case .parentRights, .pickup, .pickupList, .returnedWork: nil
         case .termRisk, .unusualDay, .homeDays, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil

@@ -14,6 +14,7 @@ extension Notice {
         case attendance(Attendance)
         /// The gate and the class register disagree (BY-08).
         case discrepancy(DiscrepancyKind, lessonNumbers: [Int], passedGateAt: TimeOfDay?)
+        case withdrawnAlert(WithdrawnAlert)
         case remark(subject: String?, text: String)
         case comment(subject: String?, text: String)
         case lesson(ChangedLesson)
@@ -77,7 +78,7 @@ extension Notice {
             case .pickup: .pickup
             case .mark: .mark
             case .attendance(let attendance): attendance.state == .late ? .late : .absence
-            case .discrepancy, .mealsCancelled: .absence
+            case .discrepancy, .withdrawnAlert, .mealsCancelled: .absence
             case .remark: .remark
             case .comment: .comment
             case .lesson: .lesson

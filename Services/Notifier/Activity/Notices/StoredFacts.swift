@@ -72,12 +72,14 @@ struct StoredFacts: Codable, Sendable {
     private var pickupList: PickupListNews?
     private var homeDays: HomeDaysNews?
     private var returnedWork: AssignedWork?
+    private var withdrawnAlert: WithdrawnAlert?
 
     // MARK: - Writing
 
     init(_ facts: Notice.Facts) {
         switch facts {
         case .entered(let gate), .left(let gate): place = gate
+        case .withdrawnAlert(let withdrawn): withdrawnAlert = withdrawn
         case .pickup(let news): pickup = news
         case .pickupList(let news): pickupList = news
         case .mark(let mark):
@@ -195,6 +197,7 @@ struct StoredFacts: Codable, Sendable {
                 Notice.Mark(
                     subject: required(subject), lessonNumber: lessonNumber, value: required(shown ?? value),
                     previousValue: previousShown ?? previous, work: work, comment: text, course: course))
+        case .absence where withdrawnAlert != nil: try .withdrawnAlert(required(withdrawnAlert))
         case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
         case .absence where lessonNumber == nil:
             try .discrepancy(state(), lessonNumbers: lessonNumbers(), passedGateAt: by.map { try required(TimeOfDay($0)) })

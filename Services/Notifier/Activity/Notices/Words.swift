@@ -44,6 +44,7 @@ struct Words: Sendable {
             let why = attendance.state == .excused ? tr("excused absence") : tr("was absent")
             return joined("\(attendance.subject): \(why)", attendance.lessonTopic.map { tr("topic «%@»", $0) })
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt): return discrepancy(kind, lessonNumbers, passedGateAt)
+        case .withdrawnAlert(let withdrawn): return line(withdrawn, on: notice.day)
         case .remark(let subject, let text): return tr("Remark") + ": " + joined(subject, text)
         case .comment(let subject, let text): return tr("Comment") + ": " + joined(subject, text)
         case .lesson(let lesson): return changed(lesson)

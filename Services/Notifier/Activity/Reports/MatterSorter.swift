@@ -49,7 +49,7 @@ struct MatterSorter {
 
     /// What an earlier letter told and is true no more; a lesson's newer change says that by itself.
     private mutating func takeWithdrawn() -> [Matter] {
-        let ended: [Notice] = take(\.isEnded)
+        let ended: [Notice] = take(\.isEnded).filter { !$0.withdrawsAlert }
         let changedAgain = Set(left.compactMap(\.lesson?.id))
         let told: [Notice] = ended.filter { notice in notice.lesson.map { !changedAgain.contains($0.id) } ?? true }
         return split(told) { "\($0.kind) \($0.day.iso)" }.map { notices in
@@ -84,6 +84,7 @@ struct MatterSorter {
         case .mark(let mark): return mark.lessonNumber == nil ? .result : .mark
         case .attendance(let entry): return entry.state == .late ? .lateness : .excusedAbsence
         case .discrepancy: return .mismatch
+        case .withdrawnAlert: return .other
         case .remark: return .remark
         case .comment: return .praise
         case .lesson: return .changedLesson

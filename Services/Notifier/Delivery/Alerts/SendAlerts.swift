@@ -119,7 +119,7 @@ struct SendAlerts: ScheduledJob {
             text: pages.render(content, template: "alert/text", language: words.language) ?? "",
             html: pages.render(content, template: "alert/html", language: words.language) ?? "",
             // One letter for what it tells, however often it is begun.
-            name: "alert.\(UUID.derived(from: person, told.map(\.id.text).sorted().joined()).text)", unsubscribeToken: token,
-            expiresAt: now.addingTimeInterval(AlertKind.marks.lifetime))
+            name: "alert.\(UUID.derived(from: person, told.map { "\($0.id.text) \($0.version)" }.sorted().joined()).text)",
+            unsubscribeToken: token, expiresAt: now.addingTimeInterval(AlertKind.marks.lifetime))
     }
 }

@@ -23,6 +23,7 @@ struct StoredNoticeSample: Sendable {
         Self(
             "mark", #"{"by": "Школа", "work": "год", "value": "5", "subject": "Музыка"}"#,
             .mark(Notice.Mark(subject: "Музыка", value: "5", work: "год"))),
+        Self("absence", #"{"withdrawnAlert": {"kind": "leftEarly"}}"#, .withdrawnAlert(WithdrawnAlert(kind: .leftEarly))),
         Self("remark", #"{"by": "В. А. Зиновьева", "text": "Забыл сменную обувь."}"#, .remark(subject: nil, text: "Забыл сменную обувь.")),
         Self("comment", #"{"by": "В. А. Зиновьева", "text": "Хорошая работа."}"#, .comment(subject: nil, text: "Хорошая работа.")),
     ]

@@ -213,6 +213,21 @@ import Testing
         try await expectEqual(letters(), [keeper, keeper])
     }
 
+    @Test("BY-08: only the class's own teacher is asked to check who is at school, once, until the gates' data arrive")
+    func attendanceCheck() async throws {
+        try await open()
+        let id: UUID = .v7()
+        for (version, isShown) in [(Int64(1), true), (2, false), (1, false)] {
+            let check: AttendanceCheckChanged = AttendanceCheckChanged(
+                checkID: id, version: version, schoolID: school.school, classID: school.schoolClass, day: today + 1, since: Date(),
+                ended: version == 2)
+            try await school.database.transaction { try WhenGateDataAreMissing.remember(Received(check), in: $0) }
+            _ = try await tellErrands()
+            try await expectEqual(announcements(teacher).contains("проверьте, кто в школе"), isShown)
+            try await expectEqual(letters(), [teacher])
+        }
+    }
+
     @Test("CA-10: the family reads the answer to its complaint at home, with the way to the purchase; the pupil does not")
     func answer() async throws {
         try await open()

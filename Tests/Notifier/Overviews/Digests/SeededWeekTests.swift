@@ -109,6 +109,7 @@ import Web
                 tier: nil, topic: .attendance, token: "бабушка", facts: .pickup(PickupNews(time: .midnight, collector: "Нина (бабушка)"))),
             Happening(
                 tier: nil, topic: .money, token: "счёт пополнен на 70", facts: .topUp(amount: sum, method: .bankCard)),
+            Happening(tier: nil, topic: .attendance, token: "было ошибочным", facts: .withdrawnAlert(WithdrawnAlert(kind: .leftEarly))),
             Happening(tier: nil, topic: .money, token: "Фехтование", facts: .service(.subscribed, title: "Фехтование")),
             Happening(tier: nil, topic: .money, token: "платежа онлайн", facts: .movement(.cardReturn, amount: -sum * 2)),
         ]

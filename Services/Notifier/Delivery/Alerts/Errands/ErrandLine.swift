@@ -51,6 +51,11 @@ struct ErrandLine: Sendable, Equatable {
             (title, text) = Self.alarm(errands, words, names)
             action = words.tr("Open the group's list")
             address = Routes.address("/journal/groups/{group}/extended-day", first.groupID?.text ?? "", query: ["day": first.day])
+        case .attendanceCheck:
+            title = words.tr("%@: please check who is at school", schoolClass)
+            text = Self.gap(first, words)
+            action = words.tr("Open the class")
+            address = Routes.address("/journal/classes/{class}/today", first.classID?.text ?? "")
         case .gradebookReminder:
             let gaps = zip(
                 [
@@ -86,6 +91,14 @@ struct ErrandLine: Sendable, Equatable {
                 address = Routes.address("/journal/classes/{class}/control-works", first.classID?.text ?? "")
             }
         }
+    }
+
+    private static func gap(_ errand: StaffErrand, _ words: Words) -> String {
+        let since: String? = errand.until.map { moment in
+            words.zone.day(of: moment) == errand.day ? words.format.time(moment) : words.format.date(words.zone.day(of: moment))
+        }
+        return words.tr(
+            "The turnstiles' data are missing since %@. Until they arrive, only an «н» tells parents of an absence.", since ?? "")
     }
 
     private static func alarm(_ errands: [StaffErrand], _ words: Words, _ names: Names) -> (title: String, text: String) {

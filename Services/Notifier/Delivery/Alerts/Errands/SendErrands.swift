@@ -64,7 +64,7 @@ struct SendErrands: ScheduledJob {
         let id = UUID.derived(from: errands[0].schoolID, "errands \(all)" + (errands.contains(where: \.isRepeatedAlarm) ? " again" : ""))
         let sender =
             switch errands[0].kind {
-            case .visitor, .silentDevice, .exitAlarm: words.tr("The entrance")
+            case .visitor, .silentDevice, .exitAlarm, .attendanceCheck: words.tr("The entrance")
             case .gradebookReminder: words.tr("The class journal")
             case .unpaidMeal, .missingMenu: words.tr("The canteen")
             case .controlWorkAsked, .controlWorkAllowed, .controlWorkDeclined: words.tr("Tests and exams")

@@ -24,6 +24,8 @@ struct StaffErrand: Sendable, Equatable {
         case gradebookReminder
         /// A child has passed the gate during his extended-day group (AF-8): for that day's teacher of the group.
         case exitAlarm
+        /// The gates' data are missing, so nobody knows whether some pupils have come: for the class teacher.
+        case attendanceCheck
     }
 
     let id: UUID
@@ -33,7 +35,7 @@ struct StaffErrand: Sendable, Equatable {
     let classID: UUID?
     let childID: UUID?
     let day: Day
-    /// When a menu is due, when a device was last heard, or when a child passed the gate.
+    /// When a menu is due, when a device or a building's gates were last heard, or when a child passed the gate.
     let until: Date?
     /// The addressee, if the task is for one person rather than a role.
     let personID: UUID?
@@ -58,7 +60,7 @@ struct StaffErrand: Sendable, Equatable {
     func isFor(_ held: RoleHeld) -> Bool {
         guard held.schoolID == schoolID else { return false }
         switch kind {
-        case .unpaidMeal: return held.role == .classTeacher && held.classID == classID
+        case .unpaidMeal, .attendanceCheck: return held.role == .classTeacher && held.classID == classID
         case .missingMenu: return held.role == .kitchen && held.classID == nil
         case .controlWorkAsked: return held.role == .deputyHead || held.role == .director
         case .silentDevice: return held.role == .operatorOfSystem || held.role == .curator

@@ -1,0 +1,62 @@
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Notifier
+
+@Suite("Alerts that prove false", .database(NotifierService.migrations)) struct WithdrawnAlertTests {
+    private let school: SchoolOfTests = SchoolOfTests()
+    private let id: UUID = .v7()
+
+    /// Sends what is due two minutes after a moment, and expects one new letter to the mother with these words, or none.
+    private func expectLetter(_ words: String?, after moment: Date) async throws {
+        let sender: SendAlerts = SendAlerts(
+            context: JobContext(school.database, Outbox(service: "test")), pages: try await school.parts.pages,
+            publicAddress: "https://school.test")
+        _ = try await sender.send(at: moment + 120)
+        let letters: [String] = try await school.database.rows(
+            "delete from letter where person_id = \(school.mother) returning body_text", as: String.self)
+        expectEqual(letters.map { $0.contains(words ?? "") }, words == nil ? [] : [true], "\(moment): \(letters)")
+    }
+
+    @Test("BY-08: only an alert that was sent and is refuted is withdrawn, once and without delay; a later true one is sent again")
+    func gate() async throws {
+        try await school.open()
+        let alarm: String = "Не было входа в школу"
+        let withdrawal: String = "Сообщение об отсутствии 20\u{A0}ноября было ошибочным"
+        let steps: [(minute: Double, versions: [Int64], letter: String?)] = [
+            (0, [1, 2], nil), (30, [3], alarm), (33, [4], nil), (36, [6, 6], withdrawal), (60, [3, 6], nil), (90, [7], alarm),
+            (120, [6], nil), (150, [8], withdrawal),
+        ]
+        for step in steps {
+            let now: Date = school.at(10) + step.minute * 60
+            for version in step.versions {
+                let change: DiscrepancyChanged = DiscrepancyChanged(
+                    discrepancyID: id, version: version, personID: school.masha, schoolID: school.school, day: school.day,
+                    kind: .absentWithoutReason, lessons: [], at: now, ended: version.isMultiple(of: 2),
+                    refutedAt: [2, 6, 8].contains(version) ? now : nil)
+                try await school.database.transaction { try NewsOfAbsences.tell([Received(change)], at: now, in: $0) }
+            }
+            try await expectLetter(step.letter, after: now)
+        }
+    }
+
+    @Test("an «н» that the teacher takes back is withdrawn, but not one that becomes a lateness") func register() async throws {
+        try await school.open()
+        let steps: [(state: AttendanceState, letter: String?)] = [
+            (.absent, "изик"), (.late, nil), (.present, "Школа сняла отметку"), (.present, nil),
+        ]
+        for (index, step) in steps.enumerated() {
+            let change: AttendanceChanged = AttendanceChanged(
+                attendanceID: id, version: Int64(index + 1), personID: school.masha, classID: school.schoolClass, lessonID: id,
+                day: school.day, lessonNumber: 1, subject: "Физика", state: step.state, at: school.at(9 + index))
+            try await school.database.transaction { try NewsOfAbsences.tell([Received(change)], at: change.at, in: $0) }
+            try await expectLetter(step.letter, after: change.at)
+        }
+    }
+}
