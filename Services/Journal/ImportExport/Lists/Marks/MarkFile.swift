@@ -112,6 +112,8 @@ struct MarkFile: Sendable {
             sheet: sheet.name, columns: header.columns,
             side: sides.pupil.isEmpty ? .subjects : sides.subject == nil ? .pupils : .both)
         var taken: [Sheet.Row] = []
+        let listed: [Int] = grid.hasPupils ? body.filter { !sheet.rows[$0].isEmpty && SideRow(sheet.rows[$0].cells) == nil } : []
+        let closing: Set<Int> = ClosingRows.find(among: listed, of: spread, merges: [:], content: .people)
         for index in body where !sheet.rows[index].isEmpty {
             let own: Sheet.Row = sheet.rows[index]
             // A kind or a weight may be merged over several days, and a title down over its row.
@@ -129,7 +131,8 @@ struct MarkFile: Sendable {
                 cells: header.columns.enumerated().compactMap { place, column in
                     GridCell.isBlank(own[column.index]) ? nil : (place, own[column.index])
                 })
-            if let why = Self.whyNoMarks(own, named: grid.hasPupils ? row.pupil : row.subject) {
+            let name: String = grid.hasPupils ? row.pupil : row.subject
+            if let why = Self.whyNoMarks(own, named: name) ?? (closing.contains(index) ? ClosingRows.why : nil) {
                 account.skip(row: own.number, of: sheet.name, cells: own.cells, why: why)
                 continue
             }
