@@ -1,8 +1,11 @@
-"""Backs up services while they run: one dump of each schema, read through before it counts."""
+"""Backs up services while they run: one dump of each schema, read through before it counts.
+
+Where zvonok-setup --backup-remote has named a remote, the encrypted dumps are then copied there.
+"""
 
 import time
 
-from . import arguments
+from . import arguments, off_site
 from .dumps import BackupFolder
 from .installation import Installation, of_this_machine
 from .schema import Schema
@@ -28,6 +31,10 @@ def main() -> None:
     options = parser.parse_args()
     if options.keep_days < 1:
         parser.error("--keep-days is 1 or more")
-    arguments.for_each(
-        arguments.chosen(options.services, installation),
-        lambda service: back_up(installation, BackupFolder(options.folder, service, installation.public_keys), options.keep_days))
+
+    def task(service: str) -> None:
+        folder = BackupFolder(options.folder, service, installation.public_keys)
+        back_up(installation, folder, options.keep_days)
+        off_site.send(installation, folder)
+
+    arguments.for_each(arguments.chosen(options.services, installation), task)
