@@ -11,13 +11,14 @@ from .. import management
 from ..system import Failed, run, wait_for, write_file
 from . import units
 from .choices import LOOPBACK, Choices
-from .proxy import TLS
+from .proxy import TLS, expect_certificate
 
 FOLDER = Path("/etc/rabbitmq")
 CONFIG = FOLDER / "conf.d" / "50-zvonok.conf"
 DEFINITIONS = FOLDER / "zvonok-definitions.json"
 ENABLED_PLUGINS = FOLDER / "enabled_plugins"
 PLUGINS = ["rabbitmq_management", "rabbitmq_mqtt", "rabbitmq_prometheus"]
+AMQPS_PORT, MQTTS_PORT = 5671, 8883
 
 
 def user(name: str, password: str, tag: str) -> dict[str, object]:
@@ -45,8 +46,8 @@ def configuration(choices: Choices) -> str:
     if ipaddress.ip_address(own := socket.gethostbyname(socket.gethostname())).is_loopback:
         lines.append(f"distribution.listener.interface = {own}")
     lines += [
-        "listeners.ssl.default = 5671",
-        "mqtt.listeners.ssl.default = 8883",
+        f"listeners.ssl.default = {AMQPS_PORT}",
+        f"mqtt.listeners.ssl.default = {MQTTS_PORT}",
         f"ssl_options.certfile = {FOLDER}/zvonok.pem",
         f"ssl_options.keyfile = {FOLDER}/zvonok.key",
         "ssl_options.verify = verify_none",
@@ -67,15 +68,28 @@ def configuration(choices: Choices) -> str:
     return "\n".join(lines) + "\n"
 
 
-def prepare(choices: Choices) -> None:
+def copy_certificate() -> None:
     for ending in ("pem", "key"):
         write_file(FOLDER / f"zvonok.{ending}", (TLS / f"proxy.{ending}").read_text(), 0o640, "rabbitmq")
+
+
+def reload_certificate(choices: Choices) -> None:
+    """Erlang reads the files again for new connections once its cache is empty. Open connections stay."""
+    try:
+        expect_certificate(AMQPS_PORT, choices)
+    except Failed:
+        run("rabbitmqctl", "eval", "ssl:clear_pem_cache().")
+        wait_for(lambda: expect_certificate(AMQPS_PORT, choices), 60)
+
+
+def prepare(choices: Choices) -> None:
+    copy_certificate()
     write_file(DEFINITIONS, definitions(choices), 0o640, "rabbitmq")
     write_file(CONFIG, configuration(choices), 0o644)
     if not ENABLED_PLUGINS.exists() or not all(plugin in ENABLED_PLUGINS.read_text() for plugin in PLUGINS):
         run("rabbitmq-plugins", "enable", "--offline", *PLUGINS)
         ENABLED_PLUGINS.chmod(0o644)
-    units.keep_current("rabbitmq-server", [CONFIG, ENABLED_PLUGINS, FOLDER / "zvonok.pem"])
+    units.keep_current("rabbitmq-server", [CONFIG, ENABLED_PLUGINS])
     url = choices.management(is_administrator=True)
 
     def listens() -> None:
@@ -84,6 +98,7 @@ def prepare(choices: Choices) -> None:
             raise Failed("the broker does not listen; see /var/log/rabbitmq")
 
     wait_for(listens)
+    reload_certificate(choices)
     # Debian's broker has started once before it had our definitions, and made this administrator then.
     management.request(url, "users/guest", "DELETE")
     run("zvonok-topology", "apply", environment={"RABBITMQ_MANAGEMENT": url})

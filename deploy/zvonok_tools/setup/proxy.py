@@ -4,6 +4,7 @@ import ipaddress
 import ssl
 from pathlib import Path
 
+from .. import tls
 from ..installation import CONFIGS
 from ..system import Failed, run, say, succeeds, write_file
 from . import units
@@ -16,6 +17,19 @@ SITE = Path("/etc/nginx/sites-available/zvonok-setup")
 ENABLED = Path("/etc/nginx/sites-enabled/zvonok-setup")
 #: What access controllers call.
 BRIDGE_PATHS = ["/ironlogic", "/sigur/", "/iclock/"]
+#: Port 80 answers an ACME challenge itself, since the certificate behind the redirect may be self-signed or expired.
+PLAIN_SERVER = """
+server {{
+    listen 80;
+    server_name {host};
+    location ^~ /.well-known/acme-challenge/ {{
+        root /var/www/zvonok;
+    }}
+    location / {{
+        return 301 https://$host$request_uri;
+    }}
+}}
+"""
 
 
 def is_address(host: str) -> bool:
@@ -49,6 +63,16 @@ def prepare_certificate(choices: Choices) -> None:
     say("  made a self-signed certificate; browsers warn until --certificate and --key name a real one")
 
 
+def expect_certificate(port: int, choices: Choices) -> None:
+    """Fails unless this port of the machine presents the certificate of our file."""
+    try:
+        presented = tls.presented(LOOPBACK, port, choices.host)
+    except OSError as error:
+        raise Failed(f"port {port} presents no certificate: {error}") from None
+    if presented != run("openssl", "x509", "-in", TLS / "proxy.pem"):
+        raise Failed(f"port {port} presents another certificate than {TLS / 'proxy.pem'}")
+
+
 def site(template: str, choices: Choices, bridge_port: str) -> str:
     text = "# Written by zvonok-setup at every run.\n\n" + template.partition("\n\n")[2].replace("cabinet.school", choices.host)
     for service, address in choices.places.items():
@@ -57,7 +81,7 @@ def site(template: str, choices: Choices, bridge_port: str) -> str:
         bridge = f"{choices.places.get('access', LOOPBACK)}:{bridge_port}"
         locations = "".join(f"    location {path} {{\n        proxy_pass http://{bridge};\n    }}\n" for path in BRIDGE_PATHS)
         text = text.replace("    location /access/ {", f"{locations}    location /access/ {{")
-    text += f"\nserver {{\n    listen 80;\n    server_name {choices.host};\n    return 301 https://$host$request_uri;\n}}\n"
+    text += PLAIN_SERVER.format(host=choices.host)
     if choices.places:
         allowed = "".join(f"    allow {address};\n" for address in sorted(set(choices.places.values())))
         text += (
@@ -71,5 +95,10 @@ def prepare(choices: Choices, bridge_port: str) -> None:
     write_file(SITE, site(TEMPLATE.read_text(encoding="utf-8"), choices, bridge_port), 0o644)
     if not ENABLED.is_symlink():
         ENABLED.symlink_to(SITE)
+    reload()
+
+
+def reload() -> None:
+    """If the site or the certificate has changed. nginx finishes the requests that it has begun."""
     run("nginx", "-t")
     units.keep_current("nginx", [SITE, TLS / "proxy.pem"], "reload-or-restart")
