@@ -58,6 +58,10 @@ def letters(**outcomes: str) -> dict[str, str]:
     return {f'notifier_letter_attempts_total{{outcome="{outcome}"}}': values for outcome, values in outcomes.items()}
 
 
+def machine(**checks: str) -> dict[str, str]:
+    return {f'zvonok_machine_check_failed{{check="{check}"}}': values for check, values in checks.items()}
+
+
 def gate(name: str, readings: str, in_service: str = "1x700", school: str = "s") -> dict[str, str]:
     return {
         f'access_device_readings_total{{device="{name}"}}': readings,
@@ -120,6 +124,17 @@ CASES = [
          {0: [], 1: ["BackupFailed"], 2: ["BackupFailed", "DrillFailed"]}),
     Case("the timers stop", {"zvonok_backup_success_timestamp_seconds": "0x200", "zvonok_drill_success_timestamp_seconds": "0x200"},
          {25 * 60: [], 7 * 24 * 60: ["BackupOld"], 196 * 60: ["BackupOld", "DrillOld"]}, step=60),
+    Case("proxy and archive fail one check, then all", machine(proxy="1x4 0x4 1x10", archive="1x4 0x4 1x10"),
+         {4: [], 9: [], 20: ["ProxyDown", "WalArchiveFailing"]}),
+    Case("a disk fills up", machine(disk="1x30") | {"zvonok_disk_free_ratio": "0.14x20 0x10"},
+         {10: [], 20: ["DiskFilling"], 25: ["DiskFilling", "DiskFull"]}),
+    Case("a certificate runs out", machine(certificate="1x40") | {"zvonok_certificate_end_timestamp_seconds": "88200x40"},
+         {20: ["CertificateEnding"], 40: ["CertificateEnding", "CertificateLastDay"]}),
+    Case("backups stay on the machine", machine(remote="1x70"), {50: [], 70: ["RemoteBackupMissing"]}),
+    Case("a machine that was never checked has no full disk and no expired certificate",
+         machine(disk="0x40") | dict.fromkeys(
+             ["zvonok_machine_checked_timestamp_seconds", "zvonok_disk_free_ratio", "zvonok_certificate_end_timestamp_seconds"], "0x40"),
+         {25: [], 40: ["MachineNotWatched"]}),
     Case("Ledger stops answering at lunch", sales(completed="0+20x10 200x10", unanswered="0x10 20+20x10"),
          {10: [], 14: ["SalesUnanswered"]}),
     Case("children without money, and one slow sale", sales(refused="0+5x20", unanswered="0x10 1x10"), {15: []}),

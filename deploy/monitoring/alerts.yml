@@ -229,6 +229,71 @@ groups:
           summary: "No backup of {{ $labels.service }} has passed the drill for eight days."
           manual: backup.md#the-drill
 
+  # Identity serves what zvonok-watch finds every five minutes.
+  - name: machine
+    rules:
+      - alert: ProxyDown
+        expr: max(zvonok_machine_check_failed{check="proxy"}) == 1
+        for: 7m
+        labels: { severity: critical }
+        annotations:
+          summary: The proxy does not serve the pages.
+          manual: machine.md#the-proxy-is-down
+
+      - alert: DiskFilling
+        expr: max(zvonok_machine_check_failed{check="disk"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: A disk has less than 15 % of its space or inodes free.
+          manual: machine.md#a-disk-is-filling
+
+      - alert: DiskFull
+        expr: min(zvonok_disk_free_ratio) < 0.05 and max(zvonok_machine_check_failed{check="disk"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: A disk has less than 5 % of its space or inodes free.
+          manual: machine.md#a-disk-is-filling
+
+      - alert: CertificateEnding
+        expr: max(zvonok_machine_check_failed{check="certificate"}) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: The certificate has not been renewed, and ends soon.
+          manual: machine.md#the-certificate-is-ending
+
+      - alert: CertificateLastDay
+        expr: min(zvonok_certificate_end_timestamp_seconds > 0) - time() < 86400
+        labels: { severity: critical }
+        annotations:
+          summary: The certificate ends within a day, or has ended.
+          manual: machine.md#the-certificate-is-ending
+
+      - alert: RemoteBackupMissing
+        expr: max(zvonok_machine_check_failed{check="remote"}) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: The last backups have not left the machine.
+          manual: off-site.md#when-copying-fails
+
+      - alert: WalArchiveFailing
+        expr: max(zvonok_machine_check_failed{check="archive"}) == 1
+        for: 7m
+        labels: { severity: critical }
+        annotations:
+          summary: The WAL archive cannot restore the present.
+          manual: backup.md#when-archiving-fails
+
+      - alert: MachineNotWatched
+        expr: time() - max(zvonok_machine_checked_timestamp_seconds) > 900
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: zvonok-watch does not run, so proxy, disks, certificate and copies are not watched.
+          manual: machine.md#the-checks-do-not-run
+
   - name: sales
     rules:
       - alert: SalesUnanswered

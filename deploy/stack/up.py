@@ -70,6 +70,8 @@ def up(layout: Layout, arguments):
     write_demo(layout)
     if not arguments.empty:
         load_demo(layout, arguments.whole_past)
+        # The demo has no timers; this gives the page of services something to show.
+        subprocess.run([ROOT / "deploy" / "watch", "--record"], stdout=subprocess.DEVNULL, check=False)
     say(addresses(layout))
     if arguments.empty:
         say(first_step(layout))

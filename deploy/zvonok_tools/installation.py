@@ -109,10 +109,13 @@ class Installation:
     def start(self, service: str) -> None:
         run("systemctl", "start", f"zvonok-{service}")
 
+    def health_address(self, service: str) -> str:
+        settings = self.settings(service)
+        return f"http://{settings.get('health.host', '127.0.0.1')}:{settings.get('health.port', '9080')}"
+
     def readiness(self, service: str) -> dict[str, Any]:
         """The answer of `/ready`, be it 200 or 503."""
-        settings = self.settings(service)
-        address = f"http://{settings.get('health.host', '127.0.0.1')}:{settings.get('health.port', '9080')}/ready"
+        address = f"{self.health_address(service)}/ready"
         try:
             try:
                 answer = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(address, timeout=10)

@@ -22,7 +22,7 @@ from ..installation import SERVICES, Installation
 from ..pitr import archiving
 from ..programs import Programs
 from ..system import Failed, run, say
-from . import back, broker, choices, configs, database, own_servers, proxy, staging, units, upgrade
+from . import alarms, back, broker, choices, configs, database, own_servers, proxy, staging, units, upgrade
 from .choices import Choices
 
 #: Programs by which the servers' packages are recognised.
@@ -55,6 +55,7 @@ def command_line() -> argparse.ArgumentParser:
     parser.add_argument("--key", type=os.path.abspath, metavar="FILE", help="the certificate's private key")
     parser.add_argument(
         "--encrypt-backups", action="append", metavar="KEY", help="to this public key of age from now on; may be repeated; `none` ends it")
+    alarms.add_options(parser)
     parser.add_argument("--no-backup", action="store_true", help="migrate without a backup first: you have made your own")
     parser.add_argument("--pitr", action="store_true", help="archive the WAL from now on, for `zvonok-restore --to TIME`")
     way = parser.add_argument_group("after an upgrade")
@@ -110,20 +111,32 @@ def refuse_unfit_machine(installation: Installation) -> None:
         raise Failed(f"install these packages first: {' '.join(missing)}")
 
 
+def save_backup_options(installation: Installation, options: argparse.Namespace) -> None:
+    alarms.refuse_unusable(installation, options)
+    if options.encrypt_backups:
+        encryption.save_public_keys(installation.public_keys, options.encrypt_backups)
+    alarms.save(installation, options)
+
+
 def schedule_backups(installation: Installation) -> None:
     """The first backup and drill run at once, through their units: what would fail at night fails now."""
     for service in SERVICES:
         run("systemctl", "enable", "--now", f"zvonok-backup@{service}.timer", f"zvonok-drill@{service}.timer")
-        if not BackupFolder(installation.backups, service, installation.public_keys).backups():
-            run("systemctl", "start", f"zvonok-backup@{service}.service")
+        folder = BackupFolder(installation.backups, service, installation.public_keys)
+        if not folder.backups():
+            try:
+                run("systemctl", "start", f"zvonok-backup@{service}.service")
+            except Failed:
+                # A remote that is out of reach is reported at the end, and must not stop the recovery of a lost machine.
+                if not folder.backups():
+                    raise
             run("systemctl", "start", f"zvonok-drill@{service}.service")
 
 
 def set_up_machine(installation: Installation, options: argparse.Namespace) -> None:
     refuse_unfit_machine(installation)
     chosen = updated(Choices.load(), options)
-    if options.encrypt_backups:
-        encryption.save_public_keys(installation.public_keys, options.encrypt_backups)
+    save_backup_options(installation, options)
     chosen.save()
     say("configurations and certificate")
     port = database.start()
@@ -157,6 +170,7 @@ def set_up_machine(installation: Installation, options: argparse.Namespace) -> N
     archive_warning = archiving.prepare(installation, is_asked=options.pitr)
     files = {service: configs.for_other_machine(installation, service, chosen) for service in chosen.places}
     upgrade.finish(installation, here)
+    alarms.start(installation, options)
     say(f"Zvonok runs at https://{chosen.host}")
     for service, place in chosen.places.items():
         say(f"Copy {files[service]} to {installation.config(service)} of {place}, and run there: zvonok-setup --only {service}")
@@ -177,9 +191,9 @@ def set_up_services(installation: Installation, options: argparse.Namespace) -> 
     services = [options.only] if options.only else list(filter(installation.runs_here, installation.services()))
     if not services:
         raise Failed(f"{installation.configs} was not made by zvonok-setup, and no service runs here; --only SERVICE starts one")
-    if options.encrypt_backups:
-        encryption.save_public_keys(installation.public_keys, options.encrypt_backups)
+    save_backup_options(installation, options)
     own_servers.set_up(installation, services, wants_backup=not options.no_backup)
+    alarms.start(installation, options)
 
 
 def main() -> None:
@@ -187,9 +201,10 @@ def main() -> None:
     options = parser.parse_args()
     if (options.back or options.forward) and sum(map(bool, vars(options).values())) > 1:
         parser.error("--back and --forward take no other option")
-    concerns_servers = any(value for name, value in vars(options).items() if name not in ("only", "no_backup", "encrypt_backups"))
+    of_services = ("only", "no_backup", "encrypt_backups", *alarms.OPTIONS)
+    concerns_servers = any(value for name, value in vars(options).items() if name not in of_services)
     if options.only and concerns_servers:
-        parser.error("--only takes no other option than those for backups")
+        parser.error("--only takes no other option than those for backups and --mail-faults-to")
     if bool(options.school) != bool(options.curator) or (not options.school and (options.zone or options.gender)):
         parser.error("--school and --curator go together, and --zone and --gender with them")
     if os.geteuid() != 0:

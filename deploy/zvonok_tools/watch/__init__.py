@@ -1,0 +1,1 @@
+"""zvonok-watch: what is wrong with this machine and its services."""
