@@ -20,6 +20,7 @@ from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, t
 import office
 import restore_steps
 import upgrade_steps
+import watch_steps
 from conftest import wait_for
 from empty_school import Hour, School, follow, need, register
 from stack.layout import SERVICES
@@ -139,6 +140,7 @@ def test_letters_are_signed_with_a_key_that_only_root_can_read(story: Story) -> 
         assert letter["to"] == [f"{story.login}@example.org"] and letter["isSigned"] and ADDRESS in letter["parts"]["text/plain"]
         office.enter_mother(story)
         office.expect_a_digest(story, next_letter)
+        watch_steps.expect_mail_about_the_proxy(story, next_letter)
 
 
 def test_the_director_takes_papers_and_the_export(story: Story, new_page: Callable[[], Page]) -> None:
@@ -152,6 +154,7 @@ def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
     units = [f"zvonok-{service}.service" for service in (*SERVICES, "bridge")]
     units += [f"zvonok-{task}@ledger.{kind}" for task in ("backup", "drill") for kind in ("service", "timer")]
     units += ["zvonok-archive.service", "zvonok-archive.timer"]
+    units += [f"zvonok-{task}.{kind}" for task in ("watch", "watch-mail") for kind in ("service", "timer")]
     story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
     assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""
     story.type("journalctl -u zvonok-ledger")
@@ -180,7 +183,13 @@ def test_a_trap_leaves_a_backtrace_with_names(story: Story) -> None:
     story.first.run("systemctl restart zvonok-ledger")
 
 
-def test_a_real_certificate_replaces_the_self_signed_one(story: Story) -> None:
+def test_certbot_renews_the_certificate_during_sales(story: Story) -> None:
+    watch_steps.obtain_certificate(story)
+    watch_steps.renew_during_sales(story)
+    watch_steps.refuse_a_wrong_key(story)
+
+
+def test_a_certificate_of_another_authority_is_put_into_service(story: Story) -> None:
     story.first.run(
         "mkdir /etc/ssl/school; cd /etc/ssl/school; openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=cabinet.school"
         " -addext subjectAltName=DNS:cabinet.school -keyout privkey.pem -out fullchain.pem")
@@ -245,6 +254,10 @@ def test_backups_are_encrypted_from_now_on(story: Story) -> None:
     assert story.type("zvonok-drill all --private-key").count(".dump.age restores") == 6
 
 
+def test_encrypted_backups_leave_the_machine(story: Story) -> None:
+    watch_steps.copy_backups_away(story)
+
+
 def test_a_lost_machine_comes_back_from_two_folders(story: Story, page: Page) -> None:
     restore_steps.restore_dumps_after_a_night(story)
     page.context.clear_cookies()
@@ -287,7 +300,7 @@ def go_back_to_the_first_release(story: Story) -> None:
     first.run("""
         runuser -u postgres -- psql -Xq -v ON_ERROR_STOP=1 zvonok <released.sql
         rabbitmqctl delete_queue journal.orders
-        rm -rf /etc/zvonok/setup.json /etc/zvonok/backup-public-keys /var/lib/zvonok /var/backups/zvonok/*""")
+        rm -rf /etc/zvonok/setup.json /etc/zvonok/backup-* /var/lib/zvonok /var/backups/zvonok/*""")
 
 
 def park_a_message(story: Story) -> None:

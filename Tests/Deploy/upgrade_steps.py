@@ -81,7 +81,7 @@ def go_forward_and_back(story: Story) -> None:
     numbers.append(terminal.pay(2))
 
     for _ in range(2):
-        print(story.type("zvonok-setup --back"))
+        print(story.type("zvonok-setup --back "))
     assert f"ledger stays at {older}" in story.type("zvonok-setup")
     assert first.starts() == ["zvonok-ledger.service"] and running_version(story) == older
     assert story.sql("select count(*) from ledger.newer") == "0" and balance(story) == before + 2000_00

@@ -7,7 +7,7 @@ from pathlib import Path
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 PAGES = sorted((DEPLOY / "manual").glob("*.md"))
 #: These need root and a machine of their own: `deploy/test Packages` types their lines, and fails when it has left one out.
-OF_A_MACHINE = [DEPLOY / "manual" / "setup.md", DEPLOY / "manual" / "backup.md", DEPLOY / "manual" / "going-back.md"]
+OF_A_MACHINE = [DEPLOY / "manual" / f"{page}.md" for page in ("setup", "backup", "going-back", "off-site", "machine")]
 #: Of the other pages' lines, `deploy/test Operations` runs those that begin with one of these words.
 RUNNABLE = ("identity", "ledger", "canteen", "access", "journal", "notifier", "PROGRAM", "zvonok-topology", "openssl", "echo")
 #: Beginnings of lines that its installation cannot run, each with what does.

@@ -1,0 +1,122 @@
+"""Steps of `deploy/test Packages`: certbot renews during sales, backups leave the machine, and the operator is told of faults."""
+
+import json
+import shutil
+from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from story import Story
+
+# isort: split
+import office
+from conftest import wait_for
+
+#: Pebble is Let's Encrypt's test authority. It runs on the machine, and fetches the challenge from the proxy's port 80.
+PEBBLE = {"listenAddress": "127.0.0.1:14000", "certificate": "/srv/pebble.pem", "privateKey": "/srv/pebble.key", "httpPort": 80}
+CERTBOT = """
+server = https://localhost:14000/dir
+agree-tos = true
+register-unsafely-without-email = true
+non-interactive = true
+no-random-sleep-on-renew = true
+"""
+TRUST_PEBBLE = "REQUESTS_CA_BUNDLE=/srv/pebble.pem"
+
+
+def presented(story: Story) -> str:
+    """The serial number of certbot's certificate, which every port must present."""
+    serial = story.first.run("openssl x509 -noout -serial -in /etc/letsencrypt/live/cabinet.school/cert.pem")
+    for port in (443, 5671, 8883):
+        assert story.first.run(f"openssl s_client -connect cabinet.school:{port} 2>/dev/null | openssl x509 -noout -serial") == serial, port
+    return serial
+
+
+def obtain_certificate(story: Story) -> None:
+    first = story.first
+    story.type("apt install -y certbot")
+    first.run("apt-get install -y -q pebble", is_online=True)
+    first.write("/srv/pebble.json", json.dumps({"pebble": PEBBLE}))
+    first.write("/etc/letsencrypt/cli.ini", CERTBOT)
+    first.run("""
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=pebble -addext subjectAltName=DNS:localhost -keyout pebble.key -out pebble.pem
+        PEBBLE_VA_NOSLEEP=1 PEBBLE_WFE_NONCEREJECT=0 setsid pebble -config pebble.json >/var/log/pebble.log 2>&1 &""")
+    wait_for(lambda: first.attempt("echo >/dev/tcp/127.0.0.1/14000").returncode == 0, "Pebble listens", 60)
+    story.type("certbot certonly", before=TRUST_PEBBLE)
+    first.starts()
+    story.type("zvonok-setup --certificate /etc/letsencrypt")
+    assert first.starts() == []
+
+
+def renew_during_sales(story: Story) -> None:
+    """The pupil who passed the turnstile first must have money."""
+    first, before = story.first, presented(story)
+    office.bring(story, "canteen import-products", "products", "name,price,group", "Сушка,0.10,выпечка")
+    key = json.loads(story.command("canteen register-till --name Буфет").splitlines()[-1])["key"]
+    shutil.copy(Path(__file__).with_name("busy_till.py"), first.path("/srv"))
+    processes = "cat /run/nginx.pid; rabbitmqctl -s list_connections pid"
+    running = set(first.run(processes).split())
+
+    def wait_for_a_sale() -> None:
+        count = "select count(*) from canteen.sale where state = 'completed'"
+        so_far = story.sql(count)
+        wait_for(lambda: till.done() or story.sql(count) != so_far, "the till sells", 120)
+
+    with ThreadPoolExecutor() as pool:
+        till = pool.submit(first.run, f"python3 busy_till.py {key} {4_000_977:010} till-closed")
+        try:
+            wait_for_a_sale()
+            story.type("certbot renew", values={"renew": "renew --force-renewal"}, before=TRUST_PEBBLE)
+            wait_for_a_sale()
+        finally:
+            first.write("/srv/till-closed", "")
+    outcomes = json.loads(till.result())
+    print(f"sales during the renewal: {outcomes}")
+    # A loaded machine may miss a sale's one second. That the broker was never away is proven by its connections.
+    assert outcomes.keys() - {"tooLate", "withdrawn", "notPaid"} == {"completed"}
+    assert presented(story) != before and first.starts() == [] and running <= set(first.run(processes).split())
+
+
+def refuse_a_wrong_key(story: Story) -> None:
+    first, key = story.first, "/etc/letsencrypt/live/cabinet.school/privkey.pem"
+    first.run(f"cp {key} right.key; cat pebble.key >{key}")
+    assert first.run("RENEWED_LINEAGE=/etc/letsencrypt/live/other /etc/letsencrypt/renewal-hooks/deploy/zvonok") == ""
+    assert "no certificate with its key" in first.attempt("zvonok-certificate").stdout
+    first.run(f"cmp right.key /etc/zvonok/tls/proxy.key; cat right.key >{key}")
+    story.type("zvonok-certificate")
+    presented(story)
+
+
+def expect_mail_about_the_proxy(story: Story, next_letter: Callable[[], dict]) -> None:
+    story.type("zvonok-setup --mail-faults-to")
+
+    def next_report() -> str:
+        return next(one for one in iter(next_letter, None) if one["to"] == ["admin@school.example"])["parts"]["text/plain"]
+
+    story.type("zvonok-watch --test-mail")
+    report = next_report()
+    assert all(line in report for line in ("FAULT remote: no backup leaves", "ok    proxy", "ok    certificate", "ok    ledger")), report
+    story.first.run("systemctl stop nginx; systemctl start zvonok-watch-mail nginx")
+    assert "FAULT proxy" in next_report()
+    proxy_is_ok = "select is_ok from identity.machine_check where name = 'proxy'"
+    assert story.sql(proxy_is_ok) == "f"
+    story.first.run("systemctl start zvonok-watch")
+    assert story.sql(proxy_is_ok) == "t"
+
+
+def copy_backups_away(story: Story) -> None:
+    """Backups must be encrypted. A folder stands in for the storage."""
+    first = story.first
+    story.type("apt install -y rclone")
+    assert "there is no remote" in first.attempt("zvonok-setup --backup-remote safe:zvonok").stdout
+    answers = {"conf config": "conf config create safe alias remote=/media/remote"}
+    story.type("rclone --config /etc/zvonok/rclone/rclone.conf config", values=answers)
+    story.type("zvonok-setup --backup-remote")
+    assert "only encrypted backups leave" in first.attempt("zvonok-setup --encrypt-backups none").stdout
+    assert "ok    remote" in story.type("zvonok-watch", values={"zvonok-watch": "zvonok-watch || true"})
+    encrypted = "cd /var/backups/zvonok; sha256sum */*.age"
+    dumps = first.run(encrypted)
+    assert first.run("cd /media/remote/zvonok; shopt -s dotglob; sha256sum */*") == dumps
+    first.run("rm /var/backups/zvonok/*/*.age")
+    story.type("rclone --config /etc/zvonok/rclone/rclone.conf copy")
+    assert first.run(encrypted) == dumps
