@@ -1,18 +1,16 @@
 """What arrives by mail, read in the inbox where the demo system's letters are caught."""
 import collections
-import contextlib
 import datetime
 import email
 import json
-import os
 import re
 import signal
 import subprocess
 import urllib.error
 import urllib.request
-from pathlib import Path
 
 from conftest import PHONE, body, letters_to, mentions, wait_for
+from chaos import stopped
 from letters import inbox
 from playwright.sync_api import expect
 
@@ -65,32 +63,10 @@ def test_one_press_in_the_mail_program_ends_the_letters(visitor, demo):
     expect(page.get_by_text("Сохранено.")).to_be_visible()
 
 
-@contextlib.contextmanager
-def without_notifier(demo):
-    """After seven in the evening Notifier sends by itself what a test means to send."""
-    folders = {name: Path(folder) for name, folder in demo.facts["folders"].items()}
-    process = int((folders["pids"] / "notifier").read_text())
-    (folders["hold"] / "notifier").touch()
-    os.kill(process, signal.SIGTERM)
-    wait_for(lambda: not answers(demo), "Notifier ends")
-    try:
-        yield
-    finally:
-        (folders["hold"] / "notifier").unlink()
-        wait_for(lambda: answers(demo), "Notifier is back")
-
-
-def answers(demo):
-    try:
-        with urllib.request.urlopen(demo.facts["services"]["notifier"]["health"] + "/ready", timeout=5):
-            return True
-    except OSError:
-        return False
-
-
 def test_letters_survive_whoever_sends_them(demo):
     """NT-02: killed with -9 while letters go out, again and again: each arrives, and what is repeated bears the same Message-ID."""
-    with without_notifier(demo):
+    # After seven in the evening Notifier sends by itself what the test means to send.
+    with stopped(demo, "notifier"):
         letters_survive(demo)
 
 

@@ -1,7 +1,13 @@
 """Kills one part of the running system after another with -9; whoever watches over them starts them again."""
+import contextlib
 import os
 import signal
+import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
+
+from school import Demo
+from waiting import awaited
 
 #: Every part once, and twice who moves the money. Each dies in the middle of the work, with a pause to come back.
 VICTIMS = ["ledger", "access", "broker", "canteen", "notifier", "postgres", "journal", "identity", "ledger", "canteen"]
@@ -32,3 +38,26 @@ class Chaos:
             print(f"  killed {name}", flush=True)
         except (OSError, ValueError):
             raise SystemExit(f"{name} was not there to be killed") from None
+
+
+@contextlib.contextmanager
+def stopped(demo: Demo, service: str) -> Iterator[None]:
+    """Keeps a service down, and afterwards waits until it serves pages again."""
+    hold = Path(demo.facts["folders"]["hold"]) / service
+    process = int((Path(demo.facts["folders"]["pids"]) / service).read_text())
+    hold.touch()
+    try:
+        os.kill(process, signal.SIGTERM)
+        awaited(f"{service} ends", lambda: not Path(f"/proc/{process}").exists())
+        yield
+    finally:
+        hold.unlink()
+        awaited(f"{service} is back", lambda: is_serving(demo, service))
+
+
+def is_serving(demo: Demo, service: str) -> bool:
+    try:
+        with urllib.request.urlopen(demo.facts["services"][service]["health"] + "/ready", timeout=5):
+            return bool(demo.request(demo.opener(), f"/{service}/offline")[0] == 200)
+    except OSError:
+        return False
