@@ -40,6 +40,9 @@ TRIALS = [
     Trial("Browser", "all browser tests, each journey at both widths"),
     Trial("Gates", "100,000 readings, or N, of forty simulated gates while services, broker and database are killed", "[N]",
           program=(PYTHON, "Tests/Gates/trial.py")),
+    # A quarter past nine at the demo school.
+    Trial("Outage", "each service stopped in turn on a school morning: every role works on, and nothing false is said",
+          program=(*PYTEST, "Tests/Outage/trial.py"), begins="21:15"),
     Trial("Summer", "the demo school through two summers; it keeps running after a named stage", "[STAGE]",
           program=(PYTHON, "Tests/Summer/trial.py")),
     # Late in the demo school's evening: at any other time a bell or a letter's hour would change the pages that it compares.

@@ -38,11 +38,15 @@ import Testing
             let paid = TripPaymentChanged(
                 placeID: first.placeID, version: 1, personID: first.personID, paid: Self.price, unpaid: .zero,
                 at: Date())
-            try await trip.school.database.transaction { try TripPayment.remember(Received(paid), in: $0) }
+            let lacking: TripPaymentChanged = TripPaymentChanged(
+                placeID: places[1].placeID, version: 1, personID: places[1].personID, paid: .zero, unpaid: Self.price, at: Date())
+            for told in [paid, lacking] { try await trip.school.database.transaction { try TripPayment.remember(Received(told), in: $0) } }
             let page: String = try await trip.teacher.get(trip.address).body.replacing("\u{a0}", with: " ")
             for words in ["22 × 450 ₽ = 9", "оплачено 450 ₽", "+7 916 000-11-22", "на бумаге"] {
                 #expect(page.contains(words), "\(words)")
             }
+            // Ledger has not answered about the other twenty.
+            #expect(page.ranges(of: "не оплачено 450").count == 1 && page.ranges(of: ">списывается 450").count == 20)
             for file in ["consents.pdf", "list.pdf"] {
                 let cookie = "\(SessionToken.cookie)=\(trip.teacher.token)"
                 let answer = try await browsers.client.execute(
