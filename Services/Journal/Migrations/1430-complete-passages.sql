@@ -4,7 +4,9 @@ create table gate_coverage (
     checked_at timestamptz not null,
     building_ids uuid[] not null,
     complete_until timestamptz[] not null,
-    expires_at timestamptz[] not null
+    expires_at timestamptz[] not null,
+    -- The day of which Journal had fewer passages than Access at the latest confirmation.
+    short_on date
 );
 
 -- The latest time that each class's teacher was asked to check who is at school, because the gates' data were missing.

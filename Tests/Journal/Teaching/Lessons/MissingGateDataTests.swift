@@ -114,6 +114,17 @@ import Testing
         try await expectEqual(told(), ["Masha leftEarly false"])
     }
 
+    @Test("a held alert is decided on the next day too, unless Journal has lost passages of its day", arguments: [false, true])
+    func nextDay(isLost: Bool) async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        try await confirm(1, until: -4)
+        try await expectEqual(told(after: 10, 70, 160), ["check", "check ended"])
+        if isLost { try await confirm(2, until: 200) }
+        try await confirm(0, until: 1400)
+        try await expectEqual(told(), isLost ? [] : ["Masha absentWithoutReason"])
+    }
+
     @Test("BY-08: beside an older Access the alert goes out; coming late does not refute it, an earlier entry does, even a day later")
     func withdrawal() async throws {
         try await school.open()

@@ -31,7 +31,13 @@ struct GateCoverage: Sendable {
         // A school's first confirmation is stored in any case, so that its gates are not taken for those of an older Access.
         let limit: Date = isApplied ? .distantFuture : zone.date(confirmed.day, .midnight)
         let buildings: [PassagesConfirmed.Building] = confirmed.buildings
-        try tx.execute(
+        // A day that has ended short of passages stays so, and its held alerts can never be confirmed.
+        try tx.executeLater(
+            """
+            update discrepancy set ended = true, is_held = false where school_id = \(confirmed.schoolID) and is_held and not ended
+                and day = (select short_on from gate_coverage where school_id = \(confirmed.schoolID) and short_on < \(confirmed.day))
+            """)
+        try tx.executeLater(
             """
             insert into gate_coverage as known (school_id, checked_at, building_ids, complete_until, expires_at)
             values (\(confirmed.schoolID), \(confirmed.checkedAt), \(buildings.map(\.buildingID)),
@@ -39,6 +45,12 @@ struct GateCoverage: Sendable {
             on conflict (school_id) do update set checked_at = excluded.checked_at, building_ids = excluded.building_ids,
                 complete_until = excluded.complete_until, expires_at = excluded.expires_at
             where \(isApplied) and excluded.checked_at >= known.checked_at
+            """)
+        let shortOn: Day? = isApplied ? nil : confirmed.day
+        try tx.execute(
+            """
+            update gate_coverage set short_on = \(shortOn)
+            where school_id = \(confirmed.schoolID) and checked_at <= \(confirmed.checkedAt) and short_on is distinct from \(shortOn)
             """)
     }
 }

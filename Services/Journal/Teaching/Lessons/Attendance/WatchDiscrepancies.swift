@@ -45,7 +45,7 @@ struct WatchDiscrepancies {
         var told: [DiscrepancyChanged?] = []
         for before in try StoredDiscrepancy.all(in: classes.map(\.id), orOf: members, on: day, in: tx) {
             var row: StoredDiscrepancy = before
-            if let pupil = pupils[row.person] { told.append(row.withdraw(by: pupil, at: now, zone)) }
+            if row.school == classes.first?.schoolID, let pupil = pupils[row.person] { told.append(row.withdraw(by: pupil, at: now, zone)) }
             if isToday || row.isHeld && !row.hasEnded {
                 if let current = open.removeValue(forKey: row.id), let pupil = pupils[row.person] {
                     row.school = current.school
