@@ -200,6 +200,11 @@ def cost(run: Run, choice: list[str]) -> None:
     pytest(run, "cost of pages", ["-s", *choice], installation(run, "cost", run.ports))
 
 
+def long_lists(run: Run, choice: list[str]) -> None:
+    """On the same ports. What it prints are its measurements."""
+    pytest(run, "long lists", ["-s", *choice], installation(run, "long-lists", run.ports))
+
+
 def browser(run: Run, choice: list[str]) -> None:
     place = installation(run, "browser", run.ports + 100)
     if run.phase("demo for the browser", ["deploy/up", "--detach"], place):

@@ -34,6 +34,8 @@ TRIALS = [
     Trial("Operations", "backup, drill and restore, and the command lines of the manual", "[FILE [TEST]]", installed=parts.operations),
     Trial("Cost", "how many statements each page makes, and whether it reads more with other schools or earlier years",
           "[FILE [TEST]]", installed=parts.cost),
+    Trial("LongLists", "each service's memory under three of the longest lists, and the cost of a tenfold list",
+          "[FILE [TEST]]", installed=parts.long_lists),
     Trial("Browser pages", "every page's height, names and keyboard, at both widths"),
     Trial("Browser reach", "that links lead each role to every page that it may open"),
     Trial("Browser uploads", "Journal's memory while a whole class hands in unshrunk photos"),
