@@ -140,7 +140,7 @@ private struct Gate: Sendable {
             #expect(done.body.contains("Список загружен частично") && done.body.contains("1 строка не загружена"))
             try await expectEqual(gate.database.rows("select written from card order by 1", as: String.self), ["0000123456", "0023456789"])
             try await expect(reader.bytes(address + "/refused").starts(with: Data("PK".utf8)))
-            let early = Data("person_number;number\n777001;23456791\n".utf8)
+            let early = Data("person_number;number\n777001;0023456791\n".utf8)
             let waiting: String = try #require(try await reader.post(path, [:], file: "file", named: "карты.csv", early).location)
             _ = try await reader.post(waiting)
             let result: String = try await reader.get(waiting).body
@@ -203,6 +203,23 @@ private struct Gate: Sendable {
             #expect(!page.body.contains("aria-live"))
             try await expectEqual(gate.get(client, gate.guardsman, "/access/inside").location, path)
             for stranger in [gate.mother, gate.teacher, gate.operatorOfSystem] { try await expectEqual(gate.get(client, stranger, path).status, .notFound) }
+        }
+    }
+
+    @Test("AX-01: while the gates' data are missing, the family is told neither that a child is in nor that he has not come")
+    func attendanceWithoutData() async throws {
+        try await gate.story { [gate] client in
+            try await gate.enter()
+            for isMissing in [true, false] {
+                let until: Date = isMissing ? Date(timeIntervalSince1970: 1e9) : .distantFuture
+                let event: PassagesConfirmed = PassagesConfirmed(
+                    schoolID: gate.school, checkedAt: until, day: Day(daysSince1970: 0), passageCount: 0,
+                    buildings: [.init(buildingID: gate.school, completeUntil: until)])
+                try await gate.database.transaction { try GateGaps.store([event], in: $0) }
+                let page: String = try await gate.get(client, gate.mother, "/access/attendance").body
+                #expect(page.ranges(of: "нет данных турникетов с").count == (isMissing ? 2 : 0))
+                #expect(["не приходил", "в школе с"].allSatisfy { page.contains($0) != isMissing })
+            }
         }
     }
 

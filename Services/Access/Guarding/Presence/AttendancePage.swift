@@ -30,14 +30,15 @@ struct ChildToday: Encodable, Sendable, Equatable {
 extension ChildToday {
     init(of child: UUID, for visit: Visit, _ database: Database) async throws {
         let today = visit.today
-        let (record, passages, learning, gateless) = try await database.read(keepingPlans: true) { tx in
+        let (record, passages, learning, gateless, gap) = try await database.read(keepingPlans: true) { tx in
             guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
             let passages: [Passage] = try Passage.withTakenBack(of: [child], on: [today], in: tx)
             let unseen: [ChildRecord] = passages.allSatisfy(\.isEnded) ? [record] : []
             let days: [UUID: [Day: LearningDay]] = try AttendanceMonth.learningDays(of: unseen, among: [today], in: tx)
-            return (record, passages, days[child]?[today], try Self.withoutGate(among: unseen, in: tx))
+            let gap: Date? = try GateGaps.of([record], at: visit.now, in: tx)[child]
+            return (record, passages, days[child]?[today], try Self.withoutGate(among: unseen, in: tx), gap)
         }
-        self.init(record, passages, learning, hasGate: gateless.isEmpty, for: visit)
+        self.init(record, passages, learning, hasGate: gateless.isEmpty, gap: gap, for: visit)
     }
 
     /// Returns those of the children who learn in one of a school's several buildings that has no gate.
@@ -51,7 +52,8 @@ extension ChildToday {
         return found
     }
 
-    init(_ child: ChildRecord, _ all: [Passage], _ learning: LearningDay?, hasGate: Bool, for visit: Visit) {
+    /// - Parameter gap: since when the data of his building's gates are missing.
+    init(_ child: ChildRecord, _ all: [Passage], _ learning: LearningDay?, hasGate: Bool, gap: Date?, for visit: Visit) {
         let passages = all.filter { !$0.isEnded }
         takenBack = all.filter(\.isEnded).map {
             let time = visit.format.time($0.occurredAt)
@@ -64,11 +66,16 @@ extension ChildToday {
             let left = isGirl ? visit.tr("She went out (%@)", passage.place) : visit.tr("He went out (%@)", passage.place)
             return passage.direction == .left ? left : entered
         }
+        func missing(since moment: Date) -> String {
+            let day: Day = visit.zone.day(of: moment)
+            return visit.tr("no turnstile data since %@", day == visit.today ? visit.format.time(moment) : visit.format.date(day))
+        }
         let last = passages.last
         switch last?.direction {
         case .entered:
             let since = passages.last { $0.direction == .entered }?.occurredAt ?? visit.now
-            state = visit.tr("at school since %@", visit.format.time(since))
+            let time: String = visit.format.time(since)
+            state = gap.map { visit.tr("entered at %@, %@", time, missing(since: max($0, since))) } ?? visit.tr("at school since %@", time)
         case .left:
             let time = visit.format.time(last?.occurredAt ?? visit.now)
             state = isGirl ? visit.tr("she left at %@", time) : visit.tr("he left at %@", time)
@@ -77,6 +84,8 @@ extension ChildToday {
                 state = visit.tr("today: %@", reason)
             } else if !hasGate {
                 state = visit.tr("the building has no turnstile")
+            } else if let gap {
+                state = missing(since: gap)
             } else {
                 state = isGirl ? visit.tr("she has not come today") : visit.tr("he has not come today")
             }
@@ -135,6 +144,12 @@ struct AttendancePage: Page {
 extension AttendancePage {
     private static let week = Input.day("week")
 
+    private static func records(of children: [UUID]?, _ visit: Visit, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        if let children { return try Directory.children(children, in: tx) }
+        if visit.viewer.isPupil { return try Directory.children([visit.viewer.personID], in: tx) }
+        return try Directory.children(of: visit.viewer, .seeAttendance, at: visit.now, in: tx)
+    }
+
     /// - Parameter children: whose; nil for all own ones.
     init(for visit: Visit, children: [UUID]?, _ database: Database) async throws {
         let today = visit.today
@@ -143,23 +158,17 @@ extension AttendancePage {
         let month = AttendanceMonth.days(around: asked ?? (monday < today.monday ? monday + 3 : today))
         // With the days on either side, for a stay may reach over midnight.
         let shown = [month, monday...(monday + 6), today...today].flatMap { ($0.lowerBound - 1)...($0.upperBound + 1) }
-        let (records, passages, learning, gateless, earlyLeave) = try await database.read(keepingPlans: true) { tx in
-            var records: [ChildRecord]
-            if let children {
-                records = try Directory.children(children, in: tx)
-            } else if visit.viewer.isPupil {
-                records = try Directory.children([visit.viewer.personID], in: tx)
-            } else {
-                records = try Directory.children(of: visit.viewer, .seeAttendance, at: visit.now, in: tx)
-            }
-            records = try Attending.asBegun(records, on: today, in: tx).filter { !$0.hasLeft }
+        let (records, passages, learning, gateless, gaps, earlyLeave) = try await database.read(keepingPlans: true) { tx in
+            let records: [ChildRecord] = try Attending.asBegun(Self.records(of: children, visit, in: tx), on: today, in: tx)
+                .filter { !$0.hasLeft }
             let passages = try Passage.withTakenBack(of: records.map(\.id), on: Set(shown).sorted(), in: tx)
             let learning = try AttendanceMonth.learningDays(of: records, among: Array(month) + [today], in: tx)
             let unseen: [ChildRecord] = records.filter { child in
                 !passages.contains { $0.personID == child.id && $0.day == today && !$0.isEnded }
             }
             let gateless: Set<UUID> = try ChildToday.withoutGate(among: unseen, in: tx)
-            return (records, passages, learning, gateless, try EarlyLeaveLink.of(records, for: visit, in: tx))
+            let gaps: [UUID: Date] = try GateGaps.of(records, at: visit.now, in: tx)
+            return (records, passages, learning, gateless, gaps, try EarlyLeaveLink.of(records, for: visit, in: tx))
         }
         func address(week: Day?, month: Day?, _ fragment: String?) -> String {
             let query: KeyValuePairs<String, (any AddressValue)?> = ["week": week, "month": month.map(AttendanceMonth.text)]
@@ -193,7 +202,8 @@ extension AttendancePage {
             }
             return Kid(
                 today: ChildToday(
-                    child, all.filter { $0.day == today }, learning[child.id]?[today], hasGate: !gateless.contains(child.id), for: visit),
+                    child, all.filter { $0.day == today }, learning[child.id]?[today], hasGate: !gateless.contains(child.id),
+                    gap: gaps[child.id], for: visit),
                 days: days.reversed(), hasDays: !days.isEmpty,
                 weekSum: days.count > 1 && !weekSum.isEmpty ? weekSum : nil,
                 month: AttendanceMonth(

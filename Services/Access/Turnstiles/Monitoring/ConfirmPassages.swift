@@ -44,6 +44,7 @@ struct ConfirmPassages {
                 schoolID: school.id, checkedAt: checkpoint, day: school.zone.day(of: checkpoint), passageCount: counts[school.id] ?? 0,
                 buildings: buildings(of: school, bySchool[school.id] ?? []))
         }
+        try GateGaps.store(events, in: tx)
         try outbox.publish(events, in: tx)
     }
 
