@@ -9,6 +9,8 @@ PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 #: The machine's first process: it adopts orphans, and when its input closes everything on the machine ends with it.
 INIT = "import signal, sys; signal.signal(signal.SIGCHLD, signal.SIG_IGN); print(flush=True); sys.stdin.read()"
 BOOT = 'mount -t proc proc "$1/proc" && mount -t tmpfs shm "$1/dev/shm" && hostname "$2" && ip link set lo up && exec "$3" -c "$4"'
+#: It leads nowhere. With the loopback alone Chromium reports that it is offline, and pages then hold their forms back.
+NETWORK_CARD = "ip link add card up type veth peer name socket; ip link set socket up; ip address add 192.0.2.1/32 dev card"
 
 
 class Machine:
@@ -27,6 +29,7 @@ class Machine:
         self.init = Path(f"/proc/{self.holder.pid}/task/{self.holder.pid}/children").read_text().strip()
         #: Put before a program of the test's own machine, it runs in this machine's network.
         self.in_network = ["nsenter", "--target", self.init, "--net"]
+        subprocess.run([*self.in_network, "sh", "-ec", NETWORK_CARD], check=True)
 
     def path(self, name: str) -> Path:
         return self.root / name.lstrip("/")
