@@ -67,6 +67,12 @@ extension Transaction {
     /// Gives the transaction of a long list more time than a page has, for each statement and between two.
     public func allowTime(for visit: Visit) throws {
         guard visit.isAboutLongList else { return }
-        try execute("select set_config('statement_timeout', '5min', true), set_config('idle_in_transaction_session_timeout', '5min', true)")
+        try setStatementTimeout(.seconds(300))
+        // A plan that was made while a table was small would read all of it for each row that the list adds.
+        try script(
+            """
+            set local idle_in_transaction_session_timeout = '5min';
+            set local enable_seqscan = off; set local jit = off; discard plans
+            """)
     }
 }
