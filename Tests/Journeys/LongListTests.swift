@@ -103,6 +103,16 @@ import Testing
         }
     }
 
+    @Test("Ranges unfold only into as many inventory numbers as a list takes") func ranges() async throws {
+        let text: String = "Название;Инвентарные номера\nАлгебра;101-106\nФизика;201-206\nХимия;106-107\n"
+        let table: Table = try Table(TableFile(text: text), as: [ImportBooks.kind])
+        let found: [Int] = try await database.dryRun { tx in
+            let report = try ImportBooks(school: UUID(), table: NamedRows(table), maximumNumbers: 10).run(in: tx, at: Date())
+            return [report.copies] + report.bad.map(\.line)
+        }
+        #expect(found == [7, 3, 4])
+    }
+
     @Test("Pasted cells are loaded like a file, a long list through the background; refused cells stay in their field")
     func pasted() async throws {
         var school: EdgeSchool = EdgeSchool()

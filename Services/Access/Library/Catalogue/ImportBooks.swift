@@ -75,6 +75,8 @@ struct ImportBooks {
 
     let school: UUID
     let table: NamedRows
+    /// Bounds the memory of a short list whose ranges unfold into millions of numbers.
+    var maximumNumbers: Int = 100_000
 
     func run(in tx: borrowing Transaction, at now: Date, counted: () -> Void = {}) throws -> Report {
         var report = Report(bad: table.damage.map { .init(line: $0.line, why: $0.why) })
@@ -85,6 +87,7 @@ struct ImportBooks {
         var books: [[Line]] = []
         var places: [KeepBook.Key: Int] = [:]
         var above: [String: String] = [:]
+        var numbered: Int = 0
         // The line in which the current cell of the count begins.
         var counting: (book: Int, line: Int)?
         for row in table.rows {
@@ -94,6 +97,10 @@ struct ImportBooks {
             if isWrittenOff(row, title: words["title"] ?? "", noting: &report.account) { continue }
             do throws(Refused) {
                 let line = try Self.read(row, words: words)
+                guard numbered + line.numbers.count <= maximumNumbers else {
+                    throw Refused(why: Sentence("One list takes %@ inventory numbers. Bring this row in another.", "\(maximumNumbers)"))
+                }
+                numbered += line.numbers.count
                 let place = places[KeepBook.Key(line.facts)] ?? books.count
                 if place == books.count { books.append([]) }
                 places[KeepBook.Key(line.facts)] = place
@@ -111,8 +118,9 @@ struct ImportBooks {
         noteUnknownKinds(in: books.joined().map(\.row), &report.account)
         _ = try LoanRules.lock(school, in: tx)
         let known = try KeepBook.described(at: school, in: tx)
+        var stock: KeepCopies.Known = try KeepCopies.known(like: books.joined().flatMap(\.numbers), at: school, in: tx)
         for lines in books {
-            try keep(lines, known: known[KeepBook.Key(lines[0].facts)], &report, in: tx, at: now)
+            try keep(lines, known: known[KeepBook.Key(lines[0].facts)], &stock, &report, in: tx, at: now)
             for _ in lines { counted() }
         }
         report.bad.sort { $0.line < $1.line }
@@ -141,7 +149,8 @@ struct ImportBooks {
 
     /// Enters one book with the copies of all its lines.
     private func keep(
-        _ lines: [Line], known: (id: UUID, facts: BookFacts)?, _ report: inout Report, in tx: borrowing Transaction, at now: Date
+        _ lines: [Line], known: (id: UUID, facts: BookFacts)?, _ stock: inout KeepCopies.Known, _ report: inout Report,
+        in tx: borrowing Transaction, at now: Date
     ) throws {
         var facts = known?.facts ?? lines[0].facts
         let book = known?.id ?? .v7(at: now)
@@ -157,7 +166,7 @@ struct ImportBooks {
         var refused = 0
         let unnumbered = lines.reduce(0) { $0 + max(0, $1.copies - $1.numbers.count - $1.numberedBelow) }
         for line in lines {
-            let (numbered, taken) = try copies.add(numbers: line.numbers, in: tx)
+            let (numbered, taken) = try copies.add(numbers: line.numbers, among: &stock, in: tx)
             added += numbered
             numbers.formUnion(Set(line.numbers).subtracting(taken))
             noteDifferences(of: line, from: facts, in: &report.account)

@@ -73,6 +73,9 @@ struct KeepBook {
 
 /// Adds copies to a book, with inventory numbers or without, and writes copies off.
 struct KeepCopies {
+    /// Copies by the keys of their numbers.
+    typealias Known = [[String]: [NumberedCopy]]
+
     let school: UUID
     let book: UUID
 
@@ -88,23 +91,34 @@ struct KeepCopies {
     @discardableResult
     func add(numbers: [String], in tx: borrowing Transaction) throws -> (added: Int, taken: [String]) {
         guard !numbers.isEmpty else { return (0, []) }
-        // «б-9001» is the copy «Б-9001», not a second one.
-        let known = Dictionary(grouping: try NumberedCopy.sharingDigits(with: numbers, at: school, in: tx)) { NumberedCopy.key($0.number) }
-        var fresh: [String] = []
+        var known: Known = try Self.known(like: numbers, at: school, in: tx)
+        return try add(numbers: numbers, among: &known, in: tx)
+    }
+
+    /// Returns the school's copies that any of these numbers may mean: «б-9001» is the copy «Б-9001», not a second one.
+    static func known(like numbers: [String], at school: UUID, in tx: borrowing Transaction) throws -> Known {
+        Dictionary(grouping: try NumberedCopy.sharingDigits(with: numbers, at: school, in: tx)) { NumberedCopy.key($0.number) }
+    }
+
+    /// Adds copies as ``add(numbers:in:)`` does, for a list that has read the known ones once. The new copies join those.
+    func add(numbers: [String], among known: inout Known, in tx: borrowing Transaction) throws -> (added: Int, taken: [String]) {
+        var fresh: [NumberedCopy] = []
         var taken: [String] = []
-        var seen: Set<[String]> = []
         for number in numbers {
             let key = NumberedCopy.key(number)
             if let copy = known[key]?.first(where: { $0.number == number }) ?? known[key]?.first {
                 if copy.bookID != book || copy.isWrittenOff { taken.append(copy.number) }
-            } else if seen.insert(key).inserted {
-                fresh.append(number)
+            } else {
+                let copy: NumberedCopy = NumberedCopy(id: .v7(), bookID: book, number: number, isWrittenOff: false)
+                known[key] = [copy]
+                fresh.append(copy)
             }
         }
+        guard !fresh.isEmpty else { return (0, taken.sorted()) }
         let added = try tx.execute(
             """
             insert into library_copy (id, book_id, school_id, number)
-            select t.id, \(book), \(school), t.number from unnest(\(fresh.map { _ in UUID.v7() }), \(fresh)) as t (id, number)
+            select t.id, \(book), \(school), t.number from unnest(\(fresh.map(\.id)), \(fresh.map(\.number))) as t (id, number)
             on conflict (school_id, number) where number is not null do nothing
             """)
         return (added, taken.sorted())
