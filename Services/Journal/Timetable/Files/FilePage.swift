@@ -59,6 +59,8 @@ struct FilePage: Page {
     let foldedLeft: Folded<String>
     let foldedParts: Folded<ClassPart>
     let clashCount: Int
+    /// Whether the search for clashes has ended at its limit.
+    let mayHaveMoreClashes: Bool
     let newGroupCount: Int
 }
 
@@ -69,6 +71,7 @@ extension FilePage {
         let form = try await FormRenderer(for: visit, errors: errors)
         let from = file.settings.from
         let (names, matched, difference, checked, changes) = try await database.read { tx in
+            try tx.allowTime(for: visit)
             let names = try NameIndex(school, in: tx)
             let matched = try MatchedTimetable(file.timetable, names, school: school, in: tx)
             let difference = try TakeTimetable(school: school, matched: matched, from: from).replacement(in: tx)
@@ -78,6 +81,7 @@ extension FilePage {
                 names, matched, difference, try CheckedTimetable(Planner(school, in: tx), on: from, today: visit.today, in: tx), changes
             )
         }
+        try NameFields.checkCount(matched, visit)
         title = visit.tr("New timetable")
         let count: Int = file.timetable.composed?.lines.count ?? file.timetable.lessons.count
         detail = "\(file.upload.fileName), \(visit.trn(count, "%d lesson", "%d lessons"))"
@@ -127,6 +131,7 @@ extension FilePage {
         foldedLeft = Folded(left, shown: 2, visit)
         foldedParts = Folded(parts, shown: 3, visit)
         clashCount = clashes.count
+        mayHaveMoreClashes = clashes.count == LineWords.maximumClashes
         newGroupCount = newGroups.count
     }
 }
@@ -156,6 +161,12 @@ enum NameFields {
     static let unanswered = "?"
     /// The field, one per name, with the ID or subject that the name maps to; empty to leave it out.
     static let meaning = Input.storedName("name-{row}").or("")
+
+    /// Refuses a file with more unknown names than a page can ask about: each field lists all that its name may mean.
+    static func checkCount(_ matched: MatchedTimetable, _ visit: Visit) throws {
+        guard matched.unknown.count > 1000 else { return }
+        throw UploadRefused(visit.tr("The file has over a thousand unknown classes, teachers and subjects. Check its columns."))
+    }
 
     /// The field for a name. It is called by a hash, because the name may have any characters.
     static func input(_ name: NameIndex.Name) -> Input<String> {

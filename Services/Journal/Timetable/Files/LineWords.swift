@@ -5,6 +5,9 @@ import Web
 
 /// Lines of a timetable in words, for people who compare two of them.
 struct LineWords {
+    /// Clashes are pairs of lines, so a wrong file can have millions. The search ends at this many.
+    static let maximumClashes: Int = 1000
+
     private let planner: Planner
     private let groups: [UUID: NeededGroups.New]
     private let homes: [UUID: [UUID]]
@@ -90,8 +93,15 @@ struct LineWords {
         var found: [String] = []
         let sorted: [ReplaceLines.NewLine] = newLines.sorted { $0.number < $1.number }
         for (weekday, all) in Dictionary(grouping: sorted, by: \.weekday).sorted(by: { $0.key < $1.key }) {
+            // Only lines with a teacher or a room in common are compared.
+            let needs: [[String]] = all.map { $0.teachers.map(\.text) + $0.rooms.filter { !sharedRooms.contains($0) } }
+            var users: [String: [Int]] = [:]
+            for (index, own) in needs.enumerated() {
+                for need in own { users[need, default: []].append(index) }
+            }
             for (index, one) in all.enumerated() {
-                for other in all.dropFirst(index + 1) where one.weeks.meets(other.weeks) {
+                let rivals: [Int] = Set(needs[index].flatMap { users[$0] ?? [] }).filter { $0 > index }.sorted()
+                for other in rivals.lazy.map({ all[$0] }) where one.weeks.meets(other.weeks) {
                     let teachers: [UUID] = one.teachers.filter(other.teachers.contains)
                     let rooms: [String] = one.rooms.filter { other.rooms.contains($0) && !sharedRooms.contains($0) }
                     guard !teachers.isEmpty || !rooms.isEmpty,
@@ -107,6 +117,7 @@ struct LineWords {
                         found.append(
                             "\(visit.format.weekday(number: one.weekday)), \(one.number). \(what): \(both.joined(separator: "; "))"
                         )
+                        if found.count == Self.maximumClashes { return found }
                     }
                 }
             }
