@@ -158,7 +158,7 @@ def test_systemd_accepts_units_timers_and_drop_ins(story: Story) -> None:
     story.first.run("apt-get install -y -q --no-install-recommends systemd", is_online=True)
     assert story.first.run(f"systemd-analyze verify --man=no {' '.join(units)}") == ""
     story.type("journalctl -u zvonok-ledger")
-    story.type("journalctl -u 'zvonok-*'")
+    story.type("journalctl -u zvonok-backup")
 
 
 def test_one_service_goes_forward_and_back_with_payments_in_between(story: Story, page: Page) -> None:
