@@ -40,7 +40,8 @@ struct NameIndex: Sendable {
         for person in staff {
             let name = person.name
             let letters = [name.given, name.patronymic].compactMap { $0?.first.map(String.init) }.joined()
-            for text in [name.full, name.listed, name.surname, name.surname + letters, letters + name.surname, numbers[person.id] ?? ""] {
+            let surnameLast: [String] = [letters, name.given, name.short].map { $0 + name.surname }
+            for text in [name.full, name.listed, name.surname, name.surname + letters, numbers[person.id] ?? ""] + surnameLast {
                 people[Self.plain(text), default: []].insert(person.id)
             }
         }
