@@ -32,7 +32,7 @@ extension ListDoor {
         let schools: [UUID] = try tx.deskSchools(of: context.viewer)
         let bringer = RegisterBringer(school: context.school, desks: schools)
         let register = PartnerRegister(table)
-        context.done.add(table.rows.count)
+        defer { context.done.add(table.rows.count) }
         let days = Set(register.lines.map(\.day))
         var own = register.account
         let known: [String: UUID] = try bringer.owners(of: register.lines.map(\.account), in: tx)
