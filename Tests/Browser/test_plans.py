@@ -5,14 +5,15 @@ from typing import Any
 from conftest import PHONE, press, submit
 from playwright.sync_api import expect
 
-#: As Word puts it on the clipboard: a head of two rows, a merged row for the section, paragraphs within cells.
+#: As Word puts it on the clipboard: a head of two rows, a merged row for the section, merged hours, paragraphs within cells.
 WORD = """<html><head><style>p.MsoNormal { margin: 0 }</style></head><body><!--StartFragment--><table>
 <tr><td rowspan=2><p>№</p><p>п/п</p></td><td rowspan=2><p>Тема
  урока</p></td><td colspan=2><p>Дата</p></td><td rowspan=2><p>Кол-во часов</p></td><td rowspan=2><p>Домашнее задание</p></td></tr>
 <tr><td><p>план</p></td><td><p>факт</p></td></tr>
 <tr><td colspan=6 style='width:400pt'><p>Дроби и проценты</p></td></tr>
 <tr><td>1</td><td><p>Доли,</p><p>"части" целого</p></td><td>02.09</td><td>&nbsp;</td><td>1</td><td><p>§ 1,</p><p>№ 4</p></td></tr>
-<tr><td>2-300</td><td><p>Проценты</p></td><td></td><td></td><td>299 ч</td><td><p>§ 2</p></td></tr>
+<tr><td>2-299</td><td><p>Проценты</p></td><td></td><td></td><td rowspan=2>299 ч</td><td><p>§ 2</p></td></tr>
+<tr><td></td><td><p>Задачи</p></td><td></td><td></td><td></td></tr>
 </table><!--EndFragment--></body></html>"""
 PASTE = """(field, html) => {
   const clipboardData = new DataTransfer();

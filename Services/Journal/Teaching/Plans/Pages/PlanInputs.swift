@@ -9,7 +9,7 @@ enum PlanInputs {
         ).optional
         let file = Input.file(
             "file", .tr("Or a file"), accept: ".docx,.odt,.xlsx,.xls,.ods,.csv,.txt,.html",
-            hint: .tr("DOCX, XLSX, XLS, ODS or CSV.")
+            hint: .tr("DOCX, ODT, XLSX, XLS, ODS or CSV.")
         ).optional
     }
 
