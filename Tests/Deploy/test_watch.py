@@ -20,7 +20,7 @@ sys.path += [str(ROOT / "deploy"), "/usr/lib/python3/dist-packages"]
 from zvonok_tools import encryption, off_site  # noqa: E402
 from zvonok_tools.dumps import BackupFolder  # noqa: E402
 from zvonok_tools.installation import Installation  # noqa: E402
-from zvonok_tools.setup import alarms  # noqa: E402
+from zvonok_tools.setup import alarms, renewal  # noqa: E402
 from zvonok_tools.setup import command as setup  # noqa: E402
 from zvonok_tools.system import Failed, write_file  # noqa: E402
 from zvonok_tools.watch import command, machine  # noqa: E402
@@ -153,6 +153,23 @@ def test_a_certificate_ends(here: InFolder, monkeypatch: pytest.MonkeyPatch, lif
         found = machine.findings(here)
     assert found["certificate"].is_ok == is_ok and ("expired" in found["certificate"].text) == (age > life)
     assert found["proxy"].is_ok, "stopped services are no fault of the proxy"
+
+
+def test_a_renewal_refuses_another_name_and_an_expired_certificate(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def made(file: str, host: str) -> renewal.Choices:
+        request = f"openssl req -x509 -newkey ed25519 -nodes -days 1 -subj /CN={host} -keyout {file}.key -out {file}.pem"
+        subprocess.run(request.split(), cwd=tmp_path, check=True, capture_output=True)
+        return renewal.Choices("cabinet.school", f"{tmp_path}/{file}.pem", f"{tmp_path}/{file}.key")
+
+    monkeypatch.setattr(renewal.proxy, "TLS", tmp_path)
+    right = made("proxy", "cabinet.school")
+    renewal.refuse_worse(right)
+    with pytest.raises(Failed, match="not a certificate for cabinet.school"):
+        renewal.refuse_worse(made("other", "shop.school"))
+    later = time.time() + 2 * DAY
+    monkeypatch.setattr(time, "time", lambda: later)
+    with pytest.raises(Failed, match="has expired"):
+        renewal.refuse_worse(right)
 
 
 def test_the_operator_is_mailed_while_everything_is_down_and_not_while_all_is_well(here: InFolder, monkeypatch: pytest.MonkeyPatch) -> None:

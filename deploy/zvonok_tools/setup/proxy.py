@@ -46,6 +46,10 @@ def refuse_unusable(certificate: str, key: str) -> None:
         raise Failed(f"{certificate} and {key} are no certificate with its key, in PEM and without a password: {error}") from None
 
 
+def is_for(host: str, certificate: Path) -> bool:
+    return "does match" in run("openssl", "x509", "-noout", "-in", certificate, "-checkip" if is_address(host) else "-checkhost", host)
+
+
 def prepare_certificate(choices: Choices) -> None:
     """Copies the operator's. Without one a self-signed one is made, and again when the name changes or a month is left."""
     certificate, key = TLS / "proxy.pem", TLS / "proxy.key"
@@ -53,9 +57,9 @@ def prepare_certificate(choices: Choices) -> None:
         write_file(key, Path(choices.key).read_text())
         write_file(certificate, Path(choices.certificate).read_text(), 0o644)
         return
-    kind, option = ("IP", "-checkip") if is_address(choices.host) else ("DNS", "-checkhost")
+    kind = "IP" if is_address(choices.host) else "DNS"
     look = ["openssl", "x509", "-noout", "-in", str(certificate)]
-    if key.exists() and succeeds(*look, "-checkend", str(30 * 86400)) and "does match" in run(*look, option, choices.host):
+    if key.exists() and succeeds(*look, "-checkend", str(30 * 86400)) and is_for(choices.host, certificate):
         return
     write_file(key, run("openssl", "genpkey", "-algorithm", "RSA", "-pkeyopt", "rsa_keygen_bits:2048"))
     names = f"subjectAltName={kind}:{choices.host}"

@@ -6,11 +6,23 @@ Proxy and broker keep running with their connections. Unlike zvonok-setup it upg
 import argparse
 import fcntl
 import os
+import time
 from pathlib import Path
 
+from .. import tls
 from ..system import Failed, say, wait_for
 from . import broker, proxy
 from .choices import FILE, Choices
+
+
+def refuse_worse(chosen: Choices) -> None:
+    """A wrong file must not replace a certificate that works."""
+    proxy.refuse_unusable(chosen.certificate, chosen.key)
+    new = Path(chosen.certificate)
+    if tls.validity(new.read_text())[1] < time.time():
+        raise Failed(f"{new} has expired")
+    if proxy.is_for(chosen.host, proxy.TLS / "proxy.pem") and not proxy.is_for(chosen.host, new):
+        raise Failed(f"{new} is not a certificate for {chosen.host}")
 
 
 def main() -> None:
@@ -28,7 +40,7 @@ def main() -> None:
         if not FILE.exists():
             raise Failed("zvonok-setup has not set up the proxy and the broker of this machine, so their certificate is yours to replace")
         if chosen.certificate:
-            proxy.refuse_unusable(chosen.certificate, chosen.key)
+            refuse_worse(chosen)
         proxy.prepare_certificate(chosen)
         # First the files of both: a server that is down finds them at its start.
         broker.copy_certificate()
