@@ -120,7 +120,10 @@ def test_two_editors_of_one_cell_choose_while_the_other_cells_are_saved(visitor:
 
 def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: Any) -> None:
     """An empty cell of the spreadsheet changes nothing, and a column that is too long or has a heading is not pasted at all."""
-    page = open_book(visitor("class-teacher"), "Музыка")
+    one = visitor("class-teacher")
+    # Her browser is behind a VPN, and wrongly reports that it has no network.
+    one.page.add_init_script("Object.defineProperty(Navigator.prototype, 'onLine', { value: false })")
+    page = open_book(one, "Музыка")
     before = values(page)
     first = "4+" if before[20] == "5-" else "5-"
 

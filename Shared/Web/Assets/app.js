@@ -13,6 +13,12 @@ HTMLFormElement.prototype.requestSubmit ??= function (button) {
   unseen.remove();
 };
 
+// Behind some VPNs a browser reports no network although the page has just come over one. Our scripts would then send nothing.
+if (!navigator.onLine && performance.getEntriesByType("navigation").some(({ transferSize, workerStart }) => transferSize && !workerStart)) {
+  Object.defineProperty(navigator, "onLine", { value: true, configurable: true });
+  for (const change of ["online", "offline"]) addEventListener(change, () => delete navigator.onLine);
+}
+
 // A token lives five minutes. A page that stays open renews it, one page at a time and not twice in a row, so that forms,
 // fragments and live parts go on.
 const renewalAddress = document.body.dataset.renewal;
