@@ -86,7 +86,8 @@ extension GridWork {
     ///
     /// - Parameter isSurelyTitle: whether any words behind a whole day may be taken for its work.
     static func split(title cell: String, isSurelyTitle: Bool) -> (day: String, work: GridWork?)? {
-        guard (4..<240).contains(cell.utf8.count), cell.contains(where: \.isNumber), GridHeading(cell) == nil
+        guard (4..<240).contains(cell.utf8.count), cell.contains(where: \.isNumber), GridHeading(cell) == nil,
+            !cell.foldedWords.contains("балл")
         else { return nil }
         let pairs: [(Character, String.Index)] = Array(zip(cell, cell.indices.dropFirst()))
         let cuts: [String.Index] = pairs.filter { before, index in
@@ -101,7 +102,7 @@ extension GridWork {
             if GridHeading.isWeekday(rest) { return (day, nil) }
             let isRange: Bool = rest.foldedWords.first.map { Int($0) != nil || $0 == "по" || $0 == "до" } == true
             let isFree: Bool = isWhole && isSurelyTitle && !isRange && !GridHeader.isSummary(rest) && GridHeading(rest) == nil
-            return work.isKnown && (isWhole || isSurelyTitle) || isFree ? (day, work) : nil
+            return work.isKnown || isFree ? (day, work) : nil
         }
         for cut in cuts.suffix(6) where GridHeading(String(cell[cut...]))?.isPart == false {
             if let work = GridWork(String(cell[..<cut])), work.isKnown { return (String(bare(cell[cut...])), work) }
