@@ -73,6 +73,8 @@ public struct ClosingRows: Sendable {
         if content == .people, mayBePerson(row, filled) { return true }
         let isCaption: Bool = Self.isCaption(row[first])
         if isCaption, hasColon { return false }
+        // «Логика, 6 класс» is a textbook.
+        if ClassTitle.find(in: row[first]) != nil { return true }
         if !isCaption, filled.contains(where: { profile.has(row[$0], at: $0) }) { return true }
         return !filled.dropFirst().allSatisfy { Self.maySign(row[$0]) }
     }
