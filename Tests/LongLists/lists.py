@@ -46,6 +46,8 @@ class Import:
     header: str
     row: Callable[[int], str]
     fields: dict[str, str] = field(default_factory=dict)
+    #: Nearly the most rows that it takes.
+    longest: int = 49_900
 
     def __str__(self) -> str:
         return f"{self.service}-{self.name}"
@@ -68,7 +70,7 @@ IMPORTS = [
     Import("access", "card-lists", "ФИО;Класс;Номер карты", lambda n: f"{person(n)};{class_of(n)};{1000000 + n:010}"),
     Import("journal", "timetable-files", "Класс;День;Урок;Предмет;Кабинет",
            lambda n: f"{class_of(n)};{n // 10 % 5 + 1};{n // 50 % 7 + 1};Курс {word(n // 350)};{n % 50}", {"from": day(2)}),
-    Import("journal", "mark-lists", "Биология, 5А класс\nФИО;" + ";".join(day(n - 18) for n in range(17)), lambda n: person(n) + ";5" * 17),
-    Import("journal", "group-lists", "Предмет;Группа;Классы;Вид группы;ФИО",
-           lambda n: f"Курс {word(n // PUPILS)};1 группа;{class_of(n)};подгруппа;{person(n % PUPILS)}"),
+    Import("journal", "mark-lists", f"Биология, 5А класс\nФИО;{day(-9)};{day(-8)}", lambda n: f"{person(n)};5;4", longest=14_900),
+    Import("journal", "group-lists", "Предмет;Группа;Классы;Вид группы;Номер;ФИО",
+           lambda n: f"Курс {word(n // PUPILS)};1 группа;{class_of(n)};подгруппа;P{n % PUPILS};{person(n % PUPILS)}"),
 ]

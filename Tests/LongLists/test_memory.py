@@ -10,14 +10,12 @@ from conftest import Clerk, Meter, Site
 from lists import IMPORTS
 from site_of_tests import ROOT
 
-LONGEST_ROWS = 49_900
-
 
 @pytest.mark.parametrize("service", dict.fromkeys(kind.service for kind in IMPORTS))
 def test_three_of_the_longest_lists(site: Site, clerks: list[Clerk], service: str) -> None:
     *senders, reader = clerks
     kinds = list(itertools.islice(itertools.cycle(kind for kind in IMPORTS if kind.service == service), len(senders)))
-    files = [kind.file(LONGEST_ROWS) for kind in kinds]
+    files = [kind.file(kind.longest) for kind in kinds]
     for clerk in clerks:
         clerk.slowest = 0
     meter = Meter(site, service)
