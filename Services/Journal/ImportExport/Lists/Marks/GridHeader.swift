@@ -75,7 +75,9 @@ struct GridHeader {
         let order = DayOrder(settledBy: row.cells)
         dayOrder = order.guess
         let titles: [(day: String, work: GridWork?)] = GridWork.withoutWednesdays(row.cells).map { cell in
-            let title: String = order.read(GridCell.withoutZeros(cell))
+            var title: String = order.read(GridCell.withoutZeros(cell))
+            // A Russian spreadsheet saves 13.01 that was typed as a number with a comma.
+            if isLabelled, title.allSatisfy({ $0.isNumber || $0 == "," }) { title.replace(",", with: ".") }
             return GridWork.split(title: title, isSurelyTitle: isLabelled) ?? (title, nil)
         }
         row = Sheet.Row(number: row.number, cells: titles.map(\.day))
