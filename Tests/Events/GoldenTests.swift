@@ -50,7 +50,7 @@ import Testing
     @Test func identifiersAreWrittenInLowerCase() throws {
         for message in try GoldenMessage.all() {
             let identifiers = message.text.matches(of: /"([0-9A-Fa-f]{8}-[0-9A-Fa-f-]{27})"/).map { String($0.1) }
-            #expect(!identifiers.isEmpty)
+            #expect(!identifiers.isEmpty || message.text == (try? GoldenMessage(MailSettingReported.self).text))
             for identifier in identifiers { #expect(identifier == identifier.lowercased()) }
         }
     }

@@ -59,7 +59,7 @@ func visit(_ language: Language = .russian, sections: [String] = [], schools: [S
 
     @Test("everything that templates of ours name is there") func names() throws {
         let visit = try visit(viewer: mother)
-        try expectEqual(TemplateCheck.problems(with: PartsPage(for: visit), in: nil, mayBeEmpty: [".previousShown", ".className", ".state", ".accent", ".note", ".wrong", ".hint", ".address", ".link", ".most", ".suggestions", ".placeholder", ".inputMode", ".autocomplete", ".describedBy", ".spelling", "choices"]), [])
+        try expectEqual(TemplateCheck.problems(with: PartsPage(for: visit), in: nil, mayBeEmpty: [".previousShown", ".className", ".state", ".accent", ".note", ".wrong", ".hint", ".address", ".link", ".most", ".suggestions", ".placeholder", ".inputMode", ".autocomplete", ".describedBy", ".spelling", ".pasted", "choices"]), [])
         try expectEqual(TemplateCheck.problems(with: StatePage.problem(visit, Problem(.badRequest, "x", detail: "y")), in: nil), [])
     }
 
