@@ -69,7 +69,7 @@ public struct Permission: Sendable, Hashable {
     var asksGroups: Bool { roles.values.contains(.ownGroups) }
 
     private static let heads: [Role] = [.deputyHead, .director]
-    private static let wholeStaff: [Role] = Role.ofSchools.filter { ![.classTeacher, .tutor, .employee].contains($0) }
+    private static let wholeStaff: [Role] = Role.ofSchools.filter { ![.classTeacher, .employee].contains($0) }
 }
 
 // MARK: - What a family reads
@@ -122,7 +122,7 @@ extension Permission {
     public static let seeLoans = Permission("seeLoans", topic: .diary, guardians: .granted, pupil: true)
     /// AX-06: what the library has, and what of it is free.
     public static let searchLibrary = Permission(
-        "searchLibrary", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff, guardians: .granted, pupil: true, sharing: .ofSchool)
+        "searchLibrary", ownClass: [.classTeacher], wholeSchool: wholeStaff, guardians: .granted, pupil: true, sharing: .ofSchool)
     /// CA-02 to CA-05: what was bought, when, and for how much; the pupil reads his own. Of the account itself he sees nothing (AC-06).
     public static let seePurchases = Permission(
         "seePurchases", topic: .meals, wholeSchool: [.accountant], guardians: .granted, pupil: true)
@@ -164,12 +164,12 @@ extension Permission {
     public static let topUpByCard = Permission("topUpByCard", topic: .money, guardians: .granted, staff: true)
     /// A member of staff reads his own account for meals.
     public static let seeOwnAccount = Permission(
-        "seeOwnAccount", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff + [.employee])
+        "seeOwnAccount", ownClass: [.classTeacher], wholeSchool: wholeStaff + [.employee])
     public static let seeTimetable = Permission(
-        "seeTimetable", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
+        "seeTimetable", ownClass: [.classTeacher], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
         sharing: .ofClass)
     public static let seeMenu = Permission(
-        "seeMenu", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
+        "seeMenu", ownClass: [.classTeacher], wholeSchool: wholeStaff, guardians: .granted, pupil: true,
         sharing: .ofSchool)
     /// The family's home page with all children side by side.
     public static let seeHome = Permission("seeHome", guardians: .granted, pupil: true)
@@ -277,7 +277,7 @@ extension Permission {
     /// BY-09: say that the roll call is over for the whole school.
     public static let endRollCall = Permission("endRollCall", wholeSchool: heads + [.gateGuard])
     /// BY-09: whoever works at a school says who comes to him.
-    public static let announceVisitors = Permission("announceVisitors", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
+    public static let announceVisitors = Permission("announceVisitors", ownClass: [.classTeacher], wholeSchool: wholeStaff)
     /// AX-06: the catalogue of the school's library, its counter, and who has what.
     public static let keepLibrary = Permission("keepLibrary", wholeSchool: [.librarian])
     /// Who of one's own class has books that should be back.
@@ -296,7 +296,7 @@ extension Permission {
         "issueInvitations", ownClass: [.classTeacher], wholeSchool: [.curator])
     /// Print the invitations of a coming class's newcomers: the curator, and of the others only who will lead it.
     public static let inviteNewcomers = Permission(
-        "inviteNewcomers", ownClass: [.classTeacher, .tutor], wholeSchool: wholeStaff)
+        "inviteNewcomers", ownClass: [.classTeacher], wholeSchool: wholeStaff)
     /// SC-02: take a pupil in, or refuse to.
     public static let confirmTransfers = Permission("confirmTransfers", wholeSchool: heads + [.curator, .secretary])
     /// Who comes to one's class or school by a transfer, and who leaves it.

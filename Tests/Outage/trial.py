@@ -121,9 +121,7 @@ def test_everybody_works_without(demo: Demo, service: str) -> None:
             refused |= {(who, address): status for address in offered if (status := page(demo, browser, address)[0]) != 200}
             status, main = page(demo, browser, "/")
             assert status == 200 or sections(main) == offered, who
-    # Only what the role cannot open with all services running may be refused.
-    for (who, address), status in refused.items():
-        assert status == 404 == page(demo, browsers[who], address)[0], (who, address)
+    assert not refused
     assert settled(demo) and demo.queued()[1] == given_up
     assert [(found, int(demo.ask(f"select count(*) from {found}")[0][0])) for found, _ in expected] == expected
     demo.run("ledger", "verify")
