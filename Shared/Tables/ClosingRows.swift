@@ -65,6 +65,13 @@ public struct ClosingRows: Sendable {
     private func mayBeRecord(_ row: Sheet.Row) -> Bool {
         let filled: [Int] = row.cells.indices.filter { !row[$0].isEmpty }
         guard let first = filled.first else { return false }
+        // A form spreads its date over cells, and the year may fall below years or counts.
+        if (2...3).contains(filled.count), !profile.holdsFigures(at: first), row[first].first?.isLetter == false,
+            ListProfile.isDate(filled.map { row[$0].prefix(60) }.joined(separator: " ")),
+            row[first].contains(where: \.isLetter), filled.dropFirst().contains(where: { row[$0].prefix(while: \.isNumber).count == 4 })
+        {
+            return false
+        }
         if filled.count > 6 || filled.contains(where: { profile.fits(row[$0], at: $0) || Sheet.fault(of: row[$0]) != nil }) { return true }
         let hasColon: Bool = row[first].hasSuffix(":")
         if content == .questions, filled.count > 1 || hasColon && row[first].contains(" ") {

@@ -15,6 +15,7 @@ struct ClosingRowsTests {
     private static let signatures: [[String]] = [
         ["Директор"], ["Заказчик:"], ["Методист", "Зуева А.А."], ["Поставщик:", "ООО «Книга»"], ["г. Тверь", "", "", "12.01.2027"],
         ["", "Кладовщик", "", "Савина"], ["Принято без замечаний"], ["Директор", "", "________", "И. П. Громова"],
+        ["20 января", "", "", "2027"],
     ]
 
     private func table(_ text: String, as kind: TableKind = books) throws -> Table {
@@ -56,7 +57,7 @@ struct ClosingRowsTests {
 
     @Test(
         "A last row with any sign of a record stays, and the caption below it goes",
-        arguments: ["Река;;много", "Река;;;1001", "Река;Иксов", "Директор;;2", "Река\nПоле;;4\nЛуг"])
+        arguments: ["Река;;много", "Река;;;1001", "Река;Иксов", "Директор;;2", "9 мая;;25", "Река\nПоле;;4\nЛуг"])
     func records(last: String) throws {
         let text: String = "Название;Автор;Экземпляров;Инв. №\nЛес;Иксов;3\nСтепь;Игреков;5\n\(last)\nЗаказчик:"
         try expectEqual(table(text).rows.count, text.split(separator: "\n").count - 2)
