@@ -113,6 +113,11 @@ import Testing
         }
     }
 
+    @Test("a last revision without a number and hours is a lesson") func bareLastLessons() throws {
+        let plan: PlanFile = try read("№;Тема;Часов\n1;Дроби;1\n2;Доли;1\n;Итоговое повторение;\n;Резерв;\n;Методист;")
+        #expect(topics(plan) == ["Дроби", "Доли", "Итоговое повторение", "Резерв"])
+    }
+
     @Test("lesson numbers divide merged hours, and hours that may be a sum are pointed out") func dividedHours() throws {
         let book: SampleBook = SampleBook("№;Тема;Часов\n1-2;Дроби;3\n3;Доли", merges: ["C2:C3"])
         expectEqual(topics(try PlanFile(book.xlsx, name: "план.xlsx", grade: 7)), ["Дроби", "Дроби", "Доли"])

@@ -112,11 +112,17 @@ struct PlanTable {
             let label: String = row.cells.first { $0.contains(where: \.isLetter) } ?? ""
             guard !label.isEmpty, numbers(of: row) == nil else { return !label.isEmpty }
             return side(row) == nil && !PlanWords.isTotal(label) && !PlanWords.namesPeriod(label) && !PlanWords.namesHolidays(label)
-                && !PlanWords.namesSection(label) && PlanWords.titleAndHours(label).hours == nil && !label.folded.hasPrefix("резерв")
+                && !PlanWords.namesSection(label) && PlanWords.titleAndHours(label).hours == nil && !Self.namesLesson(label)
         }
         let closing: Set<Int> = ClosingRows.find(among: listed, of: rows, merges: merges, content: .things)
         lastTopic = rows.indices.last { !closing.contains($0) && !cell(.topic, of: rows[$0]).isEmpty }.map { rows[$0].number } ?? 0
         return closing
+    }
+
+    /// Whether a topic is one of those that teachers add at the end of a plan without a number or hours.
+    private static func namesLesson(_ topic: String) -> Bool {
+        let words: Set<String> = ["повторение", "обобщение", "урок", "контрольная", "зачет", "диктант", "аттестация", "экскурсия"]
+        return topic.folded.hasPrefix("резерв") || topic.foldedWords.prefix(2).contains(where: words.contains)
     }
 
     /// Ends the open sections, after the last sheet.
