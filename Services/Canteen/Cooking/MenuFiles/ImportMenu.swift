@@ -70,6 +70,8 @@ struct ImportMenu {
             // The days on which the names of meals say their shifts.
             var divided: Set<Day> = []
             var last: (day: Day, ration: String, shift: String, meal: WrittenMeal)?
+            // The meal of the last dish. A price that is merged over two meals says of neither what it costs.
+            var pricedMeal: [String] = []
             for row in table.rows {
                 let day = Day(row["date"])
                 do throws(BadLine) {
@@ -78,8 +80,11 @@ struct ImportMenu {
                     last = (day, row["ration"], row["shift"], meal)
                     // A meal may be named in a row of its own above its dishes.
                     if block == nil, MenuLists.ofDish.allSatisfy({ row[$0].isEmpty }) { continue }
-                    let dish = try Self.dish(row, noting: &account)
                     let shiftName = try CycleDish.shift(row["shift"], of: meal, line: row.line)
+                    let ownMeal: [String] = [day.iso, meal.kind.rawValue, row["ration"], shiftName]
+                    let sharesPrice: Bool = row.continued.contains("price_rub") && ownMeal == pricedMeal
+                    let dish = try Self.dish(row, sharesPrice: sharesPrice, noting: &account)
+                    pricedMeal = ownMeal
                     if shiftName != row["shift"] { divided.insert(day.adding(days: shift)) }
                     days[day.adding(days: shift), default: []].add(dish, to: meal.kind, ration: row["ration"], shift: shiftName)
                 } catch {
@@ -119,9 +124,9 @@ struct ImportMenu {
         return (day, meal)
     }
 
-    private static func dish(_ row: Table.Row, noting account: inout CellAccount) throws(BadLine) -> DraftDish {
+    private static func dish(_ row: Table.Row, sharesPrice: Bool, noting account: inout CellAccount) throws(BadLine) -> DraftDish {
         var dish = DraftDish(cells: { row[$0] }, row: row.line, noting: &account)
-        dish.price = WrittenPrice.read(row["price_rub"], noting: &account)
+        dish.price = sharesPrice ? Money.zero : WrittenPrice.read(row["price_rub"], noting: &account)
         guard dish.hasPrice else {
             throw BadLine(
                 line: row.line,

@@ -32,6 +32,14 @@ import Testing
         for words in ["Row 4 (около ста)", "It is a total.", "are rounded"] { #expect(account.contains(words), "\(words)") }
     }
 
+    @Test("A merged price counts once within a meal, and is refused across meals") func mergedPrice() throws {
+        let rows: String = Self.header + "04.03.2027;Обед;Щи;250;90;110\n04.03.2027;Обед;Чай;200;40\n04.03.2027;Ужин;Плов;200;300"
+        let within: ImportMenu = try Self.menu(SampleBook(rows + ";70", merges: ["F2:F3"]).xlsx)
+        #expect(within.bad.isEmpty && within.days.values.first?.map(\.price.kopecks) == [11_000, 7_000])
+        let across: ImportMenu = try Self.menu(SampleBook(rows, merges: ["F2:F4"]).xlsx)
+        #expect(across.days.isEmpty && across.bad.map(\.line) == [4])
+    }
+
     @Test("The name of a meal may say its shift; a day with a refused row, or one that is over, is named") func shifts() throws {
         let rows = """
             04.03.2027;Обед (1 смена);Щи;;;24
