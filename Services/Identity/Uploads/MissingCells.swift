@@ -70,7 +70,7 @@ struct MissingCells: Sendable {
             guard row["birth_date"].isEmpty || lacksGender else { continue }
             rows.append(
                 Row(
-                    line: row.line, label: String("\(name.full), \(row["class"])".prefix(150)),
+                    line: row.line, label: String((row["class"].isEmpty ? name.full : "\(name.full), \(row["class"])").prefix(150)),
                     lacksBirthDate: row["birth_date"].isEmpty, lacksGender: lacksGender,
                     typed: roster.typed[row.line] ?? TypedCells()))
         }
