@@ -80,6 +80,17 @@ import Testing
         try await expectEqual(mother.get(refused).status, .notFound)
         try await expectEqual(staff.get(first.replacing("/a?", with: "/b?")).location, "/test/lists/b?x=1")
 
+        // HEAD is no download in the school's log, so GET neither joins its work nor reads its response.
+        let head: HTTPFields = school.head(of: "staff")
+        let probed: String = try #require(try await one.execute(uri: "/test/lists/c", method: .head, headers: head).headers[.location])
+        try await expectEqual(staff.get(probed).location, "/test/lists/c")
+        let fetched: String = try #require(try await staff.get("/test/lists/c").location)
+        #expect(fetched != probed)
+        work.allowed.withLock { $0 = 4 }
+        try await eventually { try await database.rows("select count(status) from web_deferred_response", as: Int.self) == [4] }
+
+        try await database.execute("update web_deferred_response set seen_at = now() - interval '61 minutes'")
+        try await expectEqual(watcher.get(first).location, "/test/lists/a?x=1")
         try await database.execute(
             "update web_deferred_response set status = null, headers = null, body = null, seen_at = now() - interval '2 hours'")
         try await expectEqual(watcher.get(first).status, .conflict)

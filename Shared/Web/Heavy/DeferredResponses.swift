@@ -82,6 +82,7 @@ public struct DeferredResponses: Sendable {
             """
             select is_waiting, rows_in_all, rows_done, status, headers, body, \(Self.isAlive) as is_alive
             from web_deferred_response where id = \(id) and audience = \(Self.audience(visit))
+                and (status is null or seen_at > now() - interval '1 hour')
             """
         ) { row -> State in
             guard let status: Int = try row["status", as: Int?.self] else {
@@ -94,10 +95,13 @@ public struct DeferredResponses: Sendable {
         }.first
     }
 
-    private static func audience(_ visit: Visit) -> Data { hash("\(visit.viewer.personID) \(visit.path)") }
+    private static func audience(_ visit: Visit) -> Data {
+        // A file made for HEAD is not logged as a download, so GET must not receive it.
+        hash("\(visit.viewer.personID) \(visit.method == .head) \(visit.path)")
+    }
 
     private static func key(_ visit: Visit, _ address: String) -> Data {
-        hash("\(visit.viewer.personID) \(visit.language) \(visit.wantsJSON) \(address)")
+        hash("\(visit.viewer.personID) \(visit.method == .head) \(visit.language) \(visit.wantsJSON) \(address)")
     }
 
     private static func hash(_ text: String) -> Data { Data(SHA256.hash(data: Data(text.utf8))) }
