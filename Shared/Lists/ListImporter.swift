@@ -88,7 +88,11 @@ struct ListImporter: TableImporter {
                     try list.loadOnce(at: context.now, in: tx) {
                         let outcome = try door.take(table, context, tx, outbox)
                         guard outcome.isNews else { throw NothingToLoad() }
-                        return outcome
+                        // Only a preview shows the records, and encoding those of a long list takes much memory.
+                        var result: ListOutcome = ListOutcome(
+                            outcome.counts, isNews: true, bad: outcome.bad, remarks: outcome.remarks ?? [], account: outcome.account)
+                        result.heading = outcome.heading
+                        return result
                     }
                 }
             } catch is NothingToLoad {

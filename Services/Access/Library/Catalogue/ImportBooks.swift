@@ -115,11 +115,14 @@ struct ImportBooks {
                 report.bad.append(.init(line: row.line, why: error.why))
             }
         }
-        noteUnknownKinds(in: books.joined().map(\.row), &report.account)
+        places = [:]
+        noteUnknownKinds(in: books.joined().compactMap { $0.row["kind"].isEmpty ? nil : $0.row }, &report.account)
         _ = try LoanRules.lock(school, in: tx)
         let known = try KeepBook.described(at: school, in: tx)
         var stock: KeepCopies.Known = try KeepCopies.known(like: books.joined().flatMap(\.numbers), at: school, in: tx)
-        for lines in books {
+        // Each book is released once it is entered, and the report reuses its memory.
+        books.reverse()
+        while let lines: [Line] = books.popLast() {
             try keep(lines, known: known[KeepBook.Key(lines[0].facts)], &stock, &report, in: tx, at: now)
             for _ in lines { counted() }
         }
