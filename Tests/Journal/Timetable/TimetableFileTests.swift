@@ -183,4 +183,27 @@ private let root = Repository.root
             try await expectEqual(mother.get(files).status, .notFound)
         }
     }
+
+    @Test("A preview lists at most a thousand clashes, and asks about at most a thousand unknown names") func limits() async throws {
+        try await divided.open()
+        try await divided.school.serve { [school = divided.school] client in
+            let deputy = try await school.reader(school.director, client)
+            func preview(_ rows: [String]) async throws -> Browser.Seen {
+                let list: Data = Data((["класс;день;урок;предмет;учитель;кабинет"] + rows).joined(separator: "\n").utf8)
+                let files: String = "/journal/schools/\(school.school.text)/timetable-files"
+                let sent: Browser.Seen = try await deputy.post(files, ["from": "2026-11-23"], file: "file", named: "a.csv", list)
+                return try await deputy.get(#require(sent.location))
+            }
+            // Every two lessons in the room are a clash: 45 make 990, and 46 make 1,035.
+            for (lessons, shown) in [(45, "990"), (46, "1000+")] {
+                let page: Browser.Seen = try await preview((1...lessons).map { "7Б;пн;1;Курс \($0);;201" })
+                #expect(page.body.contains("tag--alarm\">\(shown)</span>"))
+            }
+            for (names, isRefused) in [(1_000, false), (1_001, true)] {
+                let page: Browser.Seen = try await preview((1...names).map { "Поток\($0 + 1_000);пн;1;Биология;;" })
+                #expect(page.status == (isRefused ? .unprocessableContent : .ok))
+                #expect(page.body.contains("больше тысячи незнакомых") == isRefused)
+            }
+        }
+    }
 }
