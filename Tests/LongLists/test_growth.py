@@ -7,8 +7,6 @@ from conftest import Clerk, Meter, Site
 from lists import IMPORTS, Import
 
 USUAL_ROWS = 1000
-#: The error allowed for a measurement of memory: a list first fills the gaps in pages that are resident already.
-UNSEEN_MB = 0.5
 
 
 def cost(site: Site, clerk: Clerk, kind: Import, rows: int) -> tuple[float, float]:
@@ -27,4 +25,4 @@ def test_a_tenfold_list(site: Site, clerks: list[Clerk], kind: Import) -> None:
     long_seconds, long_memory = cost(site, clerks[0], kind, 10 * USUAL_ROWS)
     print(f"\n{kind}: {seconds:.2f} s and {long_seconds:.2f} s, {memory:.1f} MB and {long_memory:.1f} MB")
     assert long_seconds <= 12 * seconds
-    assert long_memory <= 12 * (memory + UNSEEN_MB)
+    assert long_memory <= 12 * memory
