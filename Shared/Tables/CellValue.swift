@@ -7,6 +7,8 @@ public enum CellValue: Sendable {
     case text
     /// A name or a title: blanks within are single ones.
     case line
+    /// A line that is often a number, as a room is: a spreadsheet's `101.0` comes out as `101`.
+    case label
     /// Surname, name and patronymic in one cell.
     case fullName
     /// A date, normalized to `2013-05-14`.
@@ -49,10 +51,11 @@ public enum CellValue: Sendable {
     /// - Returns: the value as programs read it; as it was written, with the reason, where it cannot be one.
     func read(_ written: String) -> (text: String, refused: Sentence?) {
         if case .text = self { return (written, nil) }
-        let written = written.plain
+        let written: String = if case .line = self { written.plain } else { NumberSpelling.narrowed(written.plain) }
         guard !written.isEmpty else { return ("", nil) }
         switch self {
-        case .text, .line, .grades: return (written, nil)
+        case .text, .line: return (written, nil)
+        case .label, .grades: return (NumberSpelling.label(written), nil)
         case .fullName:
             guard PersonName(written: written) == nil else { return (written, nil) }
             return (
@@ -73,10 +76,13 @@ public enum CellValue: Sendable {
             let ends = written.matches(of: /\d{1,2}[:.,]\d{2}(:\d{2})?/).compactMap { Self.time(String($0.output.0)) }
             guard ends.count == 2 else { return (written, Sentence("These are no hours: write them like 8:30–9:15.")) }
             return ("\(ends[0].iso)–\(ends[1].iso)", nil)
-        case .number, .count: return Self.number(written)
+        case .number: return Self.number(written)
+        case .count:
+            let (text, refused) = Self.number(written)
+            return (NumberSpelling.quantity(text), refused)
         case .decimal: return (Self.decimal(written), nil)
         case .word(let words):
-            let bare = written.lowercased().filter { $0.isLetter || $0.isNumber }
+            let bare = NumberSpelling.label(written).lowercased().filter { $0.isLetter || $0.isNumber }
             return (words.first { $0.written.contains(bare) }?.word ?? written, nil)
         }
     }
@@ -109,13 +115,13 @@ public enum CellValue: Sendable {
         {
             return (digits, nil)
         }
+        let written: String = NumberSpelling.label(written)
         // A regular expression is compiled at each use, which costs more than all else in a row; most cells need none.
-        guard written.contains(where: { $0 == "+" || $0 == "." || $0 == "," }) else { return (written, nil) }
+        guard written.contains("+") else { return (written, nil) }
         // 7,91612E+10: what was behind the shown digits is lost.
         if written.wholeMatch(of: /\d([.,]\d+)?[eEеЕ]\+\d+/) != nil {
             return (written, Sentence("A spreadsheet has shortened this number: make the column text, or wider, and save the file anew."))
         }
-        if let whole = written.wholeMatch(of: /(\d+)[.,]0/) { return (String(whole.output.1), nil) }
         return (written, nil)
     }
 
@@ -145,7 +151,7 @@ public enum CellValue: Sendable {
     private static func decimal(_ written: String) -> String {
         var bare = written.filter { !$0.isWhitespace }
         if let (number, unit) = counted(bare), units.contains(unit) { bare = number }
-        bare = bare.replacing("−", with: "-")
+        bare = NumberSpelling.sum(bare).replacing("−", with: "-")
         if bare.count(where: { $0 == "," }) == 1, !bare.contains(".") { bare = bare.replacing(",", with: ".") }
         return bare == written || bare.wholeMatch(of: /[+-]?\d+(\.\d+)?/) == nil ? written : bare
     }

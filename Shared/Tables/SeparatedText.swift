@@ -14,7 +14,7 @@ struct SeparatedText {
 
     init(_ text: String, within budget: TableBudget) {
         self.budget = budget
-        self.text = Array(text.utf8)
+        self.text = Array(CodeFence.removed(from: text).utf8)
         let line = self.text.prefix { $0 != 10 && $0 != 13 }
         if line.count == 5, line.prefix(4).elementsEqual("sep=".utf8) || line.prefix(4).elementsEqual("SEP=".utf8) {
             named = line[4]
@@ -69,7 +69,7 @@ struct SeparatedText {
         }
         func endRow() throws(FileRefused) {
             try endCell()
-            if !cells.allSatisfy(\.isEmpty) {
+            if !cells.allSatisfy(\.isEmpty), hasCell || !CodeFence.isLine(cells[0]) {
                 try budget.spend(row: cells)
                 rows.append(Sheet.Row(number: begins, cells: cells))
             }

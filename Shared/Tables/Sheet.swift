@@ -99,8 +99,11 @@ extension String {
     /// The text cut to the 2000 characters that a page shows of a cell.
     public var shortenedCell: String { utf8.count > 2000 && !dropFirst(2000).isEmpty ? prefix(2000) + "…" : self }
 
+    /// The text trimmed, and with ASCII digits for full-width ones unless it has letters.
+    var cell: String { utf8.contains(0xEF) && !contains(where: \.isLetter) ? NumberSpelling.narrowed(withoutMargins) : withoutMargins }
+
     /// The text trimmed of whitespace and invisible characters.
-    var cell: String {
+    private var withoutMargins: String {
         func isNothing(_ scalar: Unicode.Scalar) -> Bool {
             scalar.properties.isWhitespace || (0x200B...0x200F).contains(scalar.value) || scalar.value == 0xFEFF
         }

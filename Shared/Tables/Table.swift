@@ -151,7 +151,7 @@ public struct Table: Sendable {
     public func subject(of cells: [String]) -> String {
         let named = kind.columns.filter { column in
             switch column.value {
-            case .fullName, .line, .text: !column.isBlockwise && column.key != "school"
+            case .fullName, .line, .label, .text: !column.isBlockwise && column.key != "school"
             default: false
             }
         }
