@@ -37,7 +37,7 @@ enum CardList {
                 "user", "номер в терминале", "пользователь", "код пользователя", "номер пользователя", "user id", "pin", value: .number,
                 isRequired: true),
             .init("time", "дата и время", "время", "когда", "datetime", "date time", value: .line, isRequired: true),
-            .init("direction", "направление", "вход/выход", "state", "status", value: .line),
+            .init("direction", "направление", "вход/выход", "state", "status", value: .label),
         ])
     /// The column order of a log that the terminal wrote itself: ZKTeco's ATTLOG.
     static let logColumns = ["номер в терминале", "дата и время", "", "направление", "", "", "", "", "", ""]
@@ -49,12 +49,21 @@ enum CardList {
 
     /// Restores the leading zeros that a spreadsheet dropped from card numbers, unless the format names a notation.
     static func withZeros(_ table: NamedRows, format: CardFormat = CardFormat()) -> NamedRows {
+        let table: NamedRows = withWholeNumbers(table)
         guard format.notation == nil else { return table }
         let numbers = table.rows.map { $0["number"] }.filter { !$0.isEmpty }
         guard let length = lostLength(of: numbers) else { return table }
         var padded = table.mapping("number") { $0.isEmpty ? "" : String(repeating: "0", count: max(0, length - $0.count)) + $0 }
         padded.account.guess(Sentence("The numbers have lost their zeros in front: they are filled up to %@ digits.", "\(length)"))
         return padded
+    }
+
+    /// Reads `7654321.0` as a whole number. `123.0` may be a series and a number, unless the whole column is written so.
+    private static func withWholeNumbers(_ table: NamedRows) -> NamedRows {
+        func exceedsSeries(_ number: String) -> Bool { UInt64(NumberSpelling.label(number)) ?? 0 > 0xFFFF }
+        let numbers: [String] = table.rows.map { $0["number"] }.filter { !$0.isEmpty }
+        let isWholeColumn: Bool = numbers.contains(where: exceedsSeries) && numbers.allSatisfy { NumberSpelling.label($0) != $0 }
+        return table.mapping("number") { isWholeColumn || exceedsSeries($0) ? NumberSpelling.label($0) : $0 }
     }
 
     /// Returns the import report's note that names and classes are skipped in rows that have a person's number.

@@ -47,6 +47,13 @@ import Testing
         return try await school.database.transaction { [school] in try list.run(in: $0, at: school.now) }
     }
 
+    @Test("Years and inventory numbers are read as spreadsheets spell them") func spellings() async throws {
+        try await school.open()
+        let report = try await bring(try TableFile(text: "Название;Год;Инв. №\nМуму;2 023;7001.0\nМуму;2.023;7002,0"))
+        #expect(report.books == 1 && report.copies == 2 && report.bad.isEmpty)
+        #expect(try await bring(try TableFile(text: "Название;Год;Инв. №\nМуму;2023;7001-7002")).unchanged == 1)
+    }
+
     @Test("The column of ISBN is offered in capitals, and is found in any case") func isbnTitle() throws {
         #expect(ImportBooks.kind.column("isbn")?.title == "ISBN")
         let file = try TableFile(text: "Название;isbn\nАлгебра;9785091025347")

@@ -108,6 +108,14 @@ extension QuestionList {
         for (text, expected) in cases { try expectEqual(QuestionList.read(text: text).told, [expected]) }
     }
 
+    @Test("a Markdown fence around a text or a table is no question") func fence() async throws {
+        let text: String = "Столица России? {=Москва}"
+        try expectEqual(QuestionList.read(text: "```\n\(text)\n```").told, QuestionList.read(text: text).told)
+        let table: Data = Data("```csv\nВопрос,Ответ,Баллы\nСтолица России,Москва,2E+00\n```".utf8)
+        let list: QuestionList = try await QuestionList.read(table, name: "тест.csv")
+        #expect(list.questions.map(\.points) == [2] && list.refused.isEmpty)
+    }
+
     @Test("a pasted text and a file share the limit of one list") func limit() throws {
         let text: String = (1...150).map { "Сколько будет \($0) + 0? {=\($0)}" }.joined(separator: "\n\n")
         var list: QuestionList = try QuestionList.read(text: text)

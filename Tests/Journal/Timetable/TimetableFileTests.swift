@@ -53,6 +53,11 @@ private let root = Repository.root
         }
     }
 
+    @Test("Numbers of lessons and rooms lose what a spreadsheet added") func spellings() throws {
+        let file: TableFile = try TableFile(text: "Класс;День;Урок;Предмет;Кабинет\n7Б;вторник;2E+00;Музыка;101,0")
+        expectEqual(words(try LessonList.read(try Table(file, as: [LessonList.kind]))), ["7Б * 2/2 Музыка 101 1"])
+    }
+
     @Test("A list of lessons is the same in Excel, under a title and with its columns in any order") func workbook() throws {
         let lessons = [["Алгебра", "7Б", "понедельник", "1", "Ветрова А. П."], ["Музыка", "7Б", "вторник", "2", ""]]
         let table = DataTable(

@@ -18,13 +18,13 @@ struct ImportBooks {
                 "title", "название", "наименование", "заглавие", "книга", "учебник", "название книги", "наименование книги",
                 "название учебника", "наименование учебника", "название издания", "наименование издания", "автор и заглавие",
                 "автор и название", "book title", value: .line, isRequired: true),
-            .init("part", "часть", "№ части", "номер части", "ч.", value: .line),
-            .init("volume", "том", "№ тома", "номер тома", value: .line),
+            .init("part", "часть", "№ части", "номер части", "ч.", value: .label),
+            .init("volume", "том", "№ тома", "номер тома", value: .label),
             .init(
                 "author", "автор", "авторы", "автор, авторы", "автор книги", "автор учебника", "автор/авторский коллектив", "ФИО автора",
                 value: .line),
             .init("year", "год издания", "год", "год выпуска", "год изд.", value: .number),
-            .init("isbn", "ISBN", value: .line),
+            .init("isbn", "ISBN", value: .label),
             .init(
                 "kind", "вид", "вид литературы", "тип",
                 value: .word([
@@ -40,7 +40,7 @@ struct ImportBooks {
                 "инвентарные №№"),
             .init(
                 "written_off", "отметка о выбытии", "отметки о выбытии", "отм. о выбытии", "отметка о списании", "отметки о списании",
-                "выбытие", "списание", "выбыло", "списано", "списан", "списана", "причина выбытия", "причина списания", value: .line),
+                "выбытие", "списание", "выбыло", "списано", "списан", "списана", "причина выбытия", "причина списания", value: .label),
             .init("written_off_on", "дата выбытия", "дата списания", value: .line),
             .init(
                 "written_off_by", "акт выбытия", "акт списания", "акт о списании", "акт на списание", "№ акта выбытия", "№ акта списания",
@@ -309,12 +309,13 @@ struct ImportBooks {
         guard isBlank("copies") || (0...InventoryNumbers.maximumCount).contains(copies ?? -1) else {
             throw Refused(why: Sentence("«%@» is no number of copies.", row["copies"]))
         }
-        let year = Int(row["year"])
+        // A year is no fraction, so a point or a comma in it can only set the thousands apart.
+        let year = Int(NumberSpelling.ungrouped(row["year"].replacing(".", with: " ").replacing(",", with: " ")))
         guard isBlank("year") || (1500...2100).contains(year ?? 0) else {
             throw Refused(why: Sentence("«%@» is no year.", row["year"]))
         }
         let isUnnumbered = InventoryNumbers.meansNone(row["numbers"])
-        guard let numbers = isUnnumbered || isBlank("numbers") ? [] : InventoryNumbers.read(row["numbers"]) else {
+        guard let numbers = isUnnumbered || isBlank("numbers") ? [] : InventoryNumbers.read(NumberSpelling.label(row["numbers"])) else {
             throw Refused(why: Sentence("These inventory numbers are too long or too many."))
         }
         // Only a textbook is made for a class.

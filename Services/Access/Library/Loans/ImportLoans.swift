@@ -17,7 +17,7 @@ struct ImportLoans {
             .init("person_number", "номер", "личный номер", "табельный номер", "номер ученика", value: .number),
             .init("person_name", "ФИО", "фамилия, имя", "читатель", "ученик", "сотрудник", "кому выдана", value: .line),
             .init("class", "класс", value: .className, isBlockwise: true),
-            .init("number", "инвентарный номер", "инв. номер", "инв. №", "номер книги", value: .line, isRequired: true),
+            .init("number", "инвентарный номер", "инв. номер", "инв. №", "номер книги", value: .label, isRequired: true),
             .init("lent_on", "выдана", "дата выдачи", "когда выдана", value: .day),
             .init("due_on", "вернуть до", "срок возврата", "срок", "дата возврата", value: .day),
         ])

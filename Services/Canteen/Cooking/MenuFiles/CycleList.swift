@@ -8,7 +8,7 @@ struct CycleList: Sendable {
         "cycle",
         [
             .init("day_no", "день цикла", "номер дня", "день", "№ дня", value: .line, isRequired: true, isBlockwise: true),
-            .init("week", "неделя", value: .line, isBlockwise: true), .init("shift", "смена", value: .line, isBlockwise: true),
+            .init("week", "неделя", value: .label, isBlockwise: true), .init("shift", "смена", value: .label, isBlockwise: true),
             .init("meal", "приём пищи", value: .line, isRequired: true, isBlockwise: true),
             .init("dish", "блюдо", "наименование блюда", isRequired: true),
             .init("yield_g", "выход", "выход, г", "выход блюда"), .init("price_rub", "цена", "стоимость", value: .decimal),

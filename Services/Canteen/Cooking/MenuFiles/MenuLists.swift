@@ -7,7 +7,7 @@ enum MenuLists {
         "menu",
         [
             .init("ration", "рацион", "возрастная категория", "категория", value: .line, isBlockwise: true),
-            .init("shift", "смена", value: .line, isBlockwise: true),
+            .init("shift", "смена", value: .label, isBlockwise: true),
             .init("date", "дата", "день", value: .day, isRequired: true, isBlockwise: true),
             .init("meal", "приём пищи", "прием пищи", value: .line, isRequired: true, isBlockwise: true),
             .init("dish", "блюдо", "наименование блюда", value: .line, isRequired: true),

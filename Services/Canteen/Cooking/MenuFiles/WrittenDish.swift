@@ -8,7 +8,7 @@ enum WrittenPrice {
     ///
     /// - Parameter isNumber: whether the cell comes from a workbook. In a text file `1,250` could also mean 1250.
     static func read(_ text: String, isNumber: Bool = false, noting account: inout CellAccount) -> Money? {
-        if let money = Money(text) { return money }
+        if let money = Money(NumberSpelling.sum(text)) { return money }
         let parts = text.split(omittingEmptySubsequences: false) { ".,-".contains($0) }
         guard parts.count == 2, parts.allSatisfy({ !$0.isEmpty && $0.allSatisfy("0123456789".contains) }),
             text.contains("-") ? parts[1].count == 2 : isNumber || parts[1].count > 3 || parts[0].count > 1,
@@ -30,7 +30,7 @@ extension DraftDish {
         }
         func figure(_ key: String, _ units: [String]) -> Double? {
             let cell = text(key)
-            let figure = Self.amount(Self.without(units, cell).filter { !$0.isWhitespace })
+            let figure = Self.amount(NumberSpelling.quantity(Self.without(units, cell)).filter { !$0.isWhitespace })
             if figure == nil, !Self.isDash(cell) {
                 account.skip(row: row, of: sheet, cells: [cell], why: Sentence("It is no number of grams or kilocalories; the dish stays."))
             }
@@ -39,9 +39,10 @@ extension DraftDish {
         let grams = ["г", "гр", "грамм", "граммов", "g"]
         let section = text("section")
         self.init(
-            name: text("dish"), yieldGrams: Self.without(grams + ["мл"], text("yield_g")), kilocalories: figure("kcal", ["ккал", "kcal"]),
+            name: text("dish"), yieldGrams: NumberSpelling.label(Self.without(grams + ["мл"], text("yield_g"))),
+            kilocalories: figure("kcal", ["ккал", "kcal"]),
             protein: figure("protein_g", grams), fat: figure("fat_g", grams), carbohydrates: figure("carbs_g", grams),
-            recipe: text("recipe_no"), allergens: text("allergens"), section: section.isEmpty ? nil : section)
+            recipe: NumberSpelling.label(text("recipe_no")), allergens: text("allergens"), section: section.isEmpty ? nil : section)
     }
 
     /// Sets the price from a cell of a cyclic menu or draft, where it may be missing; text in its place is reported.

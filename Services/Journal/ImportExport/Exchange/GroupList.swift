@@ -16,14 +16,14 @@ enum GroupList {
     static let kind = TableKind(
         "groups",
         [
-            .init("subject", "Предмет", value: .line, isRequired: true), .init("group", "Группа", "название группы", value: .line),
+            .init("subject", "Предмет", value: .line, isRequired: true), .init("group", "Группа", "название группы", value: .label),
             .init("classes", "Классы", "класс", value: .line),
             .init(
                 "kind", "Вид группы",
                 value: .word(GroupKind.allCases.map { (word: $0.rawValue, written: spellings($0)) })),
             .init("purpose", "Назначение", value: .word(GroupPurpose.allCases.map { (word: $0.rawValue, written: spellings($0)) })),
             .init("role", "Кто", "роль", value: .word([(pupil, ["ученик", "ученица", "student"]), (teacher, ["учитель", "teacher"])])),
-            .init("number", "Номер", "номер в списках", "личный номер", "табельный номер", value: .line, isRequired: true),
+            .init("number", "Номер", "номер в списках", "личный номер", "табельный номер", value: .label, isRequired: true),
             .init("name", "ФИО", "фамилия и имя", value: .line), .init("from", "Начало", value: .day), .init("until", "Конец", value: .day),
             .init("group_code", "Код группы"), .init("person_code", "Код человека"),
         ])

@@ -74,7 +74,8 @@ extension QuestionList {
         if MoodleXML.isOne(Data(text.utf8.prefix(4000))) { return try MoodleXML.read(Data(text.utf8)) }
         let (rest, files) = QuestionMarkup.withoutInlinePictures(text)
         guard rest.utf8.count <= maximumTextBytes, rest.count(where: \.isNewline) <= maximumLines else { throw tooLong }
-        let lines = rest.precomposedStringWithCanonicalMapping.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        let lines = CodeFence.removed(from: rest).precomposedStringWithCanonicalMapping
+            .split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
             .enumerated().map { QuestionLine(number: $0.offset + 1, text: $0.element.trimmed) }
         var list = QuestionList()
         if GiftText.isOne(lines) { GiftText.read(lines, files: files, into: &list) } else { WrittenQuestions.read(lines, into: &list) }

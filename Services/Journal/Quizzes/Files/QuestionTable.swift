@@ -159,7 +159,7 @@ struct QuestionTable {
             draft.answers = right.map { .init(text: $0) } + (wrongs + others).map { .init(text: $0, isRight: false) }
         }
         draft.place = table.place(ofLine: row.line)
-        if !row["points"].isEmpty { draft.setPoints(row["points"]) }
+        if !row["points"].isEmpty { draft.setPoints(NumberSpelling.quantity(row["points"])) }
         if draft.isChoice || draft.answers.isEmpty || draft.answers.contains(where: { !$0.isRight || $0.match != nil }) {
             draft.unused.append((row["tolerance"], Sentence("Only a number that is typed has a tolerance.")))
         } else if !row["tolerance"].isEmpty {

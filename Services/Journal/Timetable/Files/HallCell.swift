@@ -1,4 +1,5 @@
 import Kernel
+import Tables
 
 /// What stands in a cell of the grid: one lesson, or those of several groups or weeks.
 struct HallCell: Sendable, Equatable {
@@ -162,7 +163,7 @@ struct HallCell: Sendable, Equatable {
         let last = pieces.count - 1
         switch mark {
         case .teacher(let name): pieces[last].teachers.append(name)
-        case .room(let name): pieces[last].rooms.append(name)
+        case .room(let name): pieces[last].rooms.append(NumberSpelling.label(name))
         case .group(let name): if pieces[last].group == nil { pieces[last].group = name } else { pieces.append(Part(group: name)) }
         case .weeks(let weeks): if pieces[last].weeks == nil { pieces[last].weeks = weeks } else { pieces.append(Part(weeks: weeks)) }
         }

@@ -8,12 +8,14 @@ enum LessonList {
         "lessons",
         [
             .init("class", "класс", "классы", "students sets", "groups", isRequired: true, isBlockwise: true),
-            .init("group", "группа", "подгруппа"), .init("day", "день", "день недели", isRequired: true, isBlockwise: true),
-            .init("number", "урок", "hour", "№ урока", "номер урока", "№", isRequired: true),
+            .init("group", "группа", "подгруппа", value: .label),
+            .init("day", "день", "день недели", isRequired: true, isBlockwise: true),
+            .init("number", "урок", "hour", "№ урока", "номер урока", "№", value: .label, isRequired: true),
             .init("start", "время", "начало", "время урока", "начало урока", "номер", gives: ["number"]),
             .init("subject", "предмет", value: .line, isRequired: true),
             .init("teacher", "учитель", "учителя", "преподаватель", "teachers"),
-            .init("room", "кабинет", "каб"), .init("weeks", "недели", "неделя", "week"), .init("shift", "смена", isBlockwise: true),
+            .init("room", "кабинет", "каб", value: .label), .init("weeks", "недели", "неделя", "week", value: .label),
+            .init("shift", "смена", value: .label, isBlockwise: true),
         ], takesEverySheet: true)
 
     static func read(_ table: Table, bells: FoundLesson.Bells = { _, _, _ in nil }) throws(FileTimetable.Refused) -> FileTimetable {

@@ -126,6 +126,16 @@ import Testing
             schoolID: school, classID: nil, isPupil: true, ended: false)
     }
 
+    @Test("a card's number loses «.0» only where it cannot be a series and a number") func wholeNumbers() throws {
+        func read(_ numbers: String...) throws -> [String] {
+            let list: String = "person_number;number\n" + numbers.map { "P1;\($0)\n" }.joined()
+            return CardList.withZeros(try NamedRows(Data(list.utf8), name: "cards.csv", as: CardList.cards)).rows.map { $0["number"] }
+        }
+        try expectEqual(read("7654321.0", "12345.0"), ["07654321", "00012345"])
+        try expectEqual(read("7654321.0", "123.0", "069,10194", "7.65E+06"), ["7654321", "123.0", "069,10194", "7.65E+06"])
+        try expectEqual(read("123.0"), ["123.0"])
+    }
+
     @Test("cards whose printed zeros a spreadsheet has dropped open for their pupils") func printedNumbers() async throws {
         let (school, outbox) = (school, outbox)
         let pupils = [pupil("P0217"), pupil("P0218")]

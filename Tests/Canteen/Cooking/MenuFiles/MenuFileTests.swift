@@ -34,6 +34,15 @@ import Testing
 
     private static func account(_ file: MenuFile) -> String { file.account.lines.joined(separator: "\n") }
 
+    @Test("A dish's figures are read as spreadsheets spell them") func spelledFigures() {
+        var account: CellAccount = CellAccount()
+        let cells: [String: String] = ["dish": "Каша", "yield_g": "150.0", "recipe_no": "54.0", "kcal": "1.105E+02"]
+        let dish: DraftDish = DraftDish(cells: { cells[$0] ?? "" }, row: 2, noting: &account)
+        #expect(dish.yieldGrams == "150" && dish.recipe == "54" && dish.kilocalories == 110.5)
+        #expect(WrittenPrice.read("1.250,25", noting: &account) == Money(kopecks: 125_025))
+        #expect(WrittenPrice.read("1.25E+03", noting: &account) == nil)
+    }
+
     @Test("A meal is known however it is numbered, with its shift") func mealNames() {
         let known: [(String, MealKind, String)] = [
             ("ЗАВТРАК", .breakfast, ""), ("2-й завтрак", .secondBreakfast, ""), ("Завтрак II", .secondBreakfast, ""),

@@ -19,6 +19,11 @@ import Testing
 
     private func says(_ plan: PlanFile, _ words: String) -> Bool { plan.account.lines.contains { $0.contains(words) } }
 
+    @Test("a Markdown fence is no lesson, and hours may have an exponent") func spellings() throws {
+        let plan: PlanFile = try read("```csv\n№,Тема урока,Кол-во часов\n1.0,Дроби,2E+00\n2.0,Углы,２\n```\n")
+        #expect(topics(plan) == ["Дроби", "Дроби", "Углы", "Углы"])
+    }
+
     @Test(
         "a total in any wording is compared, and numbers of columns, counts of works and signatures are named",
         arguments: ["Итого", "Всего часов", "Всего уроков", "Всего за год", "Общее количество часов по программе"])

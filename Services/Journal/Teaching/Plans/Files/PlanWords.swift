@@ -16,7 +16,7 @@ enum PlanWords {
     /// Parses lesson numbers such as «5», «5.», «5-6», «5, 6», «Урок 5», «1.2»; nil for anything else.
     static func numbers(_ cell: String) -> Numbers? {
         guard cell.count <= 40 else { return nil }
-        let words = cell.foldedWords.filter { !["урок", "уроки", "и"].contains($0) }
+        let words = NumberSpelling.label(cell).foldedWords.filter { !["урок", "уроки", "и"].contains($0) }
         let numbers = words.compactMap { Int($0) }
         let months = ["янв", "фев", "мар", "апр", "май", "июн", "июл", "авг", "сен", "окт", "ноя", "дек"]
         var date: [Int]?
@@ -38,7 +38,7 @@ enum PlanWords {
     static func hours(_ cell: String) -> Int? {
         guard cell.count <= 40 else { return nil }
         var sum: Int?
-        for part in cell.folded.split(whereSeparator: { $0.isNewline || $0 == "+" }) {
+        for part in NumberSpelling.quantity(cell).folded.split(whereSeparator: { $0.isNewline || $0 == "+" }) {
             let text = part.filter { !$0.isWhitespace && $0 != "(" && $0 != ")" }
             let digits = text.prefix(while: \.isNumber)
             var unit = text.dropFirst(digits.count)

@@ -1,6 +1,7 @@
 import Foundation
 import Kernel
 import Postgres
+import Tables
 
 /// The weekly hours of one subject for a class, a subgroup or several classes that learn it together (TT-2).
 ///
@@ -41,6 +42,7 @@ struct CurriculumItem: Sendable, Hashable, Codable {
 
     /// Reads weekly hours as «3», «0,5» or «2.50 ч», and returns them doubled; nil unless they are whole or half hours.
     static func halfHours(_ text: String) -> Int? {
+        let text: String = NumberSpelling.quantity(text)
         let figure: Substring = text.prefix { $0.isASCII && $0.isNumber || $0 == "," || $0 == "." }
         let unit: String = text.dropFirst(figure.count).foldedWords.joined()
         guard ["", "ч", "час", "часа", "часов", "h"].contains(unit), let hours = Double(figure.replacing(",", with: ".")),

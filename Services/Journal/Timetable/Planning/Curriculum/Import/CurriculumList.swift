@@ -24,10 +24,10 @@ package enum CurriculumList {
                 "кол-во часов",
                 "кол-во часов в неделю", "нагрузка", "hours a week", value: .line, isRequired: true),
             .init("teacher", "учитель", "учителя", "фио", "фио учителя", "преподаватель", "педагог", value: .line),
-            .init("group", "подгруппа", "группа", "subgroup", value: .line),
-            .init("rooms", "кабинеты", "кабинет", "каб.", value: .line),
-            .init("doubles", "сдвоенных уроков в неделю", "сдвоенные", "пары", "double lessons a week", value: .line),
-            .init("block", "блок", "block of subjects", value: .line),
+            .init("group", "подгруппа", "группа", "subgroup", value: .label),
+            .init("rooms", "кабинеты", "кабинет", "каб.", value: .label),
+            .init("doubles", "сдвоенных уроков в неделю", "сдвоенные", "пары", "double lessons a week", value: .label),
+            .init("block", "блок", "block of subjects", value: .label),
             .init("part", "часть плана", "вид деятельности", value: .line),
         ], takesEverySheet: true)
 
