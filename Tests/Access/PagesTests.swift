@@ -169,6 +169,8 @@ private struct Gate: Sendable {
             let early = try await reader.get(try await bring("terminal-logs", "attlog.dat", log))
             Self.isWhole(early)
             #expect(early.body.contains("901, 902") && early.body.contains("Сначала загрузите список") && !early.body.contains("Загрузить</button>"))
+            let spelled = "Номер в терминале;ФИО;Класс\n1,23E+08;Белова Маша;7Б\n"
+            try await expect(reader.get(try await bring("terminal-users", "short.csv", spelled)).body.contains("сократила это число"))
             let users = try await bring("terminal-users", "users.csv", "Номер в терминале;ФИО;Класс\n0901;Белова Маша;7-Б\n902;Никтоев Пётр;7Б\n")
             try await expect(reader.get(users).body.contains("нет человека"))
             _ = try await reader.post(users)

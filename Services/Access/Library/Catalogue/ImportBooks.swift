@@ -309,8 +309,7 @@ struct ImportBooks {
         guard isBlank("copies") || (0...InventoryNumbers.maximumCount).contains(copies ?? -1) else {
             throw Refused(why: Sentence("«%@» is no number of copies.", row["copies"]))
         }
-        // A year is no fraction, so a point or a comma in it can only set the thousands apart.
-        let year = Int(NumberSpelling.ungrouped(row["year"].replacing(".", with: " ").replacing(",", with: " ")))
+        let year = Int(NumberSpelling.whole(row["year"]))
         guard isBlank("year") || (1500...2100).contains(year ?? 0) else {
             throw Refused(why: Sentence("«%@» is no year.", row["year"]))
         }

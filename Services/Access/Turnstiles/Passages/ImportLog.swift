@@ -21,7 +21,7 @@ struct ImportLog: Sendable {
     init(_ log: TerminalLog, device: String, users: NamedRows, movedBy moveDays: Int = 0) {
         self.log = log
         self.device = device
-        numbers = Dictionary(users.rows.map { ($0["user"], $0["person_number"]) }, uniquingKeysWith: { first, _ in first })
+        numbers = Dictionary(users.rows.map { (NumberSpelling.whole($0["user"]), $0["person_number"]) }) { first, _ in first }
         self.moveDays = moveDays
     }
 
@@ -31,7 +31,8 @@ struct ImportLog: Sendable {
         account.add(CardList.namesBesideNumbers(in: users))
         for damage in users.damage { account.skip(users.place(ofLine: damage.line), cells: damage.cells + ["…"], why: damage.why) }
         var seen: Set<String> = []
-        for row in users.rows where !seen.insert(row["user"]).inserted || row["user"].isEmpty || row["person_number"].isEmpty {
+        for row in users.rows {
+            if seen.insert(NumberSpelling.whole(row["user"])).inserted, !row["user"].isEmpty, !row["person_number"].isEmpty { continue }
             account.skip(
                 users.place(ofLine: row.line), cells: row.cells, why: Sentence("Each user needs one row, with the number of the lists."))
         }

@@ -36,11 +36,13 @@ extension ListDoor {
             let name = row["person_name"]
             if row["user"].isEmpty || number.isEmpty && name.isEmpty {
                 bad.append(.init(line: row.line, why: Sentence("Write the number in the terminal, and whose it is.")))
+            } else if let why = row.refusal(of: "user") {
+                bad.append(.init(line: row.line, why: why))
             } else if number.isEmpty, let why = row.refusal(of: "class") {
                 bad.append(.init(line: row.line, why: why))
             } else {
-                listed.append(
-                    (row.line, TerminalUser.key(row["user"]), number.isEmpty ? .name(name, ClassName(row["class"])) : .number(number)))
+                let user: String = TerminalUser.key(NumberSpelling.whole(row["user"]))
+                listed.append((row.line, user, number.isEmpty ? .name(name, ClassName(row["class"])) : .number(number)))
             }
         }
         let holders = try CardHolders(of: listed.map(\.whose), at: context.school, in: tx)
@@ -73,7 +75,7 @@ extension ListDoor {
         let device = try device(context, in: tx)
         let zone = try Directory.zone(of: context.school, in: tx)
         let people = try TerminalUser.all(of: device.id, in: tx)
-        let log = TerminalLog(table.rows.map { ($0.line, [$0["user"], $0["time"], "", $0["direction"]]) })
+        let log = TerminalLog(table.rows.map { ($0.line, [NumberSpelling.whole($0["user"]), $0["time"], "", $0["direction"]]) })
         let read = log.readings(
             of: device, whose: { people[TerminalUser.key($0)] }, listed: try log.listUsers(at: device, in: tx), in: zone, at: context.now)
         var passages = 0

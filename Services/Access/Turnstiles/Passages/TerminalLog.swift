@@ -80,10 +80,11 @@ struct TerminalLog: Sendable, Equatable {
         self.account = account
     }
 
-    /// `2026-12-17 08:05:11`, as terminals write it; `17.12.2026 8:05`, as spreadsheets do.
+    /// `2026-12-17 08:05:11`, as terminals write it; `17.12.2026 8:05` or `2026-12-17T08:05:11`, as spreadsheets do.
     private static func moment(_ text: String) -> (Day, TimeOfDay, Int)? {
-        let parts = text.split(separator: " ")
-        guard parts.count == 2, let day = Day(String(parts[0])) ?? (try? WrittenDay(String(parts[0])))?.day,
+        guard let gap = text.lastIndex(where: { $0 == " " || $0 == "T" }), !text[..<gap].contains(":") else { return nil }
+        let parts: [Substring] = [text[..<gap], text[gap...].dropFirst()]
+        guard let day = Day(String(parts[0])) ?? (try? WrittenDay(String(parts[0])))?.day,
             let time = TimeOfDay(String(parts[1]))
         else { return nil }
         let clock = parts[1].split(separator: ":")

@@ -98,7 +98,7 @@ struct PartnerRegister: Equatable, Sendable {
         var seen: Set<String> = []
         for row in missing.isEmpty ? table.rows : [] {
             func refuse(_ why: Sentence) { faults.append(Fault(line: row.line, why: why)) }
-            guard let number = try? PartnerWords.number(row[numberKey]) else {
+            guard let number = try? PartnerWords.number(NumberSpelling.whole(row[numberKey])) else {
                 refuse(Sentence("«%@» is no number of a payment.", row[numberKey]))
                 continue
             }
@@ -116,10 +116,11 @@ struct PartnerRegister: Equatable, Sendable {
                 continue
             }
             if row["date"].count > 10 { account.guess(Sentence("Of a payment's time only the day is kept.")) }
-            if LostZeros.account(row["account"]) != row["account"] {
+            let digits: String = NumberSpelling.whole(row["account"])
+            if LostZeros.account(digits) != digits {
                 account.guess(Sentence("Account numbers of fewer than ten digits get zeros in front."))
             }
-            var line = Line(number: number, day: day, account: LostZeros.account(row["account"]), amount: amount)
+            var line = Line(number: number, day: day, account: LostZeros.account(digits), amount: amount)
             if isStatement {
                 line.dated = Self.day(row[LedgerLists.statementDayKey])
                 line.payee = StatementPayee(in: row[LedgerLists.statementPayeeKey])
@@ -133,13 +134,13 @@ struct PartnerRegister: Equatable, Sendable {
         self.faults = faults
     }
 
-    /// `2026-11-20`, `20.11.2026`, `20261120124700`, `20.11.2026_12:47:00`; what follows a space is left out.
+    /// `2026-11-20`, `20.11.2026`, `20261120124700`, `20.11.2026_12:47:00`, or a day as in any other list; a time is left out.
     private static func day(_ text: String) -> Day? {
         let first = text.prefix { $0 != " " && $0 != "T" }
         if let day = Day(String(first)) { return day }
         let parts = first.prefix(10).split(separator: ".")
         if parts.count == 3, let day = Day("\(parts[2])-\(parts[1])-\(parts[0])") { return day }
-        return PartnerWords.date(String(first), .plain)
+        return PartnerWords.date(String(first), .plain) ?? (try? WrittenDay(text))?.day
     }
 
     /// Puts a register in the place of what was known of its days; a bank's statement adds to that.

@@ -126,6 +126,12 @@ import Testing
             schoolID: school, classID: nil, isPupil: true, ended: false)
     }
 
+    @Test("a log's time may follow any spelling of its day, but has no zone") func spelledMoments() {
+        let times: [String] = ["2026-12-17T08:05:11", "17 декабря 2026 8:05", "2026-12-17T08:05:11Z", "2026-12-17T08:05+03:00"]
+        let log: TerminalLog = TerminalLog(times.map { "1\t\($0)\t1\t0\n" }.joined())
+        #expect(log.marks.map { "\($0.day.iso) \($0.time.iso)" } == ["2026-12-17 08:05", "2026-12-17 08:05"])
+    }
+
     @Test("a card's number loses «.0» only where it cannot be a series and a number") func wholeNumbers() throws {
         func read(_ numbers: String...) throws -> [String] {
             let list: String = "person_number;number\n" + numbers.map { "P1;\($0)\n" }.joined()

@@ -44,6 +44,17 @@ private func statement(_ documents: String..., end: String = "КонецФайл
         ])
     func purposes(_ text: String, _ account: String) { #expect(BankStatement.account(in: text) ?? "" == account) }
 
+    @Test("a register is read as spreadsheets spell it, but a sum that may be another is refused") func spellings() throws {
+        let rows: [String] = [
+            "txn_id;date;account;sum", "100.234;2026/11/20;270 000 001;1.250,25", "2;20.11.2026;270000001;1.250",
+            "3;20.11.2026;270000001;1.25E+03",
+        ]
+        let register: PartnerRegister = try PartnerRegister.read(Data(rows.joined(separator: "\n").utf8), name: "register.csv")
+        let lines: [String] = register.lines.map { "\($0.number) \($0.day.iso) \($0.account) \($0.amount)" }
+        #expect(lines == ["100234 2026-11-20 0270000001 1250.25"])
+        #expect(register.faults.map(\.line) == [3, 4])
+    }
+
     @Test("EX-8, EX-9: outgoing payments are named and are no lines; a statement that is cut off, or has nothing incoming, is refused")
     func lines() throws {
         let paid = document(1, "300.00", "л/с 0270000001")
