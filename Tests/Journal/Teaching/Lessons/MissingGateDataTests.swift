@@ -99,6 +99,36 @@ import Testing
         try await expectEqual(told(after: 91), [])
     }
 
+    @Test("BY-08: a topic that was entered ahead silences neither the check nor the alert; «Все были» ends it")
+    func topicAhead() async throws {
+        try await school.open()
+        try await school.serve(at: at(-60)) { client in
+            _ = try await school.reader(school.biologist, client).post(school.lesson, ["topic": "Клетка"])
+        }
+        try await expectEqual(school.database.rows("select topic from lesson", as: String.self), ["Клетка"])
+        try await pass(school.egor, at: -20, heard: -20)
+        try await confirm(1, until: -4)
+        try await expectEqual(told(after: 10, 70), ["check"])
+        try await confirm(1, until: 75)
+        try await expectEqual(told(), ["Masha absentWithoutReason", "check ended"])
+        try await school.serve(at: at(76)) { client in
+            _ = try await school.reader(school.biologist, client).post(school.lesson + "/roll", [:])
+        }
+        try await expectEqual(told(after: 77), ["Masha absentWithoutReason ended"])
+    }
+
+    @Test("BY-08: «at school, but marked absent» is withdrawn by an exit before the lesson, not by one after it", arguments: [-5, 50])
+    func markedAbsent(exit: Int) async throws {
+        try await school.open()
+        for pupil in [school.masha, school.egor] { try await pass(pupil, at: -20, heard: -20) }
+        try await school.serve(at: at(12)) { client in
+            _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.masha.text)": "н"])
+        }
+        try await expectEqual(told(after: 15, 75), ["Masha markedAbsent"])
+        try await pass(school.masha, .left, at: exit, heard: 80)
+        try await expectEqual(told().contains("Masha markedAbsent false"), exit < 0)
+    }
+
     @Test("a confirmation that overtakes a passage releases no alert") func overtaking() async throws {
         try await school.open()
         for pupil in [school.masha, school.egor] { try await pass(pupil, at: -20, heard: -20) }

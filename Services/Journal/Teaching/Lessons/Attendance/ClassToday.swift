@@ -61,6 +61,8 @@ package struct ClassToday: Sendable {
         let written: [UUID: [UUID: WrittenLesson]]
         /// The attendance entries, by lesson ID and pupil ID.
         var attendance: [UUID: [UUID: (state: AttendanceState, reason: AbsenceReason?)]] = [:]
+        /// The lessons whose attendance is taken. A topic or homework that was entered ahead says nothing of who came.
+        var called: Set<UUID> = []
         let notes: [AbsenceNote]
         /// The day's entries and exits at the gate, by pupil ID and school ID.
         var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
@@ -87,10 +89,17 @@ package struct ClassToday: Sendable {
             trips = Dictionary(grouping: away.trips, by: \.personID)
             let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
             gates = try WatchingGates(of: schools, over: ids, on: day, in: transaction)
+            let lessons: [UUID] = written.values.flatMap(\.keys)
             for (lesson, person, text, reason) in try transaction.rows(
-                "select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(written.values.flatMap(\.keys)))",
-                as: UUID.self, UUID.self, String.self, String?.self)
+                """
+                select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(lessons))
+                union all
+                select id, null, null, null from lesson where id = any(\(lessons))
+                    and (called_at is not null or exists (select from mark where lesson_id = lesson.id and not ended offset 0))
+                """, as: UUID.self, UUID?.self, String?.self, String?.self)
             {
+                called.insert(lesson)
+                guard let person, let text else { continue }
                 let state = AttendanceState(rawValue: text) ?? .present
                 attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
             }
@@ -165,7 +174,7 @@ package struct ClassToday: Sendable {
                     guard cell != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
                     return PupilDay.Lesson(
                         number: slot.number, starts: bell.starts, ends: bell.ends,
-                        state: written[id] == nil ? nil : cell?.state ?? (former.isEmpty ? .present : nil),
+                        state: cell?.state ?? (called.contains(id) && former.isEmpty ? .present : nil),
                         reason: cell?.reason)
                 }
                 let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }
