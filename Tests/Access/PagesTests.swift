@@ -220,7 +220,7 @@ private struct Gate: Sendable {
                 try await gate.database.transaction { try GateGaps.store([event], in: $0) }
                 let page: String = try await gate.get(client, gate.mother, "/access/attendance").body
                 #expect(page.ranges(of: "нет данных турникетов с").count == (isMissing ? 2 : 0))
-                #expect(["не приходил", "в школе с"].allSatisfy { page.contains($0) != isMissing })
+                #expect(["вход не отмечен", "в школе с"].allSatisfy { page.contains($0) != isMissing })
             }
         }
     }
@@ -230,7 +230,7 @@ private struct Gate: Sendable {
         try await gate.story { [gate] client in
             let empty = try await gate.get(client, gate.mother, "/access/attendance")
             Self.isWhole(empty)
-            #expect(empty.body.contains("сегодня не приходила") && empty.body.contains("сегодня не приходил<"))
+            #expect(empty.body.ranges(of: "вход не отмечен<").count == 2)
             try await gate.enter()
             let page = try await gate.get(client, gate.mother, "/access/attendance")
             Self.isWhole(page)

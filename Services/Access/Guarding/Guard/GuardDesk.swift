@@ -58,7 +58,7 @@ extension GuardDesk {
             record: try Directory.school(school, in: tx),
             found: typed.isEmpty ? [] : try Self.find(typed, at: school, for: visit, in: tx)
         )
-        list = try InsideList(for: visit, in: tx)
+        list = try InsideList(of: read.record, for: visit, in: tx)
         fire = read.fire
         rollCall = read.call.map { call in
             let since: String = visit.tr("A roll call has been running since %@", visit.format.time(call.beganAt))

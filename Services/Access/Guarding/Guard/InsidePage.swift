@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -35,12 +36,14 @@ struct InsideList: Encodable, Sendable, Equatable {
     let groups: [Group]
     /// The names of the classes that learn in a building without a gate; empty at a school with one building.
     let withoutGate: String
+    /// Since when the gates' data are missing, for each building in which they are; nil if all are current.
+    let gateGap: String?
     let oddities: [Oddity]
     let hasOddities: Bool
 }
 
 extension InsideList {
-    init(for visit: Visit, in tx: borrowing Transaction) throws {
+    init(of record: SchoolRecord?, for visit: Visit, in tx: borrowing Transaction) throws {
         let school = try visit.uuid("school")
         let today = visit.today
         let read = (
@@ -77,7 +80,7 @@ extension InsideList {
         let (insiders, hasMoves) = (Array(read.inside.keys), !read.gone.isEmpty)
         var buildings: [UUID: String] = [:]
         var ungated: [ClassName] = []
-        if let record = try Directory.school(school, in: tx), !record.buildings.isEmpty {
+        if let record, !record.buildings.isEmpty {
             buildings = try Presence.buildings(at: record, among: insiders, now: Date(), in: tx).compactMapValues(record.nameOfBuilding)
             ungated = try Self.classesWithoutGate(of: read.pupils, at: record, in: tx)
         }
@@ -85,6 +88,7 @@ extension InsideList {
         let others: [UUID: PersonRecord] = try Directory.people(Array(notPupils), in: tx)
         let calendar: SchoolDays = try Directory.schoolDays(of: school, in: tx)
         withoutGate = ungated.map(\.description).joined(separator: ", ")
+        gateGap = try Self.words(for: GateGaps.of(school: school, at: visit.now, in: tx), at: record, visit)
         /// Since when somebody is there, whether a guard says so and no gate, and in which of several buildings.
         func since(_ time: Date, _ person: UUID) -> String {
             let text: String = read.byHand.contains(person) ? visit.tr("%@, by hand", visit.format.time(time)) : visit.format.time(time)
@@ -140,6 +144,16 @@ extension InsideList {
                 Oddity(time: visit.format.time(at), text: visit.tr("device %@ sent what cannot be understood: %@", device, outcome))
             }
         hasOddities = !oddities.isEmpty
+    }
+
+    private static func words(for gaps: [PassagesConfirmed.Building], at school: SchoolRecord?, _ visit: Visit) -> String? {
+        let sentences: [String] = gaps.map { gap in
+            let day: Day = visit.zone.day(of: gap.completeUntil)
+            let since: String = day == visit.today ? visit.format.time(gap.completeUntil) : visit.format.date(day)
+            let text: String = visit.tr("No data from the turnstiles since %@", since)
+            return school?.nameOfBuilding(gap.buildingID).map { "\(text) (\($0))" } ?? text
+        }
+        return sentences.isEmpty ? nil : sentences.joined(separator: ". ")
     }
 
     private static func classesWithoutGate(of pupils: [ChildRecord], at school: SchoolRecord, in tx: borrowing Transaction) throws

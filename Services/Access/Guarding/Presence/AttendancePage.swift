@@ -17,7 +17,7 @@ struct ChildToday: Encodable, Sendable, Equatable {
     let name: String
     let className: String
     let accent: String
-    /// «в школе с 8:09», «вышла в 12:31», «сегодня не приходила».
+    /// «в школе с 8:09», «вышла в 12:31», «вход не отмечен».
     let state: String
     let isInside: Bool
     let passages: [Pass]
@@ -87,7 +87,8 @@ extension ChildToday {
             } else if let gap {
                 state = missing(since: gap)
             } else {
-                state = isGirl ? visit.tr("she has not come today") : visit.tr("he has not come today")
+                // A lost link takes minutes to notice, so the page says only what is recorded.
+                state = visit.tr("no entry is recorded")
             }
         }
         id = child.id

@@ -96,22 +96,24 @@ struct ExpectedByLessons: Sendable {
 
     /// Returns the buildings whose gates do not know who is inside.
     ///
-    /// Gates know that if one of them has reported a passage today, and none through which people enter is silent.
+    /// Gates know that if one of them has reported a passage today, none through which people enter is silent, and no data are missing.
     static func unwatchedBuildings(of school: SchoolRecord, at moment: Date, in tx: borrowing Transaction) throws -> [UUID: Reason] {
-        let gates: [(UUID?, Bool, Bool)] = try tx.rows(
+        let gates: [(UUID?, Bool, Bool, JSON<PassagesConfirmed>?)] = try tx.rows(
             """
             select building_id,
                 id = any(array(
                     select distinct device_id from passage where school_id = \(school.id) and day = \(school.zone.day(of: moment)))),
                 direction is distinct from 'left' and exists (
-                    select from device_silence s where s.device_id = device.id and not s.ended and s.since >= \(DeviceHealth.heard))
+                    select from device_silence s where s.device_id = device.id and not s.ended and s.since >= \(DeviceHealth.heard)),
+                (select confirmation from gate_confirmation where school_id = \(school.id))
             from device where school_id = \(school.id) and not ended
-            """, as: UUID?.self, Bool.self, Bool.self)
+            """, as: UUID?.self, Bool.self, Bool.self, JSON<PassagesConfirmed>?.self)
+        let overdue: [UUID] = gates.first?.3?.value.overdue(at: moment).map(\.buildingID) ?? []
         return Set(school.buildings.map(\.id) + [school.id]).reduce(into: [:]) { found, building in
-            let own: [(UUID?, Bool, Bool)] = gates.filter { school.buildingID(named: $0.0) == building }
+            let own: [(UUID?, Bool, Bool, JSON<PassagesConfirmed>?)] = gates.filter { school.buildingID(named: $0.0) == building }
             if own.isEmpty {
                 found[building] = .noGate
-            } else if !own.contains(where: \.1) || own.contains(where: \.2) {
+            } else if !own.contains(where: \.1) || own.contains(where: \.2) || overdue.contains(building) {
                 found[building] = .silentGate
             }
         }

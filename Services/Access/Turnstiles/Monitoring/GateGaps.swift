@@ -6,8 +6,17 @@ import Postgres
 
 /// Where the gates' data are missing, by the confirmations that Access has published last.
 enum GateGaps {
+    /// Stores the confirmations, and wakes the open pages of the schools at which a gap has begun or ended.
+    ///
     /// - Parameter events: at most one for each school.
     static func store(_ events: [PassagesConfirmed], in tx: borrowing Transaction) throws {
+        let previous: [UUID: PassagesConfirmed] = try stored(of: events.map(\.schoolID), in: tx).reduce(into: [:]) { $0[$1.schoolID] = $1 }
+        let changed: [PassagesConfirmed] = events.filter { event in
+            guard let old = previous[event.schoolID] else { return !event.overdue(at: event.checkedAt).isEmpty }
+            // An open page was drawn at some time between the two.
+            return [old.checkedAt, event.checkedAt].contains { old.overdue(at: $0) != event.overdue(at: event.checkedAt) }
+        }
+        if !changed.isEmpty { GateNews.note(changed.map(\.schoolID), in: tx) }
         try tx.execute(
             """
             insert into gate_confirmation (school_id, confirmation)
@@ -18,12 +27,9 @@ enum GateGaps {
 
     /// Returns since when the data of each child's building are missing. A child whose data are current is left out.
     static func of(_ children: [ChildRecord], at now: Date, in tx: borrowing Transaction) throws -> [UUID: Date] {
-        let stored: [JSON<PassagesConfirmed>] = try tx.rows(
-            "select confirmation from gate_confirmation where school_id = any(\(children.map(\.schoolID)))",
-            as: JSON<PassagesConfirmed>.self)
         var gaps: [UUID: Date] = [:]
-        for event in stored.map(\.value) {
-            let overdue: [PassagesConfirmed.Building] = event.buildings.filter { event.expiry(of: $0) <= now }
+        for event in try stored(of: children.map(\.schoolID), in: tx) {
+            let overdue: [PassagesConfirmed.Building] = event.overdue(at: now)
             guard !overdue.isEmpty, let school = try Directory.school(event.schoolID, in: tx) else { continue }
             for child in children where child.schoolID == school.id {
                 gaps[child.id] = overdue.first { $0.buildingID == school.buildingID(of: child) }?.completeUntil
@@ -31,4 +37,19 @@ enum GateGaps {
         }
         return gaps
     }
+
+    /// Returns the buildings of a school whose data are missing.
+    static func of(school: UUID, at now: Date, in tx: borrowing Transaction) throws -> [PassagesConfirmed.Building] {
+        try stored(of: [school], in: tx).flatMap { $0.overdue(at: now) }
+    }
+
+    private static func stored(of schools: [UUID], in tx: borrowing Transaction) throws -> [PassagesConfirmed] {
+        try tx.rows("select confirmation from gate_confirmation where school_id = any(\(schools))", as: JSON<PassagesConfirmed>.self)
+            .map(\.value)
+    }
+}
+
+extension PassagesConfirmed {
+    /// Returns the buildings whose data count as missing at a moment.
+    func overdue(at moment: Date) -> [Building] { buildings.filter { expiry(of: $0) <= moment } }
 }

@@ -172,6 +172,28 @@ import Testing
         }
     }
 
+    @Test("while the gates' data are missing, the guard is told so and the roll call goes by the timetable")
+    func missingData() async throws {
+        try await school.story { [self] client in
+            try await teach()
+            try await school.openGate()
+            try await school.pass(0, .entered, at: early)
+            let keeper: Browser = try await school.browser(client, school.gateGuard)
+            let (id, now): (UUID, Date) = (school.school, school.now)
+            for isMissing in [true, false] {
+                let event: PassagesConfirmed = PassagesConfirmed(
+                    schoolID: id, checkedAt: .distantFuture, day: Day(daysSince1970: 0), passageCount: 1,
+                    buildings: [.init(buildingID: id, completeUntil: isMissing ? now - 600 : .distantFuture)])
+                let unwatched: [UUID: ExpectedByLessons.Reason] = try await site.database.transaction { tx in
+                    try GateGaps.store([event], in: tx)
+                    return try ExpectedByLessons.unwatchedBuildings(of: try #require(try Directory.school(id, in: tx)), at: now, in: tx)
+                }
+                expectEqual(unwatched, isMissing ? [id: .silentGate] : [:])
+                try await expectEqual(keeper.get("\(here)/inside").body.contains("Нет данных турникетов с"), isMissing)
+            }
+        }
+    }
+
     @Test("lessons place a pupil at school with their breaks, but not during a note, a trip or a marked absence")
     func minutes() {
         let lessons: [PupilsDay.Lesson] = (1...4).map {
@@ -200,7 +222,7 @@ import Testing
             try await expectEqual(school.open(of: school.masha).map(\.dueOn), [school.today + 6])
             let mother: Browser = try await school.browser(client, school.mother)
             let page: String = try await mother.get("/access/attendance").body
-            #expect(page.contains("сегодня уроки дистанционные") && page.contains(">дома</b>") && !page.contains("не приходила"))
+            #expect(page.contains("сегодня уроки дистанционные") && page.contains(">дома</b>") && !page.contains("вход не отмечен"))
             try await expect(school.browser(client, school.gateGuard).get("\(here)/inside").body.contains("<span>дома</span>"))
         }
     }

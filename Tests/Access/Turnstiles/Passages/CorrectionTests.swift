@@ -81,7 +81,7 @@ import Testing
                 PassagePage.address(school: school.school, passage: id), ["take-back": "yes", "reason": "Это был Волков"])
             let page = try await mother.get("/access/attendance").body
             #expect(
-                page.contains("сегодня не приходила") && page.contains("Запись о входе в 0:00 отменила охрана") && !page.contains("Волков"))
+                page.contains("вход не отмечен") && page.contains("Запись о входе в 0:00 отменила охрана") && !page.contains("Волков"))
             try await expectEqual(school.database.rows("select count(*) from presence", as: Int.self), [0])
         }
     }
