@@ -85,6 +85,8 @@ def make_a_staging_copy(story: Story) -> None:
     copy.run("chown -R postgres: /var/lib/pgbackrest")
     archive = copy.run("ls -lR /var/lib/pgbackrest")
     try:
+        assert "--private-key" in refusal(copy, "zvonok-restore all --staging staging.school")
+        assert not copy.path("/etc/nginx/sites-available/zvonok-setup").exists()
         print(story.type("zvonok-restore all --staging", on=copy, values={" all ": " all --private-key /media/safe/zvonok.key "}))
         expect_isolation()
         bring("/etc/zvonok")

@@ -9,6 +9,8 @@ from repository import ROOT
 
 # zvonok_tools imports Debian's psycopg2.
 sys.path += [str(ROOT / "deploy"), "/usr/lib/python3/dist-packages"]
+from zvonok_tools import restore  # noqa: E402
+from zvonok_tools.installation import Installation  # noqa: E402
 from zvonok_tools.pitr import health, moments, recovery  # noqa: E402
 from zvonok_tools.pitr.archive import Archive, BaseBackup, read_ini  # noqa: E402
 from zvonok_tools.pitr.server import Server  # noqa: E402
@@ -18,10 +20,27 @@ from zvonok_tools.system import Failed  # noqa: E402
 
 def test_a_time_is_read_in_its_usual_spellings_and_never_without_its_offset() -> None:
     spellings = ["2026-12-26 11:40+03", "2026-12-26T08:40:00Z", " 26.12.2026  11:40 +03:00", "2026-12-26 3:40:00.0-0500"]
-    assert set(map(moments.parsed, [*spellings, moments.printed(1_798_274_400)])) == {1_798_274_400}
+    spellings += [f"2026-12-26 {time}" for time in ("11:40+3", "11:40 MSK", "11:40 мск", "13:40 UTC+5", "8:40 UTC", "14:10+5:30")]
+    assert {moments.parsed(text).at for text in [*spellings, moments.printed(1_798_274_400)]} == {1_798_274_400}
     for wrong in ["", "2026-12-26 11:40", "2026-12-26+03", "11:40+03", "2026-02-30 11:40+03", "2026-12-26 11:40+99", "yesterday"]:
         with pytest.raises(argparse.ArgumentTypeError):
             moments.parsed(wrong)
+
+
+def test_a_time_is_answered_in_the_offset_that_was_typed() -> None:
+    typed = moments.parsed("2026-12-26 11:40+07")
+    with pytest.raises(Failed, match=r"begins at 2026-12-26 11:41:00\+07:00"):
+        recovery.base_for(typed.at, [BaseBackup("", int(typed.at) + 59, "", "", 1, 0)], typed.zone)
+
+
+@pytest.mark.parametrize("services", [["ledger"], ["canteen"], ["ledger", "canteen"]])
+def test_lost_sales_are_promised_back_only_if_one_service_remembers_them(
+    services: list[str], monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str],
+) -> None:
+    monkeypatch.setattr(restore, "data_checks", lambda *_: [])
+    restore.conclude(Installation(), dict.fromkeys(services, "noon"), [])
+    said = capsys.readouterr().out
+    assert ("/canteen/sales/differences" in said, "neither charged" in said) == (len(services) == 1, len(services) == 2)
 
 
 def test_a_restore_starts_from_the_last_base_backup_that_had_surely_ended() -> None:

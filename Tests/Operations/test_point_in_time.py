@@ -65,7 +65,7 @@ def who_knows(site: Site, number: str) -> set[str]:
 def next_moment(site: Site) -> float:
     moment = site.value("select date_trunc('second', now()) + interval '2 seconds'")
     site.demo.ask(f"select pg_sleep_until('{moment}')")
-    return moments.parsed(moment)
+    return moments.parsed(moment).at
 
 
 def restore(site: Site, archive: Archive, target: float) -> recovery.Outcome:
@@ -124,7 +124,7 @@ def test_the_server_goes_to_a_moment_to_a_later_one_and_to_where_it_was(site: Si
     enter(site, "BETWEEN", "Лосева,Анна")
     (undo,) = restore(site, archive, second).notes
     assert who_knows(site, "LATE") == set(SERVICES) and not who_knows(site, "BETWEEN")
-    restore(site, archive, moments.parsed(undo.split('"')[1]))
+    restore(site, archive, moments.parsed(undo.split('"')[1]).at)
     assert who_knows(site, "BETWEEN") == set(SERVICES) and not who_knows(site, "LATE")
     site.settle()
     assert "The books are right" in site.demo.run("ledger", "verify") and site.demo.queued()[1] == dead_letters

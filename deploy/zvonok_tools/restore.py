@@ -36,6 +36,11 @@ AFTERMATH = {
         "Its sales are charged again automatically, and listed on /canteen/sales/differences."),
     "canteen": "Tell the accountant: the charges for the sales of that time stay, and are listed on /canteen/sales/differences.",
 }
+#: When both go back, neither remembers the sales for the other.
+AFTERMATH_OF_BOTH = {
+    "ledger": "Tell the accountant: she enters the payments and refunds of that time again.",
+    "canteen": "Tell the accountant and the canteen: sales that Ledger has lost too are neither charged nor listed anywhere.",
+}
 
 
 @dataclass
@@ -199,11 +204,12 @@ def conclude(installation: Installation, restored_to: dict[str, str], left: list
                 say(f"{service}: " + installation.run(service, check).strip())
         except Failed as error:
             left.append(str(error))
+    aftermath = AFTERMATH | (AFTERMATH_OF_BOTH if AFTERMATH_OF_BOTH.keys() <= restored_to.keys() else {})
     for service, moment in restored_to.items():
         if installation.is_staging:
             say(f"{service}: this staging copy has the data of {moment}")
         else:
-            say(f"{service}: what it accepted after {moment} is lost. {AFTERMATH.get(service, 'Tell the school.')}")
+            say(f"{service}: what it accepted after {moment} is lost. {aftermath.get(service, 'Tell the school.')}")
     if left:
         raise Failed("the data is restored; this is left to you:\n" + "\n".join(f"- {line}" for line in left))
     say(f"restored: {', '.join(restored_to)}")
@@ -213,9 +219,9 @@ def run_setup(*options: str) -> bool:
     return subprocess.run(["zvonok-setup", *options], check=False).returncode == 0
 
 
-def restore_to_moment(installation: Installation, target: float) -> None:
-    outcome = recovery.recover(installation, Archive.of(installation), target)
-    reached = moments.printed(outcome.reached)
+def restore_to_moment(installation: Installation, target: moments.Moment) -> None:
+    outcome = recovery.recover(installation, Archive.of(installation), target.at, target.zone)
+    reached = moments.printed(outcome.reached, target.zone)
     try:
         # The restored server has the passwords and the migrations of its time.
         if run_setup():
@@ -305,6 +311,10 @@ def main() -> None:
     # Without the flag too: a fresh copy of the real configurations must not lead a restore to the real servers.
     if installation.is_staging:
         staging.isolate(installation)
+    if options.staging and options.to is None:
+        # A forgotten key or folder is reported before the minutes that setting up takes.
+        with contextlib.ExitStack() as held:
+            open_dump(BackupFolder(options.folder, "identity", installation.public_keys), options, held)
     if options.staging and not run_setup("--host", options.staging):
         raise Failed("the staging copy is not set up, so nothing is restored: remove the cause and repeat the command")
     if options.to is not None:

@@ -4,6 +4,7 @@ import contextlib
 import dataclasses
 import shutil
 import time
+from datetime import tzinfo
 from pathlib import Path
 
 from .. import partner_numbers
@@ -27,7 +28,7 @@ class Outcome:
     notes: list[str]
 
 
-def base_for(target: float, bases: list[BaseBackup]) -> BaseBackup:
+def base_for(target: float, bases: list[BaseBackup], zone: tzinfo | None = None) -> BaseBackup:
     if not bases:
         raise Failed("the WAL archive has no base backup for this version of PostgreSQL; is its disk mounted?")
     if time.time() < target < moments.LATEST:
@@ -35,7 +36,7 @@ def base_for(target: float, bases: list[BaseBackup]) -> BaseBackup:
     # pgBackRest records whole seconds.
     if usable := [base for base in bases if base.ended_at + 1 <= target]:
         return usable[-1]
-    raise Failed(f"the WAL archive begins at {moments.printed(bases[0].ended_at + 1)}")
+    raise Failed(f"the WAL archive begins at {moments.printed(bases[0].ended_at + 1, zone)}")
 
 
 def live_epochs(installation: Installation) -> dict[str, int]:
@@ -95,7 +96,6 @@ def swap(live: Path, restored: Path, replaced: Path) -> None:
 
 def prepare_data(installation: Installation, archive: Archive, base: BaseBackup, target: float, folder: Path) -> Outcome:
     epochs = live_epochs(installation)
-    say(f"replaying the archive from the base backup of {moments.printed(base.ended_at)}")
     replay.fetch(archive, base, target, folder)
     with replay.recovered(archive.server.version, folder) as server:
         outcome = Outcome(replay.last_commit(server, base), [])
@@ -118,14 +118,14 @@ def resume_archiving(archive: Archive) -> list[str]:
     return []
 
 
-def recover(installation: Installation, archive: Archive, target: float) -> Outcome:
+def recover(installation: Installation, archive: Archive, target: float, zone: tzinfo | None = None) -> Outcome:
     """Leaves the server running and the services stopped. After a refusal or a failed replay they run on their data as before."""
     server, live = archive.server, archive.server.data.resolve()
     restored = live.with_name(f"{live.name}.restoring")
     replaced = live.with_name(f"{live.name}.before-restore-{time.strftime('%Y%m%dT%H%M%SZ', time.gmtime())}")
     with archive.locked():
         archive.write_config()
-        base = base_for(target, archive.base_backups())
+        base = base_for(target, archive.base_backups(), zone)
         # A killed run may have left its folder and its private server.
         replay.shut_down(dataclasses.replace(server, data=restored))
         shutil.rmtree(restored, ignore_errors=True)
@@ -138,6 +138,7 @@ def recover(installation: Installation, archive: Archive, target: float) -> Outc
             undo.callback(shutil.rmtree, restored, ignore_errors=True)
             present = None if installation.is_staging else archive_the_present(archive)
             is_dispensable = installation.is_staging or present is not None or is_empty(server)
+            say(f"replaying the archive from the base backup of {moments.printed(base.ended_at, zone)}")
             try:
                 outcome = prepare_data(installation, archive, base, target, restored)
             except Failed as error:
@@ -149,7 +150,7 @@ def recover(installation: Installation, archive: Archive, target: float) -> Outc
         if not installation.is_staging:
             outcome.notes += resume_archiving(archive)
     if present:
-        outcome.notes.append(f'To undo this restore: zvonok-restore --to "{moments.printed(present)}"')
+        outcome.notes.append(f'To undo this restore: zvonok-restore --to "{moments.printed(present, zone)}"')
     if is_dispensable:
         shutil.rmtree(replaced)
     elif replaced.exists():
