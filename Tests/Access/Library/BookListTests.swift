@@ -51,7 +51,7 @@ import Testing
         try await school.open()
         let report = try await bring(try TableFile(text: "Название;Год;Инв. №\nМуму;2 023;7001.0\nМуму;2.023;7002,0"))
         #expect(report.books == 1 && report.copies == 2 && report.bad.isEmpty)
-        #expect(try await bring(try TableFile(text: "Название;Год;Инв. №\nМуму;2023;7001-7002")).unchanged == 1)
+        try await expectEqual(bring(TableFile(text: "Название;Год;Инв. №\nМуму;2023;7001-7002")).unchanged, 1)
     }
 
     @Test("The column of ISBN is offered in capitals, and is found in any case") func isbnTitle() throws {
