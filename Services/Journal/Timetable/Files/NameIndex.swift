@@ -27,14 +27,17 @@ struct NameIndex: Sendable {
 
     init(_ school: UUID, in transaction: borrowing Transaction) throws {
         let rows = try transaction.rows(
-            "select kind, name, meaning from timetable_name where school_id = \(school)", as: String.self, String.self, String.self)
+            """
+            select kind, name, meaning from timetable_name where school_id = \(school)
+            union all select distinct 'taught', subject, '' from timetable_line where school_id = \(school)
+            """, as: String.self, String.self, String.self)
         let classes = try Directory.classes(ofSchool: school, in: transaction)
         let staff = try Directory.staff(ofSchool: school, roles: StudyGroups.teacherRoles.union([.classTeacher]), in: transaction)
         (self.classes, self.staff) = (classes, staff)
         let all = rows.compactMap { kind, name, meaning in Kind(rawValue: kind).map { (Name(kind: $0, text: name), meaning) } }
         // A class that has ended since, or a teacher who has left, is asked for anew.
         said = Dictionary(all.filter { name, meaning in Self.can(name, mean: meaning, classes, staff) }, uniquingKeysWith: { $1 })
-        subjects = Set(try transaction.rows("select distinct subject from timetable_line where school_id = \(school)", as: String.self))
+        subjects = Set(rows.compactMap { kind, name, _ in kind == "taught" ? name : nil })
         let numbers = try Directory.numbers(of: staff.map(\.id), at: school, in: transaction)
         var people: [String: Set<UUID>] = [:]
         for person in staff {
