@@ -78,7 +78,6 @@ def test_a_message_outlasts_a_lost_network_and_a_broken_request(visitor, demo):
     page.goto("/notifier/messages/new")
     expect(field).to_have_value(text)
     expect(state).to_contain_text("восстановили")
-    page.evaluate("() => { Object.defineProperty(navigator, 'onLine', { value: false }); }")
     submit(page, "Отправить")
     assert demo.ask(f"select count(*) from notifier.message where subject = '{text}'") == [["1"]]
     page.goto("/notifier/messages/new")

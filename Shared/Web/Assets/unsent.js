@@ -16,7 +16,6 @@
   const [trusted, patience] = [10000, 8000];
   let answeredAt = performance.now();
   let isChecking = false;
-  let hasJustAnswered = false;
 
   /** @type {Record<string, FormDraft>} */
   let drafts = {};
@@ -124,7 +123,7 @@
   document.addEventListener("submit", async (event) => {
     const { target: form, submitter } = event;
     if (event.defaultPrevented || !isLong(form) || isSentLater(form)) return;
-    const isTrusted = hasJustAnswered || (navigator.onLine && performance.now() - answeredAt < trusted);
+    const isTrusted = navigator.onLine && performance.now() - answeredAt < trusted;
     keep(form, isTrusted);
     if (isTrusted) return form.querySelector("[data-unsent]")?.remove();
     event.preventDefault();
@@ -133,15 +132,12 @@
     // `data-once` disables the buttons in a timer that runs before this one.
     const buttons = [...form.querySelectorAll("button")].filter((button) => !button.disabled);
     await new Promise((resolve) => setTimeout(resolve));
-    // Behind some VPNs a browser reports no network although the server answers.
-    const isAnswered = await isReachable();
+    const isAnswered = navigator.onLine && await isReachable();
     for (const button of buttons) button.disabled = false;
     isChecking = false;
     if (!isAnswered) return tell(form, "kept").scrollIntoView({ block: "center" });
     answeredAt = performance.now();
-    hasJustAnswered = true;
     form.requestSubmit(submitter);
-    hasJustAnswered = false;
   });
 
   /** @param {HTMLFormElement} form */
