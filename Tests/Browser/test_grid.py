@@ -55,6 +55,8 @@ def test_27_marks_take_32_presses_and_outlast_a_cut_network_and_a_closed_tab(vis
     assert values(page)[:27] == marks
     address = page.url
     page.close()
+    # A request that was under way when the network was cut is logged as an error.
+    one.complaints = [text for text in one.complaints if "ERR_INTERNET_DISCONNECTED" not in text]
     one.context.set_offline(False)
     page = one.context.new_page()
     page.goto(address)
