@@ -48,7 +48,7 @@ struct MakeDebit: Sendable {
     // MARK: Sending
 
     private func begin(_ id: UUID, in tx: borrowing Transaction, at now: Date) throws -> Step? {
-        guard try RecoverDebits.isHistoryChecked(in: tx), let held = try locked(id, in: tx, at: now) else { return nil }
+        guard try tx.isHistoryChecked(), let held = try locked(id, in: tx, at: now) else { return nil }
         switch held.debit.state {
         case .announced, .warned: return held.debit.dueAt <= now ? try release(held, in: tx, at: now) : nil
         case .sent:

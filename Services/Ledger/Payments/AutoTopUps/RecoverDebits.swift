@@ -31,19 +31,6 @@ struct RecoverDebits: Sendable {
             """)
     }
 
-    /// False from a restore or a failover until `DatabaseWatch` has weighed it, which a round could otherwise outrun.
-    static func isHistoryChecked(in tx: borrowing Transaction) throws -> Bool {
-        try tx.first(
-            """
-            select not exists (
-                select from database_history h
-                where h.origin <> (select system_identifier from pg_control_system())
-                        || '/' || 'database_history'::regclass::oid
-                    or h.timeline <> left(pg_walfile_name(pg_current_wal_lsn()), 8)
-                    or h.epoch <> (select epoch from owner_epoch))
-            """, as: Bool.self) ?? false
-    }
-
     /// Reads the list of each shop once. One that does not answer is a failed item, and its accounts wait.
     func run(in round: Round, at now: Date) async throws {
         let lost: [AutoTopUp] = try await settle.database.read {

@@ -21,6 +21,8 @@ struct TakePartnerPayment {
         if let known = try known(in: transaction) { return known }
         guard PartnerWords.isAccount(payment.account) else { throw PartnerRefusal.accountFormat }
         guard let amount = payment.amount, amount > .zero else { throw PartnerRefusal.badAmount }
+        // A payment may arrive before a loss is noticed.
+        if try !transaction.isHistoryChecked() { try PartnerNumbers.jump(in: transaction) }
         guard let account = try transaction.lockedAccount(.number(payment.account), at: now) else {
             throw PartnerRefusal.accountNotFound
         }

@@ -133,6 +133,34 @@ extension Cabinet {
         }
     }
 
+    @Test("a payment that arrives before a loss is noticed gets no number that a lost payment had")
+    func numbersBeforeLossIsNoticed() async throws {
+        try await Cabinet.story(school) { cabinet in
+            let database = cabinet.school.database
+            let terminal = try await cabinet.terminal(TerminalOfTests.partner(.osmp))
+            try await database.execute(
+                """
+                insert into database_history (origin, timeline, epoch)
+                select system_identifier || '/' || 'database_history'::regclass::oid, left(pg_walfile_name(pg_current_wal_lsn()), 8), epoch
+                from pg_control_system(), owner_epoch
+                """)
+            try await database.execute("insert into database_heartbeat (copy_id, beat, seen_at) values (gen_random_uuid(), 1, now())")
+            try await expectEqual(terminal.pay("1", "0270000001", "1000.00")["prv_txn"], "1")
+            let rolledBack: SQL = "update database_heartbeat set seen_at = pg_postmaster_start_time() - interval '1 second'"
+            let promoted: SQL = "with beat as (update database_heartbeat set seen_at = now()) update database_history set timeline = '0'"
+            // The lost payments had the numbers up to this one.
+            var highest: Int64 = 1000
+            for (payment, loss) in [("2", rolledBack), ("3", promoted)] {
+                try await database.execute(loss)
+                try await database.execute("select setval(pg_get_serial_sequence('partner_payment', 'own_number'), 1)")
+                let answer = try await terminal.pay(payment, "0270000001", "1000.00")
+                let number = try #require(answer["prv_txn"].flatMap { Int64($0) })
+                #expect(number > highest)
+                highest = number
+            }
+        }
+    }
+
     @Test("AC-03: every refusal has its code, and none of them moves money")
     func refusals() async throws {
         try await Cabinet.story(school) { cabinet in
