@@ -50,6 +50,8 @@ def restore_to_a_minute_on_a_new_machine(story: Story) -> None:
     said = story.type("zvonok-restore --to latest")
     print(said)
     assert re.findall(r"The restore reached (.*),", said)[0] >= moment and balance(story) == before + 2000_00
+    report = refusal(story.first, "zvonok-watch")
+    assert report.count("went back in time") == 1 and f"Writes of {', '.join(sorted(SERVICES))} from" in report, report
     numbers.append(terminal.pay(3))
     print(story.type('zvonok-restore --to "', values={"2026-12-26 11:40+03": moment}))
     assert balance(story) == before + 1000_00

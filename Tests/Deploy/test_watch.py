@@ -185,9 +185,25 @@ def test_the_operator_is_mailed_while_everything_is_down_and_not_while_all_is_we
                      "from": "Школа <zvonok@school.example>", "authority": str(here.configs / "pem")}}))
         assert (watch(), watch("--mail")) == (1, 0)
         monkeypatch.setattr(machine, "CHECKS", {"certificate": machine.certificate})
-        monkeypatch.setattr(command.services, "finding", lambda *_: machine.Finding(True, "runs"))
+        monkeypatch.setattr(command.services, "faults_of", lambda *_: [])
         assert (watch(), watch("--mail"), watch("--test-mail")) == (0, 0, 0)
         alarm, test = map(json.loads, relay.communicate()[0].splitlines())
     assert alarm["tls"] and alarm["to"] == ["admin@xn--e1afmkfd.xn--p1ai"] and test["subject"].endswith("all is well")
     for line in ("FAULT proxy: the proxy reaches no service", "FAULT remote", "FAULT notifier: notifier does not answer", "ok    certif"):
         assert line in alarm["parts"]["text/plain"]
+
+
+def test_a_database_that_went_back_is_reported_once_with_each_lost_period(here: InFolder, monkeypatch: pytest.MonkeyPatch) -> None:
+    def went_back(start: str, end: str, states: str = "republished") -> str:
+        return f"history: the database went back in time: why. Writes from {start} to {end} may be lost. The states are {states}"
+
+    faults = {
+        "ledger": [went_back("10:01", "10:07"), "dead letters: 1"], "canteen": [went_back("10:00", "10:08", "being republished")],
+        "access": [went_back("03:00", "04:00")], "journal": []}
+    monkeypatch.setattr(command.services, "faults_of", lambda _, service: faults[service])
+    assert command.report(command.services.findings(here, list(faults))).splitlines() == [
+        "FAULT ledger: dead letters: 1",
+        "FAULT history: the database went back in time. Writes of access from 03:00 to 04:00 may be lost: why. "
+        "Writes of canteen, ledger from 10:00 to 10:08 may be lost: why. The states of canteen are being republished. "
+        "See failover.md of the manual",
+        "ok    canteen: runs", "ok    access: runs", "ok    journal: runs"]

@@ -63,7 +63,7 @@ def watch(installation: Installation, options: argparse.Namespace) -> int:
         raise Failed("a staging copy sends no mail" if installation.is_staging else "name an address with zvonok-setup --mail-faults-to")
     found = check_machine(installation)
     if not options.record:
-        found |= {service: services.finding(installation, service) for service in here}
+        found |= services.findings(installation, here)
     say(report(found))
     faults = [name for name, one in found.items() if not one.is_ok]
     if options.test_mail or (options.mail and faults and mail.recipients(installation)):

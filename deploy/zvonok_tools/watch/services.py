@@ -13,6 +13,7 @@ from ..installation import Installation
 from ..schema import Schema
 from ..setup import upgrade
 from ..system import Failed
+from . import history
 from .machine import BACKUP_AGE_SECONDS, Finding, moment, status_through_proxy
 
 OLDEST_SECONDS = {"backup": BACKUP_AGE_SECONDS, "drill": 8 * 86400}
@@ -60,11 +61,27 @@ def faults_of_queues(installation: Installation, service: str) -> Iterator[str]:
         yield f"dead letters: {len(parked)}"
 
 
-def finding(installation: Installation, service: str) -> Finding:
+def faults_of(installation: Installation, service: str) -> list[str]:
     faults: list[str] = []
     for check in (faults_of_process, faults_of_backups, faults_of_queues):
         try:
             faults.extend(check(installation, service))
         except (Failed, OSError, ValueError, http.client.HTTPException, psycopg2.Error) as error:
             faults.append(" ".join(str(error).split())[:300])
-    return Finding(not faults, "; ".join(faults) or "runs")
+    return faults
+
+
+def findings(installation: Installation, services: list[str]) -> dict[str, Finding]:
+    """One for each service, and `history` for all whose database went back in time."""
+    found, went_back = {}, {}
+    for service in services:
+        faults = []
+        for fault in faults_of(installation, service):
+            if report := history.REPORT.match(fault):
+                went_back[service] = report
+            else:
+                faults.append(fault)
+        found[service] = Finding(not faults, "; ".join(faults) or "runs")
+    if went_back:
+        found["history"] = Finding(False, history.summary(went_back))
+    return found
