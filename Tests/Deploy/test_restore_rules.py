@@ -72,3 +72,17 @@ def test_a_staging_copy_keeps_only_settings_that_are_known_to_be_harmless() -> N
     assert staging.without_outside_calls("ledger", real) == harmless
     assert staging.without_outside_calls("identity", real) == harmless | {"secrets.key": "real"}
     assert staging.without_outside_calls("notifier", real) == harmless | {"push.hosts": ""}
+
+
+@pytest.mark.parametrize("words", ["all --staging staging.school", "--to latest"])
+def test_missing_packages_are_named_before_anything_is_changed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, words: str) -> None:
+    installation = Installation()
+    installation.configs, installation.staging_mark = tmp_path, tmp_path / "staging"
+    monkeypatch.setattr(installation, "program", lambda service: tmp_path / service if service == "journal" else Path("/bin/false"))
+    monkeypatch.setattr(restore, "of_this_machine", lambda: installation)
+    monkeypatch.setattr("os.geteuid", lambda: 0)
+    monkeypatch.setattr(sys, "argv", ["zvonok-restore", *words.split()])
+    monkeypatch.setenv("PATH", str(tmp_path))
+    with pytest.raises(Failed, match="install these packages first: .*zvonok-journal$"):
+        restore.main()
+    assert not installation.is_staging

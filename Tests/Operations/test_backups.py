@@ -137,6 +137,8 @@ def test_the_empty_backups_of_a_new_machine_do_not_hide_the_real_one(site: Site,
     assert next_partner_number() > lost_number
     real.write_text("damaged")
     assert "an older backup cannot be checked" in site.refused("restore", "ledger", "--folder", tmp_path, "--skip-empty")
+    real.unlink()
+    assert "Bring the real backups" in site.refused("restore", "ledger", "--folder", tmp_path, "--skip-empty")
 
 
 def test_a_copy_that_is_still_connected_stops_the_restore(site: Site) -> None:

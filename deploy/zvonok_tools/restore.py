@@ -22,7 +22,7 @@ from .pitr import archiving, moments, recovery
 from .pitr.archive import Archive
 from .schema import Schema
 from .setup import staging
-from .setup.command import host_name
+from .setup.command import host_name, require_packages
 from .system import ERRORS, Failed, say, write_file
 
 #: By owner and queue, the events that are no states. Nobody catches up on these, so they are republished for the lost period.
@@ -243,10 +243,16 @@ def refuse_to_ignore_archive(installation: Installation) -> None:
 
 
 def open_dump(folder: BackupFolder, options: argparse.Namespace, held: contextlib.ExitStack) -> Dump:
-    """A new machine's nightly backup may have run before the restore; its empty dumps must not hide the real ones."""
+    """A new machine's first and nightly backups are empty: they must neither hide the real dumps nor pass for them."""
     dump = held.enter_context(Dump.opened(options.file or folder.newest(), folder.service, options.private_key))
-    if dump.schools or (options.file and options.other_schools) or not (older := folder.older_with_schools(dump, options.private_key)):
+    if dump.schools or (options.file and options.other_schools):
         return dump
+    if not (older := folder.older_with_schools(dump, options.private_key)):
+        if options.file or options.other_schools:
+            return dump
+        raise Failed(
+            f"no backup in {folder.path} has a school; zvonok-setup makes the first one of the empty database. "
+            "Bring the real backups there. --other-schools restores the empty one all the same")
     if not options.skip_empty:
         raise Failed(f"{dump.path} has no school, but {older.name} has. --skip-empty takes each service's newest dump that has one")
     return held.enter_context(Dump.opened(older, folder.service, options.private_key))
@@ -302,6 +308,8 @@ def main() -> None:
         raise Failed("--to and --staging are for root on a machine with the packages")
     # `su` leaves root without the folder of runuser.
     os.environ["PATH"] = f"{os.environ.get('PATH', os.defpath)}:/usr/sbin:/sbin"
+    if options.to is not None or options.staging or installation.is_staging:
+        require_packages(installation)
     if options.to is not None:
         if not installation.archive_settings.exists():
             raise Failed(f"{installation.archive_settings} is missing: --to needs the archive of `zvonok-setup --pitr`")

@@ -105,6 +105,10 @@ def refuse_unfit_machine(installation: Installation) -> None:
         raise Failed(
             f"{installation.configs} was not made by zvonok-setup, which would replace the settings of your broker and proxy; "
             "without options it upgrades the services that run here, and --only SERVICE starts one")
+    require_packages(installation)
+
+
+def require_packages(installation: Installation) -> None:
     missing = [package for package, program in SERVERS.items() if not shutil.which(program)]
     missing += [f"zvonok-{service}" for service in SERVICES if not installation.program(service).exists()]
     if missing:
@@ -216,6 +220,7 @@ def main() -> None:
         if Installation().is_staging:
             if options.pitr or options.place:
                 raise Failed("a staging copy stays on one machine and archives no WAL")
+            require_packages(Installation())
             staging.isolate(Installation())
         if options.back:
             back.go_back(options.back)
