@@ -16,7 +16,7 @@ NETWORK_CARD = "ip link add card up type veth peer name socket; ip link set sock
 class Machine:
     def __init__(self, bare: Path, name: str) -> None:
         self.root = bare.with_name(name)
-        subprocess.run(["cp", "-a", bare, self.root], check=True)
+        subprocess.run(["cp", "-aH", bare, self.root], check=True)
         shutil.copy("/etc/resolv.conf", self.path("/etc/resolv.conf"))
         # As Debian's installer writes it, and the names that the manual uses.
         self.write("/etc/hosts", f"127.0.0.1 localhost cabinet.school db.school mq.school relay.school\n127.0.1.1 {name}\n")

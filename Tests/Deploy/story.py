@@ -135,14 +135,15 @@ def on_bare_debian(name: str, packages: Callable[[], list[Path]]) -> Iterator[St
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     if image := os.environ.get("ZVONOK_DEBIAN"):
-        subprocess.run(["cp", "-aT", image, folder / "bare"], check=True)
+        (folder / "bare").symlink_to(Path(image).resolve())
     else:
         subprocess.run(["debootstrap", "--variant=minbase", "bookworm", folder / "bare"], check=True, stdout=subprocess.DEVNULL)
-    for package in files:
-        shutil.copy(package, folder / "bare" / "srv")
-        print(f"{package.name}: {package.stat().st_size / 1e6:.1f} MB")
     story = Story(folder / "bare")
     try:
+        for package in files:
+            for machine in (story.first, story.second):
+                shutil.copy(package, machine.path("/srv"))
+            print(f"{package.name}: {package.stat().st_size / 1e6:.1f} MB")
         yield story
     finally:
         for machine in (story.first, story.second):

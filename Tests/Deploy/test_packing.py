@@ -15,12 +15,16 @@ from packing import documents
 
 
 def test_the_tools_are_packed_with_a_manual_whose_links_resolve(tmp_path: Path) -> None:
-    """In a copy of `deploy`, because the script empties the folder of packages."""
+    """In a copy of `deploy`, because the script replaces the package that was made before."""
     shutil.copytree(ROOT / "deploy", tmp_path / "deploy", ignore=shutil.ignore_patterns("demo", "__pycache__"))
     (tmp_path / "Shared/Service").mkdir(parents=True)
     shutil.copy(ROOT / "Shared/Service/Release.swift", tmp_path / "Shared/Service")
+    (tmp_path / ".build/packages").mkdir(parents=True)
+    for earlier in ("zvonok-ledger_0.1_amd64.deb", "zvonok-tools_0.1_all.deb"):
+        (tmp_path / ".build/packages" / earlier).touch()
     subprocess.run([tmp_path / "deploy/package", "", "tools"], check=True)
-    (package,) = (tmp_path / ".build/packages").iterdir()
+    other, package = sorted((tmp_path / ".build/packages").iterdir())
+    assert other.name == "zvonok-ledger_0.1_amd64.deb"
     assert re.fullmatch(r"zvonok-tools_\d+\.\d+\.\d+_all.deb", package.name)
     subprocess.run(["dpkg-deb", "--extract", package, tmp_path / "root"], check=True)
     found = {link for page in (tmp_path / "root/usr/share/doc/zvonok-tools/manual").glob("*.md") for link in links(page)}
