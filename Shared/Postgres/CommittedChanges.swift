@@ -6,6 +6,9 @@ import Synchronization
 ///
 /// A transaction notes what it is about to change. After its commit, waiters in this process are woken at once, and
 /// other instances by notifications. A lost notification only delays a waiter until it next reads the database.
+///
+/// A replica that is the channel's only listener sends no notifications (``WithheldChanges``). A process that does not listen, such as
+/// a command, always sends them.
 public final class CommittedChanges: Sendable {
     private struct State {
         /// What transactions are about to change.
@@ -22,6 +25,9 @@ public final class CommittedChanges: Sendable {
     /// The first identifier in this copy's notifications, by which it ignores its own.
     private let copy = UUID.v7()
     private let state = Mutex(State())
+    private let withheld: WithheldChanges = WithheldChanges()
+    /// Fired by each change, so that an idle replica does not check for other listeners.
+    private let needsCheck: CommitSignal = CommitSignal()
 
     public init(channel: String) { self.channel = channel }
 
@@ -40,15 +46,27 @@ public final class CommittedChanges: Sendable {
         }
         guard !changed.isEmpty else { return }
         wake(changed)
-        for start in stride(from: 0, to: changed.count, by: Self.maximumPerNotification) {
-            await notify(changed[start..<min(changed.count, start + Self.maximumPerNotification)], database)
-        }
+        let isWithheld: Bool = withheld.withhold(changed)
+        needsCheck.fire()
+        if !isWithheld { await notify(inParts: changed, database) }
     }
 
     /// Wakes every waiter in every copy, without naming what has changed.
     public func tellAll(_ database: Database) async {
         wakeAll()
         await notify([], database)
+    }
+
+    private func notify(inParts things: [UUID], _ database: Database) async {
+        for start in stride(from: 0, to: things.count, by: Self.maximumPerNotification) {
+            await notify(things[start..<min(things.count, start + Self.maximumPerNotification)], database)
+        }
+    }
+
+    /// Notifies in a task of its own, because a replica that is stopping still owes these notifications.
+    private func notify(owed things: Set<UUID>, _ database: Database) async {
+        guard !things.isEmpty else { return }
+        await Task { await self.notify(inParts: Array(things), database) }.value
     }
 
     private func notify(_ things: ArraySlice<UUID>, _ database: Database) async {
@@ -58,8 +76,36 @@ public final class CommittedChanges: Sendable {
     // MARK: - Listening
 
     /// Listens for the notifications of other copies, until the task is cancelled.
-    public func hear(_ database: Database) async {
-        for await word in database.listen(channel) { hear(word) }
+    public func hear(_ database: Database) async { await hear(database, checkingEvery: .seconds(1)) }
+
+    /// - Parameter interval: the shortest time between two checks for other listeners. Beside another replica it is ten times as long.
+    func hear(_ database: Database, checkingEvery interval: Duration) async {
+        await withDiscardingTaskGroup { group in
+            group.addTask {
+                while !Task.isCancelled {
+                    guard await self.needsCheck.wait(upTo: .seconds(3600)) else { continue }
+                    let isAlone: Bool = await self.checkListeners(database)
+                    try? await Task.sleep(for: isAlone ? interval : interval * 10)
+                }
+            }
+            let own: String = copy.text
+            for await word in Listener.stream(channel, tag: copy, database.configuration, logger: database.logger) {
+                guard !word.hasPrefix(own) else { continue }
+                hear(word)
+                // After connecting, the replica names itself, so that the others need not wait for their next check.
+                await notify(owed: withheld.release().union(word.isEmpty ? [copy] : []), database)
+            }
+            group.cancelAll()
+        }
+        await notify(owed: withheld.release(), database)
+    }
+
+    /// Drops the withheld changes if nobody else listens, and sends them otherwise. Returns whether the replica is alone.
+    func checkListeners(_ database: Database) async -> Bool {
+        let check: WithheldChanges.Check = withheld.beginCheck()
+        let isAlone: Bool = (try? await Listener.isAlone(on: channel, tag: copy, in: database)) ?? false
+        await notify(owed: withheld.end(check, isAlone: isAlone), database)
+        return isAlone
     }
 
     /// Handles a notification: the sender's identifier, then those of the changed things. If it names none, every waiter is woken.
