@@ -66,11 +66,14 @@ extension Relay {
             standing.askingSince = nil
             standing.databaseFailure = nil
         }
-        // Inlined, Swift 6.3.1 looks up the thread's number before the task moves to another thread, and the unlock then traps.
-        @inline(never) func askAgain() { standing.withLock { $0.askingSince = Date() } }
-        defer { askAgain() }
+        defer { note(askingSince: Date()) }
         try await publisher.publish(messages)
     }
+
+    /// Records since when the database's answer is awaited.
+    ///
+    /// Inlined, Swift 6.3.1 looks up the thread's number before the task moves to another thread, and the unlock then traps.
+    @inline(never) func note(askingSince: Date?) { standing.withLock { $0.askingSince = askingSince } }
 
     /// Checks once that connections keep their sessions; if not, the sender's lock may be lost at any moment.
     ///

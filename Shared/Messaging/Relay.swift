@@ -7,7 +7,8 @@ public import RabbitMQ
 public import ServiceLifecycle
 import Synchronization
 
-/// Carries what was said from the outbox to the broker: batches in the order of their rows, deleted once confirmed.
+/// Carries what was said from the outbox to the broker: batches in the order of their rows. Confirmed rows are deleted
+/// together, once a second or when the traffic pauses.
 ///
 /// One per service works: a session-wide advisory lock decides, and another copy takes over when its holder goes or hangs. A crash
 /// at any point leads to the same messages under the same identifiers again; every reader drops those it knows.
@@ -18,10 +19,12 @@ import Synchronization
 /// What the broker refuses, or no queue takes, stays in the outbox with the reason and is tried again. Only what was said after it on the
 /// same exchange about the same aggregate waits with it.
 public final class Relay: Service {
-    /// What is read, published and deleted together.
+    /// What is read and published together.
     public static let batch = 500
     /// How long the relay sleeps when nobody wakes it: the net under everything that the signal can miss.
     private static let slowPoll: Duration = .seconds(1)
+    /// After this long without a message, confirmed rows are deleted early: somebody may be waiting for an empty outbox.
+    private static let lull: Duration = .milliseconds(300)
 
     private let outbox: Outbox
     let database: Database
@@ -35,6 +38,7 @@ public final class Relay: Service {
     private let isMine = Atomic(false)
     /// Where a copy that may not send says that something waits.
     private var channel: String { "relay_\(outbox.service)" }
+    private let confirmed: ConfirmedRows
     private let published: Counter
     private let age: Gauge
     private let putOffRows: Gauge
@@ -42,8 +46,13 @@ public final class Relay: Service {
     /// - Parameters:
     ///   - database: where the outbox is; the relay opens a connection of its own, which holds the lock.
     ///   - version: the program's; it ends the name of that connection, where other copies read it.
-    public init(_ outbox: Outbox, database: DatabaseConfiguration, broker: BrokerConfiguration, logger: Logger, version: String? = nil) {
+    ///   - deletionDelay: how long confirmed rows stay in the outbox while messages keep coming.
+    public init(
+        _ outbox: Outbox, database: DatabaseConfiguration, broker: BrokerConfiguration, logger: Logger, version: String? = nil,
+        deletionDelay: Duration = .seconds(1)
+    ) {
         self.outbox = outbox
+        confirmed = ConfirmedRows(deletedAfter: deletionDelay)
         var own = database.byKey("relay", poolSize: 1)
         if let version { own.sessionName = "\(own.applicationName) \(version)" }
         // What is lost of its deletions when the server dies is published once more under the same identifiers.
@@ -73,7 +82,7 @@ public final class Relay: Service {
                     failures = 0
                     note(failure: nil)
                     if turn.moved == 0, Task.isShuttingDownGracefully { break }
-                    if turn.isLast, !Task.isShuttingDownGracefully, await outbox.signal.wait(upTo: Self.slowPoll), !turn.isMine {
+                    if turn.isLast, !Task.isShuttingDownGracefully, try await waitForCommit(), !turn.isMine {
                         // Something was said in this copy, and another one sends.
                         try await database.notify(channel)
                     }
@@ -97,9 +106,21 @@ public final class Relay: Service {
         await database.close()
     }
 
+    /// Waits for a commit or the next poll, and returns whether there was a commit.
+    private func waitForCommit() async throws -> Bool {
+        guard !confirmed.isEmpty else { return await outbox.signal.wait(upTo: Self.slowPoll) }
+        if await outbox.signal.wait(upTo: Self.lull) { return true }
+        try Task.checkCancellation()
+        note(askingSince: Date())
+        try await deleteConfirmed()
+        note(askingSince: nil)
+        return await outbox.signal.wait(upTo: Self.slowPoll - Self.lull)
+    }
+
     /// One row of the outbox, ready to be sent.
     private struct Row: Sendable {
         let seq: Int64
+        let eventID: UUID
         let aggregate: UUID?
         let message: BrokerMessage
         /// Exchange and aggregate: within them the order of the rows holds.
@@ -107,7 +128,7 @@ public final class Relay: Service {
     }
 
     /// What came of looking into the outbox once.
-    private struct Turn {
+    struct Turn {
         var moved = 0
         /// Whether nothing more was waiting.
         var isLast = true
@@ -115,13 +136,18 @@ public final class Relay: Service {
         var isMine = true
     }
 
-    /// Carries one batch; gives how many messages the broker took over.
+    /// Carries one batch and deletes it at once; gives how many messages the broker took over.
     @discardableResult
-    public func carry() async throws -> Int { try await turn().moved }
+    public func carry() async throws -> Int {
+        let moved: Int = try await turn().moved
+        try await deleteConfirmed()
+        return moved
+    }
 
-    private func turn() async throws -> Turn {
-        standing.withLock { $0.askingSince = Date() }
-        defer { standing.withLock { $0.askingSince = nil } }
+    /// Publishes one batch, and deletes the confirmed rows if they are due.
+    func turn() async throws -> Turn {
+        note(askingSince: Date())
+        defer { note(askingSince: nil) }
         let rows: [Row]?
         do {
             rows = try await due()
@@ -134,6 +160,7 @@ public final class Relay: Service {
         guard let rows else { return Turn(isMine: false) }
         guard !rows.isEmpty else { return Turn() }
         let moved = try await carry(rows)
+        if moved < rows.count || confirmed.areDue { try await deleteConfirmed() }
         let isLast = rows.count < Self.batch
         if isLast, moved == rows.count, late.withLock({ $0?.isEmpty == true }) { show(oldest: nil) }
         return Turn(moved: moved, isLast: isLast)
@@ -159,7 +186,7 @@ public final class Relay: Service {
             logger.error("the broker refused a batch; it is sent one by one", metadata: ["error": "\(error)"])
             return try await oneByOne(rows)
         }
-        try await delete(rows.map(\.seq))
+        confirm(rows)
         return rows.count
     }
 
@@ -182,11 +209,12 @@ public final class Relay: Service {
             """
             with mine as materialized (select \(Self.lock) as held)
             select seq, event_id, exchange, routing_key, type, body, correlation_id, created_at, partition_key
-            from mine, outbox where held and try_after <= now() \(held) order by seq limit \(Self.batch)
+            from mine, outbox where held and try_after <= now() and not \(confirmed.condition) \(held)
+            order by seq limit \(Self.batch)
             """
         ) { [service = outbox.service] row in
             try Row(
-                seq: row["seq"], aggregate: row["partition_key"],
+                seq: row["seq"], eventID: row["event_id"], aggregate: row["partition_key"],
                 message: BrokerMessage(
                     exchange: row["exchange"], routingKey: row["routing_key"], body: row["body", as: Bytes.self].bytes,
                     messageID: row["event_id", as: UUID.self].text, type: row["type", as: String.self], contentType: Envelope.contentType,
@@ -206,6 +234,8 @@ public final class Relay: Service {
 
     /// Reads what waits and what was put off; false when another copy is the one that sends.
     private func lookUp() async throws -> Bool {
+        // A confirmed row must neither count as waiting nor hold back its aggregate.
+        try await deleteConfirmed()
         let found = try await database.rows(
             """
             select \(Self.lock), (select created_at from outbox order by seq limit 1),
@@ -233,9 +263,16 @@ public final class Relay: Service {
         age.record(first.map { Date().timeIntervalSince($0) } ?? 0)
     }
 
-    private func delete(_ rows: [Int64]) async throws {
-        try await database.execute("delete from outbox where seq = any(\(rows))")
+    private func confirm(_ rows: [Row]) {
+        confirmed.add(rows.map(\.seq), events: rows.map(\.eventID))
         published.increment(by: rows.count)
+    }
+
+    /// Needs no lock: the broker has these messages, whichever copy sends now.
+    private func deleteConfirmed() async throws {
+        guard !confirmed.isEmpty else { return }
+        try await database.execute("delete from outbox where \(confirmed.condition)")
+        confirmed.removeAll()
     }
 
     // MARK: What does not leave
@@ -249,7 +286,7 @@ public final class Relay: Service {
             if let key = row.key, held.contains(key) { continue }
             do {
                 try await publish([row.message])
-                try await delete([row.seq])
+                confirm([row])
                 moved += 1
             } catch PublishFailure.refused(let error) {
                 try await refuse(row, error)
@@ -269,7 +306,7 @@ public final class Relay: Service {
         try await putOff([row.seq], for: 60, "refused: \(error)")
     }
 
-    /// Deletes what was taken over of a batch that was not wholly.
+    /// Confirms what was taken over of a batch that was not wholly.
     ///
     /// What found no queue says so loudly and is tried again every few seconds. What the broker did not keep is tried again
     /// in a second, and what was said about the same thing after it is said again after it, so that whoever reads them last
@@ -278,18 +315,17 @@ public final class Relay: Service {
         let unroutable = Set(returned.map(\.index))
         let refused = Set(nacked)
         var held: Set<String> = []
-        var done: [Int64] = []
+        var done: [Row] = []
         for (index, row) in rows.enumerated() {
             if refused.contains(index) {
                 if let key = row.key { held.insert(key) }
             } else if !unroutable.contains(index), row.key.map({ !held.contains($0) }) ?? true {
-                done.append(row.seq)
+                done.append(row)
             }
         }
-        let taken = done
+        if !done.isEmpty { confirm(done) }
         late.withLock { $0 = nil }
         try await database.transaction { transaction in
-            try transaction.execute("delete from outbox where seq = any(\(taken))")
             try Self.putOff(unroutable.map { rows[$0].seq }, for: 5, "no queue takes it", in: transaction)
             try Self.putOff(refused.map { rows[$0].seq }, for: 1, "the broker did not keep it", in: transaction)
         }
@@ -303,7 +339,6 @@ public final class Relay: Service {
                 "the broker did not keep a message; its queue is full or away",
                 metadata: ["messages": "\(nacked.count)", "key": "\(rows[first].message.routingKey)"])
         }
-        published.increment(by: done.count)
         return done.count
     }
 
