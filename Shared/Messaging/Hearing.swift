@@ -43,13 +43,25 @@ public struct Subscription: Sendable {
     var table: String?
     /// How long its messages wait for others, to share a transaction with them.
     var patience: Duration = .zero
+    /// Whether its messages wait for what other replicas have gathered.
+    var followsGathered: Bool = false
 
-    /// Lets these messages wait for others, to share a transaction with them: for what comes in twos and in no hurry.
-    /// A batch does not wait if it is full when it is taken, or holds a kind that is not gathered.
+    /// Lets these messages share a transaction: they wait until this time has passed since the queue's previous batch.
+    ///
+    /// In a quiet queue they wait only 20 ms. The wait ends as soon as the batch is full or a less patient message arrives.
     public func gathered(for time: Duration) -> Subscription {
         var patient: Subscription = self
         patient.patience = time
         return patient
+    }
+
+    /// Delays these messages by the queue's longest gathering, so that they do not overtake what a competing replica has gathered.
+    ///
+    /// The queue waits with them, so they must be rare. A slow replica can still be overtaken.
+    public func afterGathered() -> Subscription {
+        var follower: Subscription = self
+        follower.followsGathered = true
+        return follower
     }
 
     /// Fetches all these states once more, as soon as their owner sends them at this revision: for a consumer that begins to store a
@@ -167,7 +179,7 @@ public struct Hearing: Sendable {
     public let lanes: Int
     /// The routing keys that fill the queue.
     public let bindings: [String]
-    public let subscriptions: [Subscription]
+    public internal(set) var subscriptions: [Subscription]
     /// Whether the inbox notes what was heard.
     let remembers: Bool
     let afterBatch: (@Sendable (Database) async -> Void)?

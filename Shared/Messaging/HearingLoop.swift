@@ -96,9 +96,12 @@ public final class HearingLoop: Service {
     private func handle(_ inlet: Gathering<Taken>) async {
         await withTaskGroup(of: Void.self) { lanes in
             var busy = 0
+            var previous: ContinuousClock.Instant?
             for await first in inlet {
-                let messages: [Taken] = await gather(first, from: inlet)
-                lanes.addTask { await self.handle(messages) }
+                let messages: [Taken] = await gather(first, from: inlet, after: previous)
+                // What follows a full batch is the rest of a burst, and has waited in the queue.
+                previous = messages.count < hearing.batch ? ContinuousClock.now : nil
+                lanes.addTask { await self.handle(gathered: messages) }
                 busy += 1
                 if busy == hearing.lanes {
                     await lanes.next()
@@ -106,15 +109,6 @@ public final class HearingLoop: Service {
                 }
             }
         }
-    }
-
-    /// These messages, and what comes while the least patient of them may wait (``Subscription/gathered(for:)``).
-    func gather(_ first: [Taken], from inlet: Gathering<Taken>) async -> [Taken] {
-        let patience: Duration? = first.compactMap(\.subscription).map { hearing.subscriptions[$0].patience }.min()
-        guard let patience, patience > .zero, first.count < hearing.batch else { return first }
-        let waited: Duration = .seconds(max(0, Date().timeIntervalSince(first[0].receivedAt)))
-        if waited < patience { try? await Task.sleep(for: patience - waited) }
-        return first + inlet.takeWaiting(upTo: hearing.batch - first.count)
     }
 
     /// Handles deliveries and acknowledges them. Returns only when each is applied, waits at a level, or is parked; or, on

@@ -103,15 +103,16 @@ public final class Gathering<Item: Sendable>: AsyncSequence, Sendable {
         let gathering: Gathering
 
         /// Everything that is here, at least one and at most the limit; nil at the end, and when the task is cancelled.
-        public func next() async -> [Item]? { await gathering.take() }
+        public func next() async -> [Item]? { await gathering.take(upTo: gathering.limit) }
     }
 
     public func makeAsyncIterator() -> Iterator { Iterator(gathering: self) }
 
-    private func take() async -> [Item]? {
+    /// For the reader: waits for at least one item. Returns nil at the end, and when the task is cancelled.
+    public func take(upTo most: Int) async -> [Item]? {
         while !Task.isCancelled {
             let (taken, isOver, writers) = state.withLock { state in
-                let taken = state.take(limit)
+                let taken = state.take(most)
                 return (taken, state.hasEnded && state.waiting.isEmpty, state.freeWriters())
             }
             for writer in writers { writer.continuation.resume() }

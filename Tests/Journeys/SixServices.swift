@@ -1,7 +1,6 @@
 import Events
 import Foundation
 import Logging
-import Messaging
 import Postgres
 import RabbitMQ
 import Service
@@ -12,6 +11,7 @@ import Support
 @testable import Identity
 @testable import Journal
 @testable import Ledger
+@testable import Messaging
 @testable import Notifier
 
 /// The six services over databases of their own and the real broker: what each hears and says, as in its process. Each can be
@@ -63,7 +63,12 @@ actor SixServices {
     ) async throws -> Member {
         let outbox = Outbox(service: S.name, prefix: prefix)
         let parts = try await S.parts(database: database.database, outbox: outbox)
-        let all: [Hearing] = S.hearings(parts)
+        let all: [Hearing] = S.hearings(parts).map { hearing in
+            // A journey waits for each of its steps, so gathering would only slow it down.
+            var prompt: Hearing = hearing
+            prompt.subscriptions = hearing.subscriptions.map { $0.gathered(for: .zero) }
+            return prompt
+        }
         return Member(
             name: S.name, database: database.database, outbox: outbox, hearings: all.filter { hears($0.queue) },
             unheard: all.filter { !hears($0.queue) }, parts: parts)
@@ -102,7 +107,7 @@ actor SixServices {
     func start(_ name: String) {
         guard running[name] == nil else { return }
         let (member, broker, logger) = (member(name), broker, logger)
-        let relay = Relay(member.outbox, database: member.database.configuration, broker: broker, logger: logger)
+        let relay = Relay(member.outbox, database: member.database.configuration, broker: broker, logger: logger, deletionDelay: .zero)
         let loops = member.hearings.map {
             HearingLoop($0, outbox: member.outbox, database: member.database, broker: broker, logger: logger)
         }

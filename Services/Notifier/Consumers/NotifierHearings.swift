@@ -36,22 +36,22 @@ enum NotifierHearings {
             ])
     }
 
-    /// Ledger and Canteen tell of one purchase a few milliseconds apart, and in a break one follows another.
-    private static let purchaseGathering: Duration = .milliseconds(20)
+    /// How long passages and purchases wait for others. With Access's own wait, a passage reaches the feed within a second.
+    private static let gathering: Duration = .milliseconds(250)
 
     private static let feed = Hearing(
         queue: "notifier.feed", prefetch: 400, batch: 100, afterBatch: { await LiveFeed.changes.tell($0) },
         [
-            told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
+            told(PassageRecorded.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }.gathered(for: gathering),
             .batch(PassageChanged.self) { received, tx, _ in try WhenPassageChanges.react(to: received, in: tx) },
             .batch(PassagesConfirmed.self) { received, tx, _ in
                 try GateHorizon.store(received.map(\.event), in: tx)
                 FeedBacklog.shared.note(eventOf: received.first?.time)
-            },
+            }.afterGathered(),
             .batch(SaleCompleted.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.settle(received, in: tx)
-            }.gathered(for: purchaseGathering),
+            }.gathered(for: gathering),
             .batch(SaleRefused.self) { received, tx, _ in
                 try tell(received, in: tx) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) }
                 try WhenMealIsNotPaid.remember(received, in: tx)
@@ -113,7 +113,7 @@ enum NotifierHearings {
             .each(YearChangeChanged.self) { heard, tx, _ in try WhenYearChanges.follow(heard, in: tx) },
             .batch(ChargeAccepted.self) { received, tx, _ in
                 try remember(accounts: received.map { ($0.event.account, $0.epoch) }, in: tx)
-            }.gathered(for: purchaseGathering),
+            }.gathered(for: gathering),
             .batch(ChargeWithdrawn.self) { received, tx, _ in
                 try remember(accounts: received.compactMap { one in one.event.account.map { ($0, one.epoch) } }, in: tx)
             },

@@ -26,7 +26,7 @@ enum ReadingQueue {
                     let readings: [RawMessage] = messages.filter { $0.routingKey.hasSuffix(".reading") }
                     if !readings.isEmpty { try WhenReadingArrives.react(to: readings, in: tx, outbox: outbox, report: report) }
                     try noteSigns(messages.filter { $0.routingKey.hasSuffix(".status") }, in: tx)
-                },
+                }.gathered(for: .milliseconds(200)),
             ])
     }
 

@@ -13,9 +13,9 @@ enum GateDays {
     static let hearing = Hearing(
         queue: "canteen.passages", prefetch: 400, batch: 100,
         [
-            .batch(PassageRecorded.self) { received, tx, _ in try remember(received.map(\.event), in: tx) },
+            .batch(PassageRecorded.self) { received, tx, _ in try remember(received.map(\.event), in: tx) }.gathered(for: .seconds(1)),
             .batch(PassageChanged.self) { received, tx, _ in try follow(received, in: tx) },
-            .batch(PassagesConfirmed.self) { received, tx, _ in try GateEvidence.store(received.map(\.event), in: tx) },
+            .batch(PassagesConfirmed.self) { received, tx, _ in try GateEvidence.store(received.map(\.event), in: tx) }.afterGathered(),
         ])
 
     /// Stores pupils' passages and deletes old ones. Either direction counts, since whoever leaves has been inside.

@@ -23,7 +23,7 @@ package enum WhenSomebodyPasses {
                     let people: [UUID] = recent.compactMap(\.personID)
                     try then(people, tx, outbox)
                     try WhenGateDataArrive.react(toPassagesOf: people, on: recent.map(\.day), at: Date(), in: tx, outbox)
-                },
+                }.gathered(for: .seconds(1)),
                 .batch(PassageChanged.self) { received, tx, outbox in
                     let first = SchoolZone.moscow.day(of: Date()) - kept
                     let recent: [Received<PassageChanged>] = received.filter { $0.event.day >= first }
@@ -34,7 +34,7 @@ package enum WhenSomebodyPasses {
                 },
                 .batch(PassagesConfirmed.self) { received, tx, outbox in
                     try WhenGateDataArrive.react(to: received.map(\.event), at: Date(), in: tx, outbox)
-                },
+                }.afterGathered(),
             ])
     }
 
