@@ -223,7 +223,7 @@ struct NewMarks {
     }
 
     static func differs(_ stored: String) -> Sentence {
-        Sentence("The gradebook has «%@» here, and that stays.", stored)
+        Sentence("The gradebook has «%@» here, and that stays. If it is wrong, the teacher corrects it in the gradebook.", stored)
     }
 
     private mutating func explain(_ wanted: GridWork, joining work: LessonWork?, of one: Cells) {
