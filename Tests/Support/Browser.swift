@@ -47,7 +47,14 @@ public actor Browser {
     public func post(
         _ path: String, _ form: [String: String] = [:], accept: String = "text/html", origin: String? = "https://localhost"
     ) async throws -> Seen {
-        let pairs = form.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }
+        try await post(path, fields: form.map { ($0, $1) }, accept: accept, origin: origin)
+    }
+
+    /// A form in which a name may come several times.
+    public func post(
+        _ path: String, fields: [(String, String)], accept: String = "text/html", origin: String? = "https://localhost"
+    ) async throws -> Seen {
+        let pairs = fields.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }
         let body = ByteBuffer(string: pairs.joined(separator: "&"))
         return try await send(.post, path, accept: accept, origin: origin, type: "application/x-www-form-urlencoded", body).seen
     }

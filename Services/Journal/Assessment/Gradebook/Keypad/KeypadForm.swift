@@ -28,7 +28,8 @@ package struct KeypadForm {
     private func press(_ visit: Visit) async throws -> Answer {
         let inputs = PressKey.inputs
         let reader = try await visit.formReader()
-        if let teacher = reader[inputs.teacher], teacher != visit.viewer.personID { throw Problem.notFound }
+        try PressKey.checkTeacher(of: reader)
+        if let batch = try PressBatch(reader) { return .json(try await batch.run(database, outbox)) }
         let refusal: PressKey.Refusal
         do {
             let (address, isElsewhere) = try await database.transaction { [outbox] tx -> (String, Bool) in
@@ -36,17 +37,17 @@ package struct KeypadForm {
                 let key = try reader.read(inputs.key)
                 let pupil = lesson.learners.pupils.map(\.id).first { $0 == reader[inputs.pupil] }
                 if key == .remark, let pupil, lesson.hasRemarks(for: pupil, visit) { return (lesson.remarks(of: pupil), true) }
-                try PressKey(lesson: lesson, reader: reader, outbox: outbox).run(key, in: tx)
+                if let effect = try PressKey(lesson: lesson, reader: reader).effect(of: key, in: tx) {
+                    try lesson.record([effect], visit, at: visit.now, in: tx, outbox: outbox)
+                }
                 let work = reader[inputs.work].map { inputs.work.text(of: $0, for: visit) }
                 return (lesson.address(query: ["pupil": pupil, "work": work, "ahead": reader[inputs.ahead] == true ? 1 : nil]), false)
             }
             return visit.wantsJSON && !isElsewhere ? .page(try await KeypadPage(for: visit, database, sent: reader)) : .seeOther(address)
-        } catch let refused as PressKey.Refusal {
-            refusal = refused
-        } catch let errors as FieldErrors {
-            refusal = PressKey.Refusal(text: errors.messages.values.sorted().joined(separator: " "))
+        } catch {
+            refusal = try PressKey.Refusal.from(error)
         }
         let page = try await KeypadPage(for: visit, database, sent: reader, refusal: refusal)
-        return .page(page, refusal.isConflict ? .conflict : .unprocessableContent)
+        return .page(page, refusal.status)
     }
 }

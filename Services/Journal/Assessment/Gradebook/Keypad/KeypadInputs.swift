@@ -54,4 +54,6 @@ struct KeypadInputs: Inputs {
     let ahead = EarlyMarks.inputs.ahead
     /// The hidden fields with each cell's text as the teacher last saw it.
     let cells = LessonInputs.Cells()
+    /// In place of all other fields: the presses of a ``PressBatch``, each a URL-encoded form.
+    let presses: Input<[String]> = Input.text("presses", maximumLength: 1 << 20).many
 }

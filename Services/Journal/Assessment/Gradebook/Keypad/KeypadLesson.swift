@@ -16,8 +16,8 @@ struct KeypadLesson: Sendable {
     let lock: LessonLock
     let rules: AssessmentRules
     let marking: LessonMarking
-    let written: WrittenLesson?
-    let cells: [UUID: LessonCells]
+    var written: WrittenLesson?
+    var cells: [UUID: LessonCells]
     let notes: NotesOfLesson
     let home: LessonAtHome
     /// The reader's own presses.

@@ -95,6 +95,8 @@ struct KeypadPage: Page {
     let last: Last?
     /// The chosen pupil's cell for the chosen work, for the gradebook's table.
     let cell: RecordedCell?
+    /// All the lesson's cells, if the gradebook's table asks for them.
+    let cells: [RecordedCell]?
     let question: Question?
     /// Whether the teacher has said that marks are meant for a lesson that has not begun.
     let isAhead: Bool
@@ -118,6 +120,7 @@ extension KeypadPage {
         let work = PressKey.inputs.work
         let ahead = PressKey.inputs.ahead
         let saved = Input.saved
+        let cells: Input<Bool> = Input.yesWhenSent("cells", value: "1")
     }
 
     static let query = Query()
@@ -147,6 +150,7 @@ extension KeypadPage {
         givesOnes = lesson.gives("1")
         last = Self.last(lesson, visit)
         cell = RecordedCell(asked, in: lesson, marks: read.marks, releases: read.releases)
+        cells = visit.isAsked(Self.query.cells) ? RecordedCell.all(in: lesson, marks: read.marks, releases: read.releases, visit) : nil
         question = refusal.map { Self.question($0, sent) }
         isAhead = asked[inputs.ahead] == true
         (isShut, lock) = (!lesson.lock.mayWrite, lesson.lock.words(visit))
@@ -188,7 +192,7 @@ extension KeypadPage {
             ? Last(text: visit.tr("Undone: %@", words), token: nil) : Last(text: "✓ " + visit.tr("Recorded: %@", words), token: first.token)
     }
 
-    private static func question(_ refusal: PressKey.Refusal, _ sent: FormReader?) -> Question {
+    static func question(_ refusal: PressKey.Refusal, _ sent: FormReader?) -> Question {
         let asksReason = refusal.errors[LessonLock.correction] != nil
         var values = refusal.again == nil ? [:] : sent?.form.values ?? [:]
         for (name, value) in refusal.again?.fields ?? [:] { values[name] = [value] }

@@ -5,6 +5,9 @@ import Postgres
 
 /// What one press on the keypad did to one cell.
 package struct LessonPress: Sendable {
+    /// A press's token, with the identifier that is derived from the token and the press's contents.
+    typealias Name = (id: UUID, token: UUID)
+
     let step: Int
     let id: UUID
     let token: UUID
@@ -60,25 +63,33 @@ package struct LessonPress: Sendable {
         }
     }
 
-    /// Records a press. The caller holds the lesson's lock.
-    static func add(
-        _ name: (id: UUID, token: UUID), _ cells: [UUID: CellEntry], place: Int, in lesson: KeypadLesson, by teacher: UUID, at now: Date,
-        in tx: borrowing Transaction
-    ) throws {
+    /// Records the effects that have a name, each as a step of its own. The caller holds the lesson's lock.
+    static func add(_ effects: [PressEffect], in lesson: KeypadLesson, by teacher: UUID, at now: Date, in tx: borrowing Transaction) throws
+    {
         let id = lesson.key.lessonID
-        let pupils = cells.sorted { $0.key < $1.key }
-        try tx.execute(
+        let rows: [LessonPress] = effects.enumerated().flatMap { index, effect -> [LessonPress] in
+            guard let name = effect.name else { return [] }
+            return lesson.home.asStored(effect.cells).map { pupil, entry in
+                LessonPress(
+                    step: index + 1, id: name.id, token: name.token, pupil: pupil, place: effect.place,
+                    was: lesson.cell(of: pupil, place: effect.place), became: entry, isUndone: false, at: now)
+            }
+        }
+        guard !rows.isEmpty else { return }
+        try tx.executeLater(
             """
             insert into lesson_press (lesson_id, step, person_id, place, id, token, was, became, pressed_by, pressed_at)
-            select \(id), (select coalesce(max(step), 0) + 1 from lesson_press where lesson_id = \(id)), person, \(place), \(name.id),
-                \(name.token), was, became, \(teacher), \(now)
-            from unnest(\(pupils.map(\.key)), \(pupils.map { JSON(StoredCell(lesson.cell(of: $0.key, place: place))) }),
-                \(pupils.map { JSON(StoredCell($0.value)) })) as pressed (person, was, became)
+            select \(id), (select coalesce(max(step), 0) from lesson_press where lesson_id = \(id)) + turn, person, place, id,
+                token, was, became, \(teacher), \(now)
+            from unnest(\(rows.map(\.step)), \(rows.map(\.pupil)), \(rows.map(\.place)), \(rows.map(\.id)), \(rows.map(\.token)),
+                \(rows.map { JSON(StoredCell($0.was)) }), \(rows.map { JSON(StoredCell($0.became)) }))
+                as pressed (turn, person, place, id, token, was, became)
             """)
     }
 
-    static func markUndone(step: Int, of lesson: UUID, in tx: borrowing Transaction) throws {
-        try tx.execute("update lesson_press set undone = true where lesson_id = \(lesson) and step = \(step)")
+    static func markUndone(steps: [Int], of lesson: UUID, in tx: borrowing Transaction) throws {
+        guard !steps.isEmpty else { return }
+        try tx.executeLater("update lesson_press set undone = true where lesson_id = \(lesson) and step = any(\(steps))")
     }
 
     package static func sweep(at now: Date, in tx: borrowing Transaction) throws {

@@ -1,12 +1,12 @@
 import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
-import Messaging
 import Postgres
 import Web
 
-/// Records one press on a lesson's keypad, once however often it arrives, by the rules of the gradebook's form.
+/// Checks one press on a lesson's keypad by the rules of the gradebook's form. It takes effect once, however often it arrives.
 struct PressKey {
     /// Why a press was not recorded.
     struct Refusal: Error, Sendable {
@@ -16,51 +16,67 @@ struct PressKey {
         /// The validation errors of the field with the reason for a correction.
         var errors = FieldErrors()
         var isConflict = false
+
+        var status: HTTPResponse.Status { isConflict ? .conflict : .unprocessableContent }
+
+        /// Returns the refusal that an error of a press means, and rethrows any other error.
+        static func from(_ error: any Error) throws -> Refusal {
+            if let errors = error as? FieldErrors { return Refusal(text: errors.messages.values.sorted().joined(separator: " ")) }
+            guard let refusal = error as? Refusal else { throw error }
+            return refusal
+        }
     }
 
     static let inputs = KeypadInputs()
     let lesson: KeypadLesson
     let reader: FormReader
-    let outbox: Outbox
 
     private var inputs: KeypadInputs { Self.inputs }
     private var visit: Visit { reader.visit }
 
-    /// - Throws: ``Refusal``, before anything is written.
-    func run(_ key: KeypadInputs.Key, in tx: borrowing Transaction) throws {
-        let token = reader[inputs.token] ?? UUID.v7(at: visit.now)
+    /// Throws if the press was queued by another user than the one who is signed in.
+    static func checkTeacher(of reader: FormReader) throws {
+        if let teacher = reader[inputs.teacher], teacher != reader.visit.viewer.personID { throw Problem.notFound }
+    }
+
+    static func name(of reader: FormReader) -> LessonPress.Name {
+        let token = reader[inputs.token] ?? UUID.v7(at: reader.visit.now)
         // Without scripts a page that comes back by «Back» sends its old token with another key.
         let contents = [
             reader.sentText(of: inputs.key), reader[inputs.pupil]?.text, reader.sentText(of: inputs.work), reader[inputs.comment],
         ]
-        let name = (id: UUID.derived(from: token, contents.map { $0 ?? "" }.joined(separator: "\n")), token: token)
-        guard !lesson.presses.contains(where: { $0.id == name.id }) else { return }
+        return (id: UUID.derived(from: token, contents.map { $0 ?? "" }.joined(separator: "\n")), token: token)
+    }
+
+    /// Returns what the press has to write; nil if it has taken effect before.
+    ///
+    /// - Throws: ``Refusal``.
+    func effect(of key: KeypadInputs.Key, in tx: borrowing Transaction) throws -> PressEffect? {
+        let name: LessonPress.Name = Self.name(of: reader)
+        guard !lesson.presses.contains(where: { $0.id == name.id }) else { return nil }
         guard lesson.lock.mayWrite else { throw Refusal(text: lesson.lock.words(visit) ?? "") }
+        var effect: PressEffect
         switch key {
         case .typed:
-            let cell: TypedCell = try TypedCell(reader, in: lesson)
-            if !cell.isStored { try write(cell, in: tx) }
-            let stored: [UUID: CellEntry] = lesson.home.asStored([cell.pupil: cell.entry])
-            try LessonPress.add(name, stored, place: cell.place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
+            effect = try typing(TypedCell(reader, in: lesson), name: name, in: tx)
         case .cell(let key):
             let (pupil, place, work, entry) = try change(by: key)
             try checkSchool(of: pupil, entry, in: tx)
-            try write([pupil: entry], place: place, work: work, in: tx)
-            let stored: [UUID: CellEntry] = lesson.home.asStored([pupil: entry])
-            try LessonPress.add(name, stored, place: place, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
+            effect = PressEffect(place: place, cells: [pupil: entry], work: work, name: name)
         case .absent:
-            let cells = absences()
-            try write(cells, place: LessonWork.first, in: tx)
-            let stored: [UUID: CellEntry] = lesson.home.asStored(cells)
-            try LessonPress.add(name, stored, place: LessonWork.first, in: lesson, by: visit.viewer.personID, at: visit.now, in: tx)
+            effect = PressEffect(place: LessonWork.first, cells: absences(), name: name)
         case .present:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
-            try write([:], place: LessonWork.first, in: tx)
+            effect = PressEffect(place: LessonWork.first, cells: [:])
         case .undo:
-            try undo(in: tx)
+            guard let restoring = try undoing() else { return nil }
+            effect = restoring
         case .remark:
             throw Refusal(text: visit.tr("Choose a pupil first."))
         }
+        if !effect.isStored { try checkReason(for: effect, in: tx) }
+        effect.reason = lesson.lock.reason(reader.form)
+        return effect
     }
 
     /// Returns the cell that a key changes and its new content.
@@ -142,48 +158,36 @@ struct PressKey {
             })
     }
 
-    /// Restores the cells of a press, except those that were changed again since.
-    private func undo(in tx: borrowing Transaction) throws {
+    /// Returns the effect that restores the cells of a press, except those that were changed again since.
+    private func undoing() throws -> PressEffect? {
         let token = reader[inputs.undone]
         let presses = lesson.presses.filter { $0.token == token }.latest
-        guard let first = presses.first, !first.isUndone else { return }
+        guard let first = presses.first, !first.isUndone else { return nil }
         let standing = presses.filter { lesson.cell(of: $0.pupil, place: $0.place) == $0.became }
         guard !standing.isEmpty, lesson.works[first.place] != nil else {
             throw Refusal(text: visit.tr("It cannot be undone: this lesson was changed meanwhile."), isConflict: true)
         }
-        try write(Dictionary(uniqueKeysWithValues: standing.map { ($0.pupil, $0.was) }), place: first.place, in: tx)
-        try LessonPress.markUndone(step: first.step, of: lesson.key.lessonID, in: tx)
+        let cells: [UUID: CellEntry] = Dictionary(uniqueKeysWithValues: standing.map { ($0.pupil, $0.was) })
+        return PressEffect(place: first.place, cells: cells, undoneStep: first.step)
     }
 
-    private func write(_ cell: TypedCell, in tx: borrowing Transaction) throws {
+    private func typing(_ cell: TypedCell, name: LessonPress.Name, in tx: borrowing Transaction) throws -> PressEffect {
         let entry: CellEntry = cell.entry
+        if cell.isStored { return PressEffect(place: cell.place, cells: [cell.pupil: entry], isStored: true, name: name) }
         try checkSchool(of: cell.pupil, entry, in: tx)
         try cell.checkSeen(in: tx)
         if entry.mark != nil, entry.mark != cell.stored.mark { try checkBegun() }
         let work: LessonWork? = entry.mark != nil || entry.owed != nil ? lesson.works[cell.place] : nil
-        try write([cell.pupil: entry], place: cell.place, work: work, isCompletion: cell.isCompletion, in: tx)
+        return PressEffect(place: cell.place, cells: [cell.pupil: entry], work: work, isCompletion: cell.isCompletion, name: name)
     }
 
-    private func write(
-        _ cells: [UUID: CellEntry], place: Int, work: LessonWork? = nil, isCompletion: Bool = false, in tx: borrowing Transaction
-    ) throws {
-        let lock = lesson.lock
-        let form = reader.form
-        let key = lesson.key
-        let written = lesson.written
-        if let errors = try lock.refusal(form, visit)
-            ?? lock.refusal(form, changing: [place: cells], lesson.cells, of: key.lessonID, in: tx)
+    /// Throws a refusal that asks why marks of a closed period are corrected.
+    private func checkReason(for effect: PressEffect, in tx: borrowing Transaction) throws {
+        let lock: LessonLock = lesson.lock
+        if let errors = try lock.refusal(reader.form, visit)
+            ?? lock.refusal(reader.form, changing: [effect.place: effect.cells], lesson.cells, of: lesson.key.lessonID, in: tx)
         {
             throw Refusal(text: errors[LessonLock.correction] ?? "", again: (visit.tr("Write"), [:]), errors: errors)
         }
-        var works = [LessonWork.first: RecordLesson.Work(work: written?.work ?? LessonWork())]
-        works[place] = RecordLesson.Work(work: work ?? written?.works[place] ?? LessonWork(), cells: cells)
-        works[place]?.isCompletion = isCompletion
-        try RecordLesson(
-            slot: key, school: lesson.learners.school, subject: lesson.slot.subject, topic: written?.topic, homework: written?.homework,
-            due: written?.due, works: works, teacher: visit.viewer.personID,
-            teacherName: try Directory.person(visit.viewer.personID, in: tx)?.name.initials ?? visit.viewer.name, reason: lock.reason(form)
-        ).run(at: visit.now, in: tx, outbox: outbox)
-        if lesson.begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
     }
 }

@@ -3,8 +3,11 @@ import Foundation
 import Kernel
 import Web
 
-/// The chosen pupil's cell as it is stored, with all that the gradebook's table redraws after a press.
+/// A pupil's cell as it is stored, with all that the gradebook's table redraws after a press.
 struct RecordedCell: Encodable, Sendable, Equatable {
+    let pupil: UUID
+    /// The position of the cell's work.
+    let place: Int
     /// The cell as the teacher would type it.
     let text: String
     /// How it looks in a lesson that is not open.
@@ -23,15 +26,27 @@ struct RecordedCell: Encodable, Sendable, Equatable {
         guard let pupil = asked[PressKey.inputs.pupil], lesson.learners.pupils.contains(where: { $0.id == pupil }),
             case .place(let place)? = asked[PressKey.inputs.work]
         else { return nil }
+        self.init(of: pupil, place: place, in: lesson, marks: marks, releases: releases, asked.visit)
+    }
+
+    static func all(in lesson: KeypadLesson, marks: [UUID: [WorkMark]], releases: Releases, _ visit: Visit) -> [RecordedCell] {
+        lesson.works.keys.sorted().flatMap { place in
+            lesson.learners.pupils.map { RecordedCell(of: $0.id, place: place, in: lesson, marks: marks, releases: releases, visit) }
+        }
+    }
+
+    private init(of pupil: UUID, place: Int, in lesson: KeypadLesson, marks: [UUID: [WorkMark]], releases: Releases, _ visit: Visit) {
+        self.pupil = pupil
+        self.place = place
         let day: Day = lesson.key.day
-        let period: StudyPeriods.Period = lesson.learners.period(on: day, today: asked.visit.today)
+        let period: StudyPeriods.Period = lesson.learners.period(on: day, today: visit.today)
         let counts: Bool = lesson.learners.counts(for: pupil, from: period.starts, to: period.ends)
         let addends: [Average.Addend] = counts ? (marks[pupil] ?? []).compactMap(\.addend) : []
         let isReleased: Bool = releases.release(of: pupil, from: lesson.slot.subject, on: day) != nil
         text = lesson.cell(of: pupil, place: place).text
         look = GradebookPage.cell(lesson.cells[pupil], place: place, isReleased: isReleased)
-        average = Average(of: addends, by: lesson.rules).text(asked.visit.language)
-        explained = Average.explanation(of: addends, asked.visit.language, by: lesson.rules)
+        average = Average(of: addends, by: lesson.rules).text(visit.language)
+        explained = Average.explanation(of: addends, visit.language, by: lesson.rules)
         work = lesson.written?.work.title
         weight = lesson.written?.work.weightText
     }

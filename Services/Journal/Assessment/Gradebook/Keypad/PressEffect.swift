@@ -1,0 +1,58 @@
+import Directory
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Web
+
+/// What a press that has passed all its checks is going to write.
+struct PressEffect {
+    /// The position of the work whose cells it sets.
+    let place: Int
+    let cells: [UUID: CellEntry]
+    /// The work, where the press creates it or gives it a title.
+    var work: LessonWork?
+    var isCompletion: Bool = false
+    /// Why marks of a closed period are corrected.
+    var reason: String?
+    /// Whether the cells say this already, so that only the press itself is stored.
+    var isStored: Bool = false
+    /// The name under which the press is stored; nil for one that cannot be undone.
+    var name: LessonPress.Name?
+    /// The step of the press that it undoes.
+    var undoneStep: Int?
+
+    /// Whether one ``RecordLesson`` can write both effects, provided that their cells differ.
+    func combines(with other: PressEffect) -> Bool { reason == other.reason && isCompletion == other.isCompletion }
+}
+
+extension KeypadLesson {
+    /// Writes effects on different cells, which all combine, with as many statements as one of them needs.
+    /// The lesson must have been read under its lock, and is out of date afterwards.
+    func record(_ effects: [PressEffect], _ visit: Visit, at now: Date, in tx: borrowing Transaction, outbox: Outbox) throws {
+        let teacher: UUID = visit.viewer.personID
+        let changing: [PressEffect] = effects.filter { !$0.isStored }
+        if let first = changing.first {
+            try RecordLesson(
+                slot: key, school: learners.school, subject: slot.subject, topic: written?.topic, homework: written?.homework,
+                due: written?.due, works: recordedWorks(after: changing), teacher: teacher,
+                teacherName: try Directory.person(teacher, in: tx)?.name.initials ?? visit.viewer.name, reason: first.reason
+            ).run(at: now, in: tx, outbox: outbox)
+            if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
+        }
+        try LessonPress.add(effects, in: self, by: teacher, at: now, in: tx)
+        try LessonPress.markUndone(steps: effects.compactMap(\.undoneStep), of: key.lessonID, in: tx)
+    }
+
+    private func recordedWorks(after effects: [PressEffect]) -> [Int: RecordLesson.Work] {
+        var all: [Int: RecordLesson.Work] = [LessonWork.first: RecordLesson.Work(work: written?.work ?? LessonWork())]
+        for effect in effects {
+            var one: RecordLesson.Work = all[effect.place] ?? RecordLesson.Work(work: written?.works[effect.place] ?? LessonWork())
+            one.work = effect.work ?? one.work
+            one.cells.merge(effect.cells) { $1 }
+            one.isCompletion = effect.isCompletion
+            all[effect.place] = one
+        }
+        return all
+    }
+}

@@ -1,0 +1,126 @@
+import Foundation
+import HTTPTypes
+import Kernel
+import Postgres
+import Service
+import Support
+import Testing
+import Web
+
+@testable import Journal
+@testable import JournalCore
+
+/// Today is Friday, 20 November 2026, 12:47; biology was the third lesson, and the second on Wednesday.
+@Suite("Presses that come in one request", .serialized, .database(JournalService.migrations)) struct PressBatchTests {
+    private typealias Press = [String: String]
+
+    private struct Cell: Decodable, Equatable {
+        let text: String
+        let average: String?
+    }
+
+    private struct Outcome: Decodable {
+        let token: String?
+        let status: Int
+        let cell: Cell?
+    }
+
+    private struct Reply: Decodable {
+        let results: [Outcome]?
+        let cells: [Cell]?
+    }
+
+    private let school: School = School()
+    private var keypad: String { school.lesson + "/keypad" }
+
+    private func typed(_ text: String, for pupil: UUID, place: Int = 1, _ more: Press = [:]) -> Press {
+        let field: String = PressKey.inputs.cells.cell(pupil, place: place).name
+        return ["key": "typed", "press": UUID.v7().text, "pupil": pupil.text, "work": "\(place)", field: text].merging(more) { $1 }
+    }
+
+    private func undo(_ press: Press) -> Press { ["key": "undo", "press": UUID.v7().text, "undone": press["press"] ?? ""] }
+
+    private func post(_ presses: [Press], by teacher: Browser) async throws -> (status: Int, results: [Outcome]) {
+        let forms: [String] = presses.map { press in
+            press.map { "\($0)=\($1.addingPercentEncoding(withAllowedCharacters: .alphanumerics) ?? "")" }.joined(separator: "&")
+        }
+        let answer: Browser.Seen = try await teacher.post(keypad, fields: forms.map { ("presses", $0) })
+        return (answer.status.code, (try? JSONDecoder().decode(Reply.self, from: Data(answer.body.utf8)))?.results ?? [])
+    }
+
+    private func cells(at address: String, by teacher: Browser) async throws -> [Cell] {
+        let body: String = try await teacher.get(address + ".json?cells=1").body
+        return try #require(try JSONDecoder().decode(Reply.self, from: Data(body.utf8)).cells)
+    }
+
+    @Test("a batch does what its presses do one by one, and nothing more when it is repeated", arguments: Seeds.of(1...8))
+    func likeSinglePresses(seed: Int) async throws {
+        try await school.story { client in
+            var random: SeededGenerator = SeededGenerator(seed: seed)
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let alone: String = keypad.replacing("2026-11-20/3", with: "2026-11-18/2")
+            for address in [keypad, alone] { _ = try await teacher.post(address, ["key": "4", "pupil": school.masha.text, "work": "Д"]) }
+            let texts: [String] = ["", "4", "5", "5-", "н", "3 у доски", ".", "7"]
+            var presses: [Press] = []
+            var statuses: [Int] = []
+            for _ in 1...16 {
+                let pupil: UUID = Bool.random(using: &random) ? school.masha : school.egor
+                var press: Press = typed(
+                    texts.randomElement(using: &random) ?? "", for: pupil, place: Int.random(in: 1...2, using: &random))
+                let earlier: Press? = presses.last { $0["pupil"] == pupil.text && $0["work"] == press["work"] }
+                press["after"] = earlier?["undone"] ?? earlier?["press"]
+                press["seen"] = texts[Int.random(in: 0...3, using: &random) / 3]
+                if let earlier, Int.random(in: 0...3, using: &random) == 0 { press.merge(undo(earlier)) { $1 } }
+                presses.append(press)
+                let status: Int = try await teacher.post(alone, press).status.code
+                statuses.append(status == 303 ? 200 : status)
+            }
+            try await expectEqual(post(presses, by: teacher).results.map(\.status), statuses)
+            let versions: SQL = "select version from mark union all select version from attendance order by 1"
+            let written: [Int64] = try await school.database.rows(versions, as: Int64.self)
+            try await expectEqual(post(presses, by: teacher).results.map(\.token), presses.map { $0["press"] })
+            try await expectEqual(school.database.rows(versions, as: Int64.self), written)
+            try await expectEqual(cells(at: keypad, by: teacher), cells(at: alone, by: teacher))
+        }
+    }
+
+    @Test("a refused press refuses no other, each is undone alone, and a cell typed twice has both steps in its history")
+    func ownOutcomes() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let five: Press = typed("5", for: school.egor)
+            // The conflict would be none in the repeated batch, where the cell holds «4».
+            let presses: [Press] = [
+                typed("2", for: school.masha, ["seen": "4"]), typed("5", for: school.mother), ["key": "present"],
+                typed("7", for: school.egor),
+                five, typed("3", for: school.masha), typed("4", for: school.masha, ["seen": "3"]), five,
+            ]
+            let results: [Outcome] = try await post(presses, by: teacher).results
+            #expect(results.map(\.status) == [409, 404, 400, 422, 200, 200, 200, 200])
+            #expect(results.prefix(2).map(\.cell) == [Cell(text: "4", average: "4,00"), nil])
+            try await expectEqual(school.database.rows("select value from mark_change order by changed_at", as: String.self), ["3", "4"])
+            _ = try await post(presses + [undo(five)], by: teacher)
+            try await expectEqual(post([typed("5", for: school.egor, ["teacher": school.director.text])], by: teacher).status, 404)
+            try await expectEqual(post(Array(repeating: five, count: PressBatch.mostPresses + 1), by: teacher).status, 400)
+            try await expectEqual(cells(at: keypad, by: teacher).map(\.text), ["", "4"])
+        }
+    }
+
+    @Test("marks for several pupils take as many statements as a mark for one")
+    func sharedWork() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            var counts: [Int] = []
+            var seen: String = ""
+            for (mark, pupils) in [("3", [school.masha, school.egor]), ("4", [school.masha, school.egor]), ("5", [school.masha])] {
+                let log: StatementLog = StatementLog()
+                let presses: [Press] = pupils.map { typed(mark, for: $0, ["seen": seen]) }
+                let results: [Outcome] = try await log.noting { try await post(presses, by: teacher).results }
+                #expect(results.map(\.cell?.text) == pupils.map { _ in mark })
+                counts.append(log.statements.count)
+                seen = mark
+            }
+            #expect(counts[1] == counts[2] && counts[2] > 0)
+        }
+    }
+}
