@@ -53,6 +53,8 @@ STAND_IN = """\
         proxy_pass_request_body off;
         proxy_set_header Content-Length "";
         proxy_set_header X-Forwarded-For $remote_addr;
+        proxy_set_header Cookie $zvonok_cookies;
+        proxy_set_header Zvonok-Proxy assets;
         proxy_set_header Zvonok-Failed "$request_method $request_uri";
         proxy_read_timeout 5s;
         proxy_intercept_errors on;
@@ -60,17 +62,37 @@ STAND_IN = """\
         error_log /dev/null;
     }}"""
 
+SHARED_ASSET_PATH = r'~ "^/shared(?<zvonok_asset>/assets/[\w-]+\.[0-9a-f]{12}\.\w+)\z"'
+SHARED_ASSET = """\
+    location {location} {{
+        gzip_comp_level 6;
+        gzip_min_length 200;
+        proxy_pass http://{name}/{name}$zvonok_asset;
+        proxy_read_timeout 5s;
+        proxy_intercept_errors on;
+        error_page 404 500 502 503 504 = {following};
+    }}"""
+
+
+def shared_assets() -> str:
+    """The locations that ask the referring page's service for a shared asset, and then every service in turn."""
+    chain = [SHARED_ASSET_PATH, *(f"@asset_{name}" for name in SERVICES), "@no_asset"]
+    return "\n".join(
+        SHARED_ASSET.format(location=chain[step], name=name, following=chain[step + 1])
+        for step, name in enumerate(["$zvonok_referrer", *SERVICES]))
+
 
 def site(ports: dict[str, int], **values: str) -> str:
     """`deploy/proxy.conf` filled in: `listen`, `name`, `host` (what services take for the host), `tls` (a folder) and `log`."""
     upstreams = "\n".join(
-        f"upstream {name} {{\n    server 127.0.0.1:{ports[name]} max_fails=0;\n    keepalive 16;\n    keepalive_timeout 50s;\n}}"
-        for name in SERVICES)
+        f"upstream {name}{use} {{\n    server 127.0.0.1:{ports[name]} max_fails=0;\n    keepalive 16;\n    keepalive_timeout 50s;\n}}"
+        for name in SERVICES for use in ("", "_renewal"))
     locations = "\n".join(LOCATIONS.format(name=name) for name in SERVICES)
     chain = [f"@outage_{name}" for name in SERVICES[1:]] + ["@away"]
     stand_ins = "\n".join(STAND_IN.format(name=name, following=following) for name, following in zip(SERVICES, chain, strict=True))
     text = (ROOT / "deploy" / "proxy.conf").read_text()
-    for name, value in {**values, "fonts": str(FONTS), "upstreams": upstreams, "locations": locations, "stand-ins": stand_ins}.items():
+    parts = {"upstreams": upstreams, "locations": locations, "stand-ins": stand_ins, "assets": shared_assets()}
+    for name, value in {**values, **parts, "fonts": str(FONTS), "services": "|".join(SERVICES)}.items():
         text = text.replace(f"@{name}@", value)
     return text
 
