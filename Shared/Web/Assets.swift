@@ -29,6 +29,8 @@ public struct Assets: Sendable {
         var description: String { "a script's import is missing or circular: \(chain.joined(separator: " → "))" }
     }
 
+    private static let sharedNames: Set<String> = Set(sources(nil).keys)
+
     private let prefix: String
     /// The name under which each asset is served.
     private var servedNames: [String: String] = [:]
@@ -109,6 +111,13 @@ public struct Assets: Sendable {
 
     /// The address of an asset; the plain name for one that does not exist, so that a test finds it.
     public func address(of name: String) -> String { knownAddress(of: name) ?? "missing-asset-\(name)" }
+
+    /// Returns the template text of an asset's address. For a shared asset, the page's frame chooses the common address or the service's.
+    func template(ofAddress name: String) -> String {
+        guard Self.sharedNames.contains(name), let served: String = servedNames[name] else { return address(of: name) }
+        return "{{#frame.sharesAssets}}/shared{{/frame.sharesAssets}}{{^frame.sharesAssets}}\(prefix){{/frame.sharesAssets}}/assets/"
+            + served
+    }
 
     private func knownAddress(of name: String) -> String? { servedNames[name].map { "\(prefix)/assets/\($0)" } }
 

@@ -46,8 +46,13 @@ struct Frame: Sendable {
     let form: String
     /// Why the page's form does not work yet.
     let holdNotice: String?
+    /// Whether the shared assets come from the proxy's common address.
+    let sharesAssets: Bool
 
-    init(for visit: Visit, title: String, section: String) {
+    /// Released scripts store these sections for use offline, and find their files only under the service's own address.
+    private static let selfContained: Set<String> = ["till", "roll-call"]
+
+    init(for visit: Visit, title: String, section: String, shownChild: UUID? = nil) {
         let entries = Navigation.entries(for: visit)
         pocket = Pocket.pages(of: visit.viewer, among: entries)?.joined(separator: " ")
         texts = visit.language
@@ -55,7 +60,8 @@ struct Frame: Sendable {
         zone = visit.zone.identifier
         self.title = title
         name = visit.isSignedIn ? visit.viewer.name : nil
-        let menu = entries.isEmpty ? nil : Signposts(for: visit, entries: entries, section: section)
+        let child: UUID? = visit.childOfMenu(showing: shownChild)
+        let menu = entries.isEmpty ? nil : Signposts(for: visit, entries: entries, section: section, child: child)
         self.menu = menu
         shortName = menu.map { Self.short(visit.viewer, on: $0.side) }
         schools = visit.schools.map { school in
@@ -76,6 +82,7 @@ struct Frame: Sendable {
         }
         form = UUID.v7(at: visit.now).text
         holdNotice = visit.holdNotice
+        sharesAssets = ProxyOffer.assets.isMade(in: visit.head) && !Self.selfContained.contains(section)
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")
     }

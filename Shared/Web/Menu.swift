@@ -10,6 +10,8 @@ struct Menu: Decodable, Sendable {
         /// The section's title in English; it is translated through the catalogue.
         let title: String
         let address: String
+        /// The route of one child's page, where `address` only redirects to it.
+        let childRoute: String?
         let icon: String
         /// The module that a school must have connected for it (SC-03); nil for what every school has.
         let module: String?

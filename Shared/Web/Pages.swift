@@ -81,7 +81,7 @@ public struct Pages: Sendable {
     static func translated(_ text: String, _ language: Language, _ catalogue: Catalogue, _ assets: Assets) -> String {
         text.replacing(marker) { match in
             let key = String(match.output.1)
-            if key.hasPrefix("asset:") { return assets.address(of: String(key.dropFirst("asset:".count))) }
+            if key.hasPrefix("asset:") { return assets.template(ofAddress: String(key.dropFirst("asset:".count))) }
             if key.hasPrefix("module:") { return assets.tags(ofModule: String(key.dropFirst("module:".count))) }
             return catalogue.text(key, language).htmlEscaped
         }

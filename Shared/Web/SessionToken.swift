@@ -49,6 +49,8 @@ public struct SessionToken: JWTPayload, Sendable {
     public var starts: [String]?
     /// Topics that no child's grant opens to this guardian: their sections would only lead to a refusal. Older tokens name none.
     public var closed: [String]?
+    /// The topics that are open to this guardian for only some of his children; nil in older tokens.
+    public var partlyClosed: [String]?
     /// Until when his last password or code lets him do grave acts; nil where no school of his asks again.
     public var provedUntil: Date?
 

@@ -1,4 +1,5 @@
 import Directory
+import Foundation
 
 /// A user's navigation as one page shows it: the top row, the second row, a phone's bar and the list of all sections.
 struct Signposts: Sendable {
@@ -60,7 +61,7 @@ struct Signposts: Sendable {
     /// The width of a phone's second row in letters, with `gap` more for each link and `rest` for «More».
     private static let narrowRow = (letters: 46, gap: 2, rest: 7)
 
-    init(for visit: Visit, entries: [Menu.Entry], section own: String) {
+    init(for visit: Visit, entries: [Menu.Entry], section own: String, child: UUID?) {
         let host: String? = Navigation.staff.first { $0.section == own }?.tabOf
         let section: String = entries.first { $0.section == host }?.section ?? own
         let side = Self.side(for: visit, section: section)
@@ -70,8 +71,9 @@ struct Signposts: Sendable {
         func link(_ key: String) -> Link? {
             open[key].map { entry in
                 Link(
-                    key: key, title: visit.tr(entry.title), address: entry.address, icon: "icons/\(entry.icon)", isCurrent: key == section,
-                    holds: isFamily ? entry.holds.map { visit.tr($0) } : nil, note: entry.note.map { visit.tr($0) },
+                    key: key, title: visit.tr(entry.title), address: visit.link(to: entry, for: child), icon: "icons/\(entry.icon)",
+                    isCurrent: key == section, holds: isFamily ? entry.holds.map { visit.tr($0) } : nil,
+                    note: entry.note.map { visit.tr($0) },
                     unread: entry.isCounted == true ? key : nil)
             }
         }

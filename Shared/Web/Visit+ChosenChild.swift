@@ -1,4 +1,5 @@
 import Directory
+import Events
 public import Foundation
 import HTTPTypes
 import Kernel
@@ -21,6 +22,19 @@ extension Visit {
 
     /// Whether a person opens the page. Scripts that fetch fragments or keep copies accept `text/html` alone.
     var isOpenedByReader: Bool { method == .get && (isNavigation || head[.accept]?.contains("application/xhtml+xml") == true) }
+
+    /// Returns the child whom the menu's links name: the pupil himself, else the child of this page, the chosen one or the first.
+    func childOfMenu(showing shown: UUID?) -> UUID? {
+        viewer.isPupil ? viewer.personID : ownChildInAddress ?? own(shown) ?? chosenChild ?? viewer.children.first?.id
+    }
+
+    /// Returns the address of a section for a child. Where it may be closed for that child, the service chooses one by a redirect.
+    func link(to entry: Menu.Entry, for child: UUID?) -> String {
+        guard let route: String = entry.childRoute, let child, partlyClosed?.contains(entry.topic?.rawValue ?? "") == false else {
+            return entry.address
+        }
+        return route.replacing("{child}", with: child.text)
+    }
 
     fileprivate func own(_ id: UUID?) -> UUID? { viewer.children.first { $0.id == id }?.id }
 }

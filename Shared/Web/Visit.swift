@@ -37,6 +37,8 @@ public struct Visit: Sendable {
 
     /// The first pages of the reader's roles, as the token names them.
     var starts: [String]? = nil
+    /// The topics that are open to the user for only some of his children; nil if the token does not say.
+    var partlyClosed: [String]? = nil
     /// As the token names it.
     var provedUntil: Date? = nil
     /// Why the page's form does not work yet.

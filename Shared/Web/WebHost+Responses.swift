@@ -25,7 +25,7 @@ extension WebHost {
                 body = .init(byteBuffer: ByteBuffer(bytes: try Self.encoder.encode(page)))
             } else {
                 headers[.contentType] = "text/html; charset=utf-8"
-                let frame = Frame(for: visit, title: page.title, section: page.section)
+                let frame = Frame(for: visit, title: page.title, section: page.section, shownChild: page.shownChild)
                 body = .init(byteBuffer: ByteBuffer(string: pages.render(page, frame: frame)))
             }
         }
@@ -80,7 +80,9 @@ extension WebHost {
     }
 
     /// To sign in, or to have an expired token renewed and come back.
-    func signIn(_ request: Request, _ visit: Visit, expired: Bool) -> Response {
+    ///
+    /// - Parameter isQuick: whether the page comes soon enough to carry the new cookies, which are lost if the user gives up on it.
+    func signIn(_ request: Request, _ visit: Visit, expired: Bool, isQuick: Bool = false) -> Response {
         if visit.wantsJSON || visit.asksForEvents {
             return problemResponse(Problem(.unauthorized, "You are not signed in"), visit)
         }
@@ -98,6 +100,7 @@ extension WebHost {
             renewable
             ? Routes.address("/identity/session/renewal", query: ["to": wanted])
             : Routes.address("/identity/sign-in", query: ["to": wanted])
+        if renewable, isQuick, visit.isOpenedByReader, ProxyOffer.renewal.isMade(in: visit.head) { headers[.xAccelRedirect] = "@renewal" }
         return Response(status: .seeOther, headers: headers)
     }
 
@@ -208,11 +211,14 @@ extension HTTPField.Name {
     static let secFetchSite = HTTPField.Name("Sec-Fetch-Site")!
     static let xForwardedFor = HTTPField.Name("X-Forwarded-For")!
     static let xAccelBuffering = HTTPField.Name("X-Accel-Buffering")!
+    static let xAccelRedirect = HTTPField.Name("X-Accel-Redirect")!
     static let referrerPolicy = HTTPField.Name("Referrer-Policy")!
     static let xContentTypeOptions = HTTPField.Name("X-Content-Type-Options")!
     static let serviceWorkerAllowed = HTTPField.Name("Service-Worker-Allowed")!
     /// The method and address of a request that another service did not answer.
     static let zvonokFailed = HTTPField.Name("Zvonok-Failed")!
+    /// The proxy's offers, with spaces between them.
+    static let zvonokProxy = HTTPField.Name("Zvonok-Proxy")!
     /// Whose page it is: the identifier of who is signed in.
     static let zvonokReader = HTTPField.Name("Zvonok-Reader")!
 }

@@ -14,7 +14,7 @@ public import Postgres
 ///
 /// - Nobody, or a token that is not ours: a page goes to the sign-in and back (303), a program gets 401.
 /// - An expired token: a page goes to the renewal and back (303), a form too, with what was typed (307); a program gets 401, and `app.js`
-///   renews once and asks again.
+///   renews once and asks again. A proxy may follow the redirects of a page itself (``ProxyOffer``).
 /// - A stranger, or something that is not there: 404, the same to the byte.
 /// - A guardian whose grant lacks the topic: «not open to you», 403.
 /// - Rights that have changed and not arrived here: «access is being updated», 503.
@@ -187,7 +187,7 @@ public struct WebHost: Sendable {
                 } catch .unavailable {
                     throw Problem.unavailable
                 } catch {
-                    return signIn(request, visit, expired: error == .expired)
+                    return signIn(request, visit, expired: error == .expired, isQuick: !route.isHeavy)
                 }
                 outside = outline(request, parameters, now, token: token, body: body)
                 visit = outside
@@ -321,6 +321,7 @@ public struct WebHost: Sendable {
             catalogue: pages.catalogue)
         visit.oversize = body.oversize
         visit.starts = token?.starts
+        visit.partlyClosed = token?.partlyClosed
         visit.provedUntil = token?.provedUntil
         return visit
     }

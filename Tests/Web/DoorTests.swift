@@ -70,6 +70,7 @@ private final class Kept<Value: Sendable>: Sendable {
         book.page("/test/children/{child}/money", .seeMoney, about: .child(parameter: "child")) { _ in Hello(heading: "money") }
         book.post("/test/children/{child}/diary", .seeDiary, about: .child(parameter: "child")) { .seeOther("/done?\(try await $0.form()["a"] ?? "")") }
         book.page("/test/diary", .seeDiary, about: .oneself) { _ in Hello(heading: "all diaries") }
+        book.report("/test/report", .seeDiary, about: .oneself) { _ in Hello(heading: "report") }
         book.get("/test/first", .seeDiary, about: .oneself) { _ in .seeOther("/test/diary") }
         book.page("/test/letters", .chooseAlerts, about: .oneself) { _ in Hello(heading: "letters") }
         book.page("/test/desk", .seeDiary, about: .anySchool) { visit in
@@ -365,6 +366,27 @@ private final class Kept<Value: Sendable>: Sendable {
             #expect(nobody.status == .notFound && String(buffer: nobody.body).contains("Nobody has this card"))
             let open = try await get(client, "/test/open", nil)
             #expect(open.status == .ok && String(buffer: open.body).contains("out"))
+        }
+    }
+
+    @Test("only a proxy that offers it serves shared assets and renews a token, and it renews only for a quick page that a person opens")
+    func proxyOffers() async throws {
+        let expired: String = "\(SessionToken.cookie)=\(try await token(now: Date() - 900))"
+        try await withClient { client in
+            func ask(_ path: String, _ method: HTTPRequest.Method = .get, without: HTTPField.Name = .age) async throws -> TestResponse {
+                var headers: HTTPFields = [.zvonokProxy: "assets renewal", .cookie: expired, .accept: "text/html,application/xhtml+xml"]
+                headers[without] = nil
+                return try await client.execute(uri: path, method: method, headers: headers)
+            }
+            let diary: String = "/test/children/\(child.text)/diary"
+            try await expectEqual(ask(diary).headers[.xAccelRedirect], "@renewal")
+            let others: [TestResponse] = try await [
+                ask(diary, .post), ask(diary, .head), ask("/test/report"), ask(diary, without: .zvonokProxy), ask(diary, without: .cookie),
+                ask(diary, without: .accept),
+            ]
+            for other in others { expect(other.status.kind == .redirection && other.headers[.xAccelRedirect] == nil) }
+            try await expect(String(buffer: ask("/test/offline").body).contains("href=\"/shared/assets/zvonok."))
+            try await expect(String(buffer: ask("/test/offline", without: .zvonokProxy).body).contains("href=\"/test/assets/zvonok."))
         }
     }
 

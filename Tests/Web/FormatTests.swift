@@ -50,8 +50,9 @@ import Testing
     }
 
     @Test("markers become texts of the language, escaped; a missing translation is found") func markers() throws {
-        let pages = try Pages(nil, prefix: "/test")
-        let text = Pages.translated("<b>[[Home]]</b> [[asset:zvonok.css]]", .russian, pages.catalogue, pages.assets)
+        var pages = try Pages(nil, prefix: "/test")
+        try pages.add("marked", "<b>[[Home]]</b> [[asset:zvonok.css]]")
+        let text: String = pages.render("", template: "marked", language: .russian) ?? ""
         #expect(text.hasPrefix("<b>Главная</b> /test/assets/zvonok."))
         #expect(!text.contains("missing-asset"))
         let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent().appendingPathComponent("../../Shared/Web").standardized.path

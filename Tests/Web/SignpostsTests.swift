@@ -128,6 +128,23 @@ import Testing
         }
     }
 
+    @Test("Links name the child, unless the section may be closed for that child") func linksOfChild() throws {
+        func diary(_ visit: Visit, partlyClosed: [String]? = ["money"], shown: UUID? = nil) -> String? {
+            var visit: Visit = visit
+            visit.partlyClosed = partlyClosed
+            return Frame(for: visit, title: "", section: "home", shownChild: shown).menu?.bar.first { $0.key == "diary" }?.address
+        }
+        let ofMasha: String = "/journal/children/\(Self.masha.text)/diary"
+        let chosen: Visit = try opening(Self.mother, cookie: "__Host-child=\(Self.egor.text)")
+        let pupil: Viewer = Viewer(personID: Self.masha, sessionID: .v7(), rightsNumber: 1, name: "", isPupil: true)
+        expectEqual(diary(chosen), "/journal/children/\(Self.egor.text)/diary")
+        expectEqual(diary(chosen, shown: Self.masha), ofMasha)
+        try expectEqual(diary(opening(Self.mother), shown: .v7()), ofMasha)
+        try expectEqual(diary(opening(pupil)), ofMasha)
+        expectEqual(diary(chosen, partlyClosed: ["diary"]), "/journal/diary")
+        expectEqual(diary(chosen, partlyClosed: nil), "/journal/diary")
+    }
+
     @Test("Only a page that a person opens about his own child changes the choice") func keeping() throws {
         func kept(_ visit: Visit) -> [String] {
             Answer.page(StatePage.notFound(visit)).keepingChoices(of: visit).fields[values: .setCookie]

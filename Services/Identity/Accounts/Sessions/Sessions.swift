@@ -214,6 +214,8 @@ struct SignedInPerson: Sendable, Equatable {
     var willLeadClass: Bool = false
     /// His children who have left their schools.
     var leavers: [Child] = []
+    /// The topics that are open to him for only some of his children.
+    var partlyClosed: Set<Topic> = []
 
     var hasOnlyLeavers: Bool { children.isEmpty && !leavers.isEmpty }
 
@@ -236,6 +238,7 @@ struct SignedInPerson: Sendable, Equatable {
         }
         let children = family.filter { !$0.hasLeft }
         let open = Set(children.flatMap(\.topics))
+        let partlyClosed: Set<Topic> = open.filter { topic in children.contains { !$0.topics.contains(topic) } }
         func named(whoLeft: Bool) -> [Child] {
             family.filter { $0.hasLeft == whoLeft }.map { id, name, accent, _, _ in
                 // Two Annas in a family are told apart by the surname's letter.
@@ -272,7 +275,7 @@ struct SignedInPerson: Sendable, Equatable {
                 rolesAtRegisters: held.filter(\.isAtRegister).compactMap { Role(rawValue: $0.role) },
                 rolesAtOrganisations: held.filter(\.isAtOrganisation).compactMap { Role(rawValue: $0.role) },
                 hasClasses: row["has_classes"], hasGuard: row["has_guard"], hasLibrarian: row["has_librarian"],
-                willLeadClass: row["will_lead_class"], leavers: named(whoLeft: true))
+                willLeadClass: row["will_lead_class"], leavers: named(whoLeft: true), partlyClosed: partlyClosed)
         }
     }
 }

@@ -214,6 +214,7 @@ struct SignInRoutes: Sendable {
         let token = try await cabinet.signer.token(for: person, session: session, now: now)
         // The token's cookie outlives the token: a browser that shows an expired one is sent to the renewal.
         let seconds = max(1, Int(session.expiresAt.timeIntervalSince(now)))
+        // The proxy takes the token from the first cookie.
         return answer.settingCookie(SessionToken.cookie, token, seconds: seconds)
             .settingCookie(SessionToken.renewalCookie, session.renewal.text, seconds: seconds)
             .with(.cacheControl, "no-store")
@@ -243,6 +244,7 @@ struct SignInRoutes: Sendable {
             return cleared(isFetch ? Self.unauthorized : signInPage(why: "ended"))
         }
         return try await cookies(isFetch ? .noContent : isForm ? .repeated(at: to) : .seeOther(to), person, session, now)
+            .replayedByProxy(of: visit)
     }
 
     private static let unauthorized = Answer.bytes(

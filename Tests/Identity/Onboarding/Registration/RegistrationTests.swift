@@ -44,6 +44,10 @@ import Testing
         try await school.database.execute("update person set birth_on = '2000-01-01' where id = \(person.children[1].id)")
         let redated: SignedInPerson? = try await school.database.read { try SignedInPerson.read(olga, in: $0) }
         #expect(redated?.children.map(\.name) == ["Анна", "Пётр"])
+        try await school.database.execute(
+            "update guardianship set topics = array_remove(topics, 'diary') where child_id = \(person.children[0].id)")
+        let limited: SignedInPerson? = try await school.database.read { try SignedInPerson.read(olga, in: $0) }
+        expect(person.partlyClosed.isEmpty && limited?.partlyClosed == [.diary])
         try await school.database.execute("update person set ended = true where id = \(person.children[0].id)")
         let later = try #require(try await school.database.read { try SignedInPerson.read(olga, in: $0) })
         #expect(later.children.map(\.name) == ["Пётр"] && later.leavers.map(\.name) == ["Анна"])
