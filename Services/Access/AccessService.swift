@@ -63,7 +63,7 @@ import Web
     }
 
     static let republications: [Republication] = [
-        .of(CardChanged.self, revision: 2) { page, tx in try Card.page(page, in: tx).map(\.changed) },
+        .of(CardChanged.self, revision: 3) { page, tx in try Card.page(page, in: tx) },
         .of(DeviceChanged.self) { page, tx in try Device.page(page, in: tx).map(\.changed) },
         .of(SilenceChanged.self, revision: 2, Silence.page),
         .of(LoanChanged.self) { page, tx in try Loan.page(page, in: tx).map(\.changed) },

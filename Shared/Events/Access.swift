@@ -51,10 +51,14 @@ public struct CardChanged: VersionedEvent {
     public let validUntil: Day?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
+    /// Whether only the school may unblock it; nil from an older Access.
+    public let isBlockedBySchool: Bool?
+    /// When it was issued, or its status, number or term last changed; nil from an older Access.
+    public let changedAt: Date?
 
     public init(
         cardID: UUID, version: Int64, personID: UUID, number: String, kind: CardKind, status: CardStatus,
-        validUntil: Day? = nil, ended: Bool = false
+        validUntil: Day? = nil, ended: Bool = false, isBlockedBySchool: Bool? = nil, changedAt: Date? = nil
     ) {
         self.cardID = cardID
         self.version = version
@@ -64,6 +68,8 @@ public struct CardChanged: VersionedEvent {
         self.status = status
         self.validUntil = validUntil
         self.ended = ended
+        self.isBlockedBySchool = isBlockedBySchool
+        self.changedAt = changedAt
     }
 
     public var aggregate: UUID { cardID }
@@ -71,7 +77,7 @@ public struct CardChanged: VersionedEvent {
     public static var example: CardChanged {
         CardChanged(
             cardID: Example.card, version: 2, personID: Example.child, number: "0004532178", kind: .serviceCard,
-            status: .active, validUntil: Example.lastDay, ended: false)
+            status: .active, validUntil: Example.lastDay, ended: false, isBlockedBySchool: false, changedAt: Example.moment)
     }
 }
 

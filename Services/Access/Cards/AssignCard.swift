@@ -65,10 +65,7 @@ struct AssignCard {
                 value = excluded.value, mask = excluded.mask, kind = excluded.kind, status = excluded.status,
                 version = excluded.version, changed_at = now()
             """)
-        try outbox.publish(
-            CardChanged(
-                cardID: id, version: version, personID: person, number: number.text, kind: kind.told, status: status,
-                validUntil: nil, ended: false), in: transaction)
+        try outbox.publish(try Card.events(of: [id], in: transaction), in: transaction)
         try CardHands.settle([person], in: transaction, outbox: outbox)
     }
 }

@@ -72,21 +72,27 @@ struct Card: Sendable, Equatable {
     }
 
     /// A page of all cards, for republishing.
-    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [Card] {
-        try transaction.records(
-            "\(columns) where \(page.rows(by: "id"))", as: Card.self)
+    static func page(_ page: KeysetPage, in transaction: borrowing Transaction) throws -> [CardChanged] {
+        try events(where: page.rows(by: "id"), in: transaction)
     }
 
-    /// The card as everyone else hears of it.
-    var changed: CardChanged {
-        CardChanged(
-            cardID: id, version: version, personID: personID, number: number.text, kind: kind.told, status: status,
-            validUntil: validUntil, ended: status == .ended)
+    /// These cards as everyone else hears of them.
+    static func events(of ids: [UUID], in transaction: borrowing Transaction) throws -> [CardChanged] {
+        try ids.isEmpty ? [] : events(where: "id = any(\(ids)) order by id", in: transaction)
     }
 
-    private static let columns: SQL = """
-        select id, person_id, written, value, mask, kind, status, valid_until, version, is_lost from card
-        """
+    private static func events(where condition: SQL, in transaction: borrowing Transaction) throws -> [CardChanged] {
+        try transaction.records("select \(fields), changed_at from card where \(condition)") { row in
+            let card: Card = try Card(row: row)
+            return CardChanged(
+                cardID: card.id, version: card.version, personID: card.personID, number: card.number.text, kind: card.kind.told,
+                status: card.status, validUntil: card.validUntil, ended: card.status == .ended,
+                isBlockedBySchool: card.isBlockedBySchool, changedAt: try row["changed_at", as: Date.self])
+        }
+    }
+
+    private static let fields: SQL = "id, person_id, written, value, mask, kind, status, valid_until, version, is_lost"
+    private static let columns: SQL = "select \(fields) from card"
 }
 
 extension Card: Record {

@@ -25,6 +25,6 @@ enum CardHands {
                 then 'active' else 'suspended' end
             returning own.id
             """, as: UUID.self)
-        try outbox.publish(try Card.these(changed, in: transaction).map(\.changed), in: transaction)
+        try outbox.publish(try Card.events(of: changed, in: transaction), in: transaction)
     }
 }

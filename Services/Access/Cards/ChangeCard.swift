@@ -31,15 +31,20 @@ struct ChangeCard {
             update card set is_lost = \(isByFamily && wanted == .blocked), blocked_by_holder_in = \(ownBlock)
             where id = \(card.id)
             """)
-        guard card.status != wanted else { return try Card.card(card.id, in: transaction) }
+        guard card.status != wanted else {
+            if wanted == .blocked, card.isLost, !isByFamily {
+                try transaction.execute("update card set version = version + 1 where id = \(card.id)")
+                try outbox.publish(try Card.events(of: [card.id], in: transaction), in: transaction)
+            }
+            return try Card.card(card.id, in: transaction)
+        }
         try transaction.execute(
             """
             update card set status = \(wanted.rawValue), version = version + 1, changed_at = now()
             where id = \(card.id)
             """)
         if status == .ended { try SpareCard.layBack(card: card.id, in: transaction) }
-        guard let changed = try Card.card(card.id, in: transaction) else { return nil }
-        try outbox.publish(changed.changed, in: transaction)
+        try outbox.publish(try Card.events(of: [card.id], in: transaction), in: transaction)
         try CardHands.settle([card.personID], in: transaction, outbox: outbox)
         return try Card.card(card.id, in: transaction)
     }

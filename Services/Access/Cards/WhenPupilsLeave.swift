@@ -38,8 +38,8 @@ enum WhenPupilsLeave {
             where person_id = any(\(Array(gone))) and status <> 'ended' returning id
             """, as: UUID.self)
         let back = try giveBack(returning, at: now, in: tx)
-        let changed = try Card.these(ended + back, in: tx)
-        try outbox.publish(changed.map(\.changed), in: tx)
+        let changed = try Card.events(of: ended + back, in: tx)
+        try outbox.publish(changed, in: tx)
         try CardHands.settle(Array(Set(changed.map(\.personID))), in: tx, outbox: outbox)
     }
 

@@ -157,6 +157,16 @@ import Web
 
             for reader in [masha, mother] { try await expectEqual(reader.post(lost).status, .seeOther) }
             try await expectEqual(masha.post(found).location, "/access/security?done=parent")
+
+            // The school's block changes no status, but the home page must hear of it.
+            _ = try await school.browser(client, school.secretary).post(lost.replacing("/lost", with: "/status"), ["status": "blocked"])
+            let told: [String] = try await school.database.rows(
+                """
+                select distinct on ((fact->>'version')::int) fact->>'isBlockedBySchool'
+                from (select convert_from(body, 'UTF8')::jsonb->'data' as fact from outbox where type = 'access.card.changed.v1') as told
+                where fact->>'changedAt' is not null order by (fact->>'version')::int desc limit 2
+                """, as: String.self)
+            #expect(told == ["true", "false"])
         }
     }
 

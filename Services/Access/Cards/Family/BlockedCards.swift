@@ -13,12 +13,12 @@ struct BlockedCards: Encodable, Sendable {
     ///
     /// - Parameter cards: the child's cards that have not ended, the one changed last at the end.
     init?(among cards: [Card], _ visit: Visit) {
-        guard let blocked = cards.last(where: { $0.status == .blocked }) else { return nil }
-        let working = cards.filter { $0.status == .active && ($0.validUntil ?? visit.today) >= visit.today }
-        let isReplaced = cards.drop { $0 != blocked }.contains { working.contains($0) && $0.validUntil == nil }
-        guard !isReplaced else { return nil }
-        title = blocked.isBlockedBySchool ? visit.tr("The school has blocked the card") : visit.tr("The card is blocked")
-        consequence = working.isEmpty ? visit.tr("there is no other") : visit.tr("another one works")
+        let states: [CardBlock.Card] = cards.map {
+            CardBlock.Card(status: $0.status, validUntil: $0.validUntil, isBlockedBySchool: $0.isBlockedBySchool)
+        }
+        guard let block = CardBlock(among: states, on: visit.today) else { return nil }
+        title = block.isBySchool ? visit.tr("The school has blocked the card") : visit.tr("The card is blocked")
+        consequence = block.hasWorkingCard ? visit.tr("another one works") : visit.tr("there is no other")
     }
 
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {

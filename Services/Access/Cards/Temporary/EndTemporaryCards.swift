@@ -36,7 +36,7 @@ struct EndTemporaryCards: ScheduledJob {
             where s.card_id = c.id and s.school_id = \(school) and c.status = 'active' and c.valid_until < \(today)
             returning c.id, c.person_id
             """, as: UUID.self, UUID.self)
-        try outbox.publish(try Card.these(ended.map { card, _ in card }, in: tx).map(\.changed), in: tx)
+        try outbox.publish(try Card.events(of: ended.map { card, _ in card }, in: tx), in: tx)
         try CardHands.settle(ended.map { _, person in person }, in: tx, outbox: outbox)
         return ended.count
     }

@@ -33,7 +33,7 @@ struct GiveTemporaryCard {
             if own.validUntil != until {
                 try transaction.execute(
                     "update card set valid_until = \(until), version = version + 1, changed_at = now() where id = \(card)")
-                try outbox.publish(try Card.these([card], in: transaction).map(\.changed), in: transaction)
+                try outbox.publish(try Card.events(of: [card], in: transaction), in: transaction)
             }
             return try SpareCard.spare(own.id, in: transaction) ?? own
         }
@@ -49,7 +49,7 @@ struct GiveTemporaryCard {
             """)
         try transaction.execute(
             "update spare_card set person_id = \(person), card_id = \(card), given_on = \(today) where id = \(spare)")
-        try outbox.publish(try Card.these([card], in: transaction).map(\.changed), in: transaction)
+        try outbox.publish(try Card.events(of: [card], in: transaction), in: transaction)
         try CardHands.settle([person], in: transaction, outbox: outbox)
         return try SpareCard.spare(spare, in: transaction) ?? known
     }
