@@ -35,7 +35,9 @@ struct Frame: Sendable {
     /// The name as it fits above a page: «Ольга Сергеевна» in a family, «В. Н. Сомова» at work.
     let shortName: String?
     /// Nil for whoever is not signed in.
-    let menu: Signposts?
+    private(set) var menu: Signposts?
+    /// Whether the menu's counters are filled in.
+    private(set) var isCounted: Bool = false
     let schools: [School]
     let hasSchools: Bool
     let now: String
@@ -85,6 +87,17 @@ struct Frame: Sendable {
         sharesAssets = ProxyOffer.assets.isMade(in: visit.head) && !Self.selfContained.contains(section)
         let format = visit.format
         now = visit.tr("Data as of %@.", "\(format.date(visit.today)), \(format.time(visit.now))")
+    }
+
+    /// Returns the frame with the counters of its menu filled in; unchanged without counts.
+    func showing(_ counts: [UnreadCount]) -> Frame {
+        guard !counts.isEmpty, let links = menu?.counted else { return self }
+        var frame: Frame = self
+        frame.isCounted = true
+        for (place, link) in links.enumerated() {
+            frame.menu?.counted[place].drawnCount = counts.first { $0.section == link.unread && $0.count >= 1 }
+        }
+        return frame
     }
 
     /// Only a name of exactly three words is known to be surname, given name and patronymic.

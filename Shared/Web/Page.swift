@@ -15,10 +15,13 @@ public protocol Page: Encodable, Sendable {
     var section: String { get }
     /// The child that the page shows, where its address names him neither in the path nor as `child`.
     var shownChild: UUID? { get }
+    /// The counters of the menu, if the page knows them. Otherwise the browser asks Notifier.
+    var unreadCounts: [UnreadCount] { get }
 }
 
 extension Page {
     public var shownChild: UUID? { nil }
+    public var unreadCounts: [UnreadCount] { [] }
 }
 
 /// Something is wrong with a request, in words for a person; `problem+json` for a program (RFC 9457).

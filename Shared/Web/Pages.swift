@@ -96,7 +96,7 @@ public struct Pages: Sendable {
 
     /// A page with its frame.
     func render(_ page: some Page, frame: Frame) -> String {
-        render(Whole(frame: frame, page: page), template: type(of: page).template, language: frame.texts)
+        render(Whole(frame: frame.showing(page.unreadCounts), page: page), template: type(of: page).template, language: frame.texts)
             ?? "template \(type(of: page).template) is missing"
     }
 

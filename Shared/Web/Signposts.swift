@@ -15,6 +15,8 @@ struct Signposts: Sendable {
         var note: String?
         /// The key of the section's unread counter; nil for a section that has none.
         var unread: String?
+        /// What the counter shows, if the page knows it and it is not zero.
+        var drawnCount: UnreadCount?
         /// Whether a phone's second row has no room for it.
         var isWideOnly = false
     }
@@ -40,7 +42,7 @@ struct Signposts: Sendable {
     /// The link to the other menu, for a user who has both.
     let otherSide: Link?
     let top: [Link]
-    let counted: [Link]
+    var counted: [Link]
     /// The sections of the open area; empty where it has only one, or where they all stand in the top row.
     let within: [Link]
     /// Where a phone finds the sections that its second row leaves out.

@@ -155,6 +155,8 @@ function follow(place, mayRenew) {
     if (!event.data) { source.close(); return location.reload(); }
     if ("patched" in place.dataset) {
       const { content } = Object.assign(document.createElement("template"), { innerHTML: event.data });
+      const sentence = [content, ...[...content.querySelectorAll("template")].map((part) => part.content)]
+        .map((part) => part.querySelector("[data-say]")?.textContent.trim()).find(Boolean);
       for (const part of content.querySelectorAll("template[data-into]")) {
         part.remove();
         const other = document.getElementById(part.dataset.into), around = other?.closest("[data-if-filled]");
@@ -165,7 +167,7 @@ function follow(place, mayRenew) {
       patch(place, content);
       for (const one of place.querySelectorAll("[data-fragment]")) fill(one);
       for (const details of place.querySelectorAll("details.confirm")) askInDialog(details);
-      return say(place.querySelector("[data-say]")?.textContent.trim());
+      return say(sentence);
     }
     // Whoever types or reads with the keyboard there is not interrupted; what was folded stays folded.
     if (place.contains(document.activeElement)) return;
@@ -185,7 +187,7 @@ for (const place of document.querySelectorAll("[data-live]")) {
 
 // <div data-fragment="/address">: filled by another service; the calm words inside stay if it is away. Drawn anew with what is around it, it
 // shows at once what it said before. Inside a <details data-lazy> it is asked for when that is unfolded.
-const fragments = new Map();
+const fragments = new Map(), lastAsked = new WeakMap();
 function fill(place) {
   const address = place.dataset.fragment;
   if (fragments.has(address)) place.innerHTML = fragments.get(address);
@@ -195,10 +197,13 @@ function fill(place) {
   // A redirection says that the token has run out: it is renewed once, and asked again.
   const read = () => fetch(address, { headers: { accept: "text/html" }, redirect: "manual" });
   place.setAttribute("aria-busy", "true");
+  lastAsked.set(place, read);
   read()
     .then((answer) => (answer.type === "opaqueredirect" ? renew().then((done) => (done ? read() : answer)) : answer))
     .then((answer) => (answer.ok ? answer.text() : null))
     .then((text) => {
+      // A slow answer must not replace that of a later request.
+      if (lastAsked.get(place) !== read) return;
       // An empty answer ends what the service said before, and leaves the calm words alone.
       if (text === null || (!text && !fragments.has(address))) return;
       fragments.set(address, text);
@@ -209,7 +214,7 @@ function fill(place) {
 for (const place of document.querySelectorAll("[data-fragment]")) fill(place);
 
 // <span data-unread="messages">: how much of a section is not read, as Notifier counts it; with no name all of it. Its own pages ask
-// each time, because they change it.
+// each time, because they change it, unless they bring the counts in [data-counted] and come fresh from the server.
 const counters = [...document.querySelectorAll("[data-unread]")];
 if (counters.length) {
   const kept = (value) => { try { return value ? sessionStorage.setItem("unread", JSON.stringify(value)) : JSON.parse(sessionStorage.getItem("unread")); } catch { return null; } };
@@ -222,7 +227,11 @@ if (counters.length) {
     }
   };
   const known = kept();
-  if (known && Date.now() - known.at < 60000 && !location.pathname.startsWith("/notifier/") && location.pathname !== "/") show(known.counts);
+  const isFresh = !copied && performance.getEntriesByType("navigation")[0]?.type !== "back_forward";
+  if (isFresh && document.querySelector("[data-counted]")) {
+    const drawn = counters.filter((place) => place.dataset.words);
+    kept({ at: Date.now(), counts: drawn.map(({ dataset, textContent }) => ({ section: dataset.unread, count: parseInt(textContent), words: dataset.words })) });
+  } else if (known && Date.now() - known.at < 60000 && !location.pathname.startsWith("/notifier/") && location.pathname !== "/") show(known.counts);
   else {
     fetch("/notifier/unread", { headers: { accept: "application/json" }, redirect: "manual" })
       .then((answer) => (answer.ok ? answer.json() : null))
