@@ -28,7 +28,8 @@ public enum DirectoryParts {
         queue: String, names: Bool = true, groups: Bool = false,
         placed: @escaping @Sendable (Placed, borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
         daysChanged: @escaping @Sendable ([UUID], borrowing Transaction, Outbox) throws -> Void = { _, _, _ in },
-        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void = { _, _ in }
+        rightsChanged: @escaping @Sendable ([UUID], borrowing Transaction) throws -> Void = { _, _ in },
+        afterBatch: (@Sendable (Database) async -> Void)? = nil
     ) -> Hearing {
         var subscriptions: [Subscription] = [
             state(SchoolChanged.self, table: "directory_school") { told, tx, _ in try Directory.apply(told, names: names, in: tx) }
@@ -59,7 +60,7 @@ public enum DirectoryParts {
             subscriptions.append(
                 state(GroupChanged.self, table: "directory_group") { told, tx, _ in try Directory.apply(told, in: tx) })
         }
-        return Hearing(queue: queue, subscriptions)
+        return Hearing(queue: queue, afterBatch: afterBatch, subscriptions)
     }
 
     /// Until such a message is applied its person is answered «access is being updated», so it is never given up.

@@ -125,7 +125,7 @@ public final class CommittedChanges: Sendable {
 
     private func wakeAll() {
         let waiting = state.withLock { state in
-            state.recent = RecentChanges(at: .now)
+            state.recent.addEverything()
             return state.waiting.values.flatMap(\.values)
         }
         for wake in waiting { wake() }
@@ -144,9 +144,27 @@ public final class CommittedChanges: Sendable {
         return stream
     }
 
-    /// Returns whether a thing may have changed in the last ten seconds. Subscribe first, so that nothing is missed.
-    public func mayHaveJustChanged(_ thing: UUID) -> Bool {
-        state.withLock { $0.recent.mayHold(thing, at: .now) }
+    /// Returns a stream that yields on each later change of one of these things, and at once if one may have changed since a version.
+    public func changes(ofAny things: [UUID], since version: String?) -> AsyncStream<Void> {
+        let (stream, continuation) = AsyncStream.makeStream(of: Void.self, bufferingPolicy: .bufferingNewest(1))
+        let places: [UUID] = things.map { add($0) { continuation.yield() } }
+        continuation.onTermination = { [weak self] _ in
+            for (thing, place) in zip(things, places) { self?.remove(thing, place) }
+        }
+        if mayHaveChanged(things, since: version) { continuation.yield() }
+        return stream
+    }
+
+    /// Returns a version that covers every change heard so far. Take it before reading the database.
+    ///
+    /// Only this copy can compare it, for one to three minutes. Otherwise everything counts as changed.
+    public func version() -> String { "\(copy.text).\(state.withLock { $0.recent.version(at: .now) })" }
+
+    func mayHaveChanged(_ things: [UUID], since version: String?) -> Bool {
+        guard let parts = version?.split(separator: "."), parts.count == 2, parts[0] == copy.text, let number = Int(parts[1]) else {
+            return true
+        }
+        return state.withLock { $0.recent.mayHold(things, after: number, at: .now) }
     }
 
     /// Returns a waiter for timed waits. Create it before requesting the change, so that a quick one is not missed.

@@ -1,35 +1,46 @@
 import Foundation
 
-/// What has changed in the last ten seconds. It may also name what changed earlier, but never forgets too soon.
+/// Numbers the changes that a process hears of, and remembers each for at least a minute.
 struct RecentChanges {
-    private static let span: Duration = .seconds(10)
+    private static let span: Duration = .seconds(60)
 
-    /// Of what happened before this moment nothing is known.
-    private let knownSince: ContinuousClock.Instant
-    private var newerSince: ContinuousClock.Instant
-    private var newer: Set<UUID> = []
-    /// What changed in the ten seconds before `newerSince`.
-    private var older: Set<UUID> = []
+    /// The version that the next change gets. A change is later than every version that was handed out before it.
+    private var next: Int = 0
+    /// Of what changed after an earlier version, some may be forgotten.
+    private var oldestKnown: Int = 0
+    private var newerSince: (time: ContinuousClock.Instant, version: Int)
+    private var newer: [UUID: Int] = [:]
+    /// What changed in the minute before `newerSince`.
+    private var older: [UUID: Int] = [:]
 
-    init(at now: ContinuousClock.Instant) {
-        knownSince = now
-        newerSince = now
+    init(at now: ContinuousClock.Instant) { newerSince = (now, 0) }
+
+    /// Returns a version that covers every change so far.
+    mutating func version(at now: ContinuousClock.Instant) -> Int {
+        forgetOld(at: now)
+        defer { next += 1 }
+        return next
     }
 
     mutating func add(_ things: [UUID], at now: ContinuousClock.Instant) {
         forgetOld(at: now)
-        newer.formUnion(things)
+        for thing in things { newer[thing] = next }
     }
 
-    mutating func mayHold(_ thing: UUID, at now: ContinuousClock.Instant) -> Bool {
+    /// Records that anything may have changed.
+    mutating func addEverything() { oldestKnown = next }
+
+    mutating func mayHold(_ things: [UUID], after version: Int, at now: ContinuousClock.Instant) -> Bool {
         forgetOld(at: now)
-        return now < knownSince + Self.span || newer.contains(thing) || older.contains(thing)
+        return version < oldestKnown || version >= next || things.contains { newer[$0] ?? older[$0] ?? 0 > version }
     }
 
     private mutating func forgetOld(at now: ContinuousClock.Instant) {
-        guard now >= newerSince + Self.span else { return }
-        older = now < newerSince + Self.span * 2 ? newer : []
-        newer = []
-        newerSince = now
+        guard now >= newerSince.time + Self.span else { return }
+        let keepsNewer: Bool = now < newerSince.time + Self.span * 2
+        older = keepsNewer ? newer : [:]
+        oldestKnown = max(oldestKnown, keepsNewer ? newerSince.version : next)
+        newer = [:]
+        newerSince = (now, next)
     }
 }

@@ -20,7 +20,7 @@ select oid from pg_class where oid::regclass::text ~ any (array[
     '^journal\.(study_.*|programme.*|contract_funding|quiz|quiz_list|quiz_question|attached_.*|course_.*|stale_.*)$',
     '^ledger\.(account|meals_account|meal_category|meal_entitlement|partner|paid_service|service_price|subscription|told_month)$',
     '^ledger\.(certificate.*|funding.*|chosen_programme)$',
-    '^notifier\.(digest_due|meal_category|meal_entitlement|attached_.*)$']);
+    '^notifier\.(digest_due|known_card|meal_category|meal_entitlement|attached_.*)$']);
 
 create temporary table past as
 with recursive own as (

@@ -1,17 +1,37 @@
 import Foundation
+import Support
 import Testing
 
 @testable import Postgres
 
-@Suite("What has just changed") struct RecentChangesTests {
-    @Test("a change is remembered for ten seconds at least, and nothing is known of the time before the start")
-    func remembered() {
-        let start = ContinuousClock.now
-        let child = UUID()
-        var recent = RecentChanges(at: start)
-        var answers = [9, 10].map { recent.mayHold(child, at: start + .seconds($0)) }
-        recent.add([child], at: start + .seconds(19))
-        answers += [19, 21, 29, 45].map { recent.mayHold(child, at: start + .seconds($0)) }
-        #expect(answers == [true, false, true, true, true, false])
+@Suite("What has changed since a version") struct RecentChangesTests {
+    @Test("no change is missed, the answer is exact for a minute, and after three a version is outdated", arguments: Seeds.of(1...8))
+    func generated(seed: Int) {
+        var dice: SeededGenerator = SeededGenerator(seed: seed)
+        var now: ContinuousClock.Instant = .now
+        var recent: RecentChanges = RecentChanges(at: now)
+        let things: [UUID] = (1...12).map { _ in dice.uuid() }
+        var taken: [(version: Int, time: ContinuousClock.Instant, changed: Set<UUID>)] = []
+        for _ in 1...150 {
+            now += .seconds(Int.random(in: 0...(dice.chance(10) ? 130 : 15), using: &dice))
+            if dice.chance(50) { taken.append((version: recent.version(at: now), time: now, changed: [])) }
+            let changed: [UUID] = dice.chance(3) ? things : things.filter { _ in dice.chance(5) }
+            if changed == things { recent.addEverything() } else { recent.add(changed, at: now) }
+            for place in taken.indices { taken[place].changed.formUnion(changed) }
+            for one in taken.suffix(15) {
+                let named: Set<UUID> = Set(things.filter { recent.mayHold([$0], after: one.version, at: now) })
+                #expect(named.isSuperset(of: now - one.time >= .seconds(180) ? Set(things) : one.changed))
+                if now - one.time < .seconds(60) { #expect(named == one.changed) }
+            }
+        }
+    }
+
+    @Test("a copy trusts only the versions that it has given out") func foreign() {
+        let changes: CommittedChanges = CommittedChanges(channel: "test")
+        let own: String = changes.version()
+        #expect(!changes.mayHaveChanged([UUID()], since: own))
+        for version in [CommittedChanges(channel: "test").version(), "", ".", own + "7", own + String(repeating: "9", count: 30)] {
+            #expect(changes.mayHaveChanged([UUID()], since: version))
+        }
     }
 }

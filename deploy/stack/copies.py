@@ -79,6 +79,10 @@ COPIES = [copy for service in SERVICES for copy in of_directory(service)] + [
         "notifier.child_dues", "child_id, jsonb_array_length(dues)",
         "m.person_id, count(*) from ledger.service_due d join ledger.meals_account m on m.id = d.account_id"
         " where d.state = 'due' and d.attempts > 0 group by m.person_id", "dues <> '[]'"),
+    Copy(
+        "notifier.known_card", f"id, person_id, status, is_blocked_by_school, {VERSION}",
+        "id, person_id, status, status = 'blocked' and not is_lost, version from access.card where status <> 'ended'",
+        "person_id is not null"),
     Copy("notifier.paused_top_up", "id, payer_id", "id, by_id from ledger.auto_top_up where is_pause_published", "payer_id is not null"),
     Copy(
         "notifier.open_submission", "id, stage", "id, event ->> 'stage' from journal.published_submission where not ended",

@@ -41,7 +41,7 @@ struct NewsOfPickups: Sendable {
         let record: Notice = notice(id, news, at: pickup.leftAt, isEnded: pickup.ended)
         try Notice.tell([record], in: tx)
         if known == nil { try PlanAlerts.plan([record], at: now, in: tx) }
-        LiveFeed.touch([pickup.personID])
+        LiveFeed.touch([pickup.personID], in: tx)
         guard pickup.ended, known?.isEnded == false else { return }
 
         // The lock waits for an alert that is being sent just now.
@@ -70,7 +70,7 @@ struct NewsOfPickups: Sendable {
             id: id, childID: change.personID, schoolID: change.schoolID, day: zone.day(of: change.changedAt), at: change.changedAt,
             audience: .named, topic: .attendance, facts: .pickupList(news), version: heard.version)
         try Notice.tell([notice], in: tx)
-        LiveFeed.touch([change.personID])
+        LiveFeed.touch([change.personID], in: tx)
         let languages: [UUID: Language] = try Language.ofReaders(readers, in: tx)
         for reader in readers {
             let words: Words = Words(catalogue: copies.pages.catalogue, language: languages[reader] ?? .russian, zone: zone)

@@ -50,7 +50,7 @@ struct NewsOfSubmissions: Sendable {
             returning (select earlier.notice_id from open_submission earlier where earlier.id = \(event.submissionID))
             """, as: UUID?.self)
         guard let earlierID = earlier.first else { return nil }
-        LiveFeed.touch([event.personID])
+        LiveFeed.touch([event.personID], in: tx)
         guard earlierID != noticeID else { return nil }
         if let earlierID {
             try Notice.tell(Notice.these([earlierID], in: tx).map { $0.ended(isOld: true) }, in: tx)

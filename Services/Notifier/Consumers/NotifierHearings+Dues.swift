@@ -12,7 +12,7 @@ extension NotifierHearings {
             values (\(heard.event.personID), \(JSON(heard.event.dues)), \(heard.version))
             on conflict (child_id) do update set dues = excluded.dues, version = excluded.version where excluded.version > known.version
             """)
-        LiveFeed.touch([heard.event.personID])
+        LiveFeed.touch([heard.event.personID], in: tx)
     }
 
     /// Keeps whose confirmation an automatic top-up waits for.

@@ -36,6 +36,6 @@ extension NotifierHearings {
             let warning: UUID = WhenSomethingHappens.warning(ofDocument: right.entitlementID, until: lastDay)
             try tx.execute("update notice set ended = true where id = \(warning)")
         }
-        LiveFeed.touch([right.personID])
+        LiveFeed.touch([right.personID], in: tx)
     }
 }

@@ -22,7 +22,11 @@ enum NotifierHearings {
                 try homeDays.calendarsChanged(at: schools, now: Date(), in: tx)
                 try CourseMarks.follow(at: schools, now: Date(), in: tx)
             },
-            rightsChanged: { people, tx in try DueLetters.lookAgain(at: people, in: tx) })
+            rightsChanged: { people, tx in
+                try DueLetters.lookAgain(at: people, in: tx)
+                LiveFeed.touch(people.map(LiveFeed.rights), in: tx)
+            },
+            afterBatch: { await LiveFeed.changes.tell($0) })
     }
 
     /// Copies compete: a letter is one by its identifier, whoever takes the command.
@@ -95,6 +99,7 @@ enum NotifierHearings {
             .each(MealCategoryChanged.self) { heard, tx, _ in try remember(category: heard, in: tx) }.needing(revision: 2),
             .each(MealEntitlementChanged.self) { heard, tx, _ in try remember(entitlement: heard, in: tx) }.kept(in: "meal_entitlement")
                 .needing(revision: 2),
+            KnownCards.subscription,
             told(MoneyMoved.self) { WhenSomethingHappens.notice(of: $0.event, version: $0.version) },
             .batch(LoanChanged.self) { received, tx, _ in try tell(loans: received, in: tx) },
             told(CourseSignUpChanged.self) { NewsOfCourses.notice(of: $0.event, version: $0.version) },
@@ -148,7 +153,7 @@ enum NotifierHearings {
         FeedBacklog.shared.note(eventOf: received.first?.time)
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1
-        LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(\.childID))
+        LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(\.childID), in: tx)
     }
 
     static func tell(marks: [Received<MarkChanged>], in tx: borrowing Transaction) throws {
@@ -181,7 +186,7 @@ enum NotifierHearings {
                 day = excluded.day, version = excluded.version
             where excluded.version \(rule.comparison) known.version
             """)
-        LiveFeed.touch(states.map(\.personID))
+        LiveFeed.touch(states.map(\.personID), in: tx)
     }
 
     static func remember(days: [Received<ClassDayChanged>], at now: Date = Date(), in tx: borrowing Transaction) throws {
@@ -206,7 +211,7 @@ enum NotifierHearings {
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)
         // The day of a club has no term and no other lessons, and concerns the club's members.
         for event in events where event.termName == nil && event.lessons.allSatisfy(\.isClub) {
-            LiveFeed.touch(try Directory.members(of: event.classID, on: event.day, in: tx).map(\.id))
+            LiveFeed.touch(try Directory.members(of: event.classID, on: event.day, in: tx).map(\.id), in: tx)
         }
     }
 
@@ -269,7 +274,7 @@ enum NotifierHearings {
         let today = SchoolZone.moscow.day(of: Date())
         let classes = Set(days.filter { today.adding(days: -15) < $0.day && $0.day < today.adding(days: 9) }.map(\.classID))
         guard !classes.isEmpty else { return }
-        LiveFeed.touch(try Directory.pupilIDs(ofClasses: classes, in: tx))
+        LiveFeed.touch(try Directory.pupilIDs(ofClasses: classes, in: tx), in: tx)
     }
 
     static func remember(contacts: [Received<ContactChanged>], in tx: borrowing Transaction) throws {

@@ -17,7 +17,7 @@ extension NotifierHearings {
             (asked[loan.event.personID] ?? []).filter { isAbout($0, loan.event) }.map { taken($0, back: loan.version) }
         }
         try Notice.tell(over, in: tx)
-        LiveFeed.touch(over.map(\.childID))
+        LiveFeed.touch(over.map(\.childID), in: tx)
     }
 
     /// Whether a notice reminds of this loan although the book is back or has another due day.

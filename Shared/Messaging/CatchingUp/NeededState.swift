@@ -1,7 +1,7 @@
 import Events
 import Foundation
 import Kernel
-import Postgres
+public import Postgres
 
 /// One kind of state that one queue keeps copies of, and the statements on its row of `needed_state`.
 public struct NeededState: Sendable {
@@ -31,6 +31,15 @@ public struct NeededState: Sendable {
     /// The need's name in the table `republished` and in the log.
     public var key: String { "\(queue)/\(state)" }
     private var isThis: SQL { "queue = \(queue) and state = \(state)" }
+
+    /// Returns the condition that a queue has fetched all states of one name, at this revision or a later one.
+    public static func isFetched(_ state: String, revision: Int, by queue: String) -> SQL {
+        """
+        exists (
+            select from needed_state where queue = \(queue) and state = \(state) and revision >= \(revision) and done_at is not null
+                and own_epoch = (select epoch from owner_epoch))
+        """
+    }
 
     /// Returns those of the needs that are not done, in the same order.
     static func lacking(_ needs: [NeededState], in transaction: borrowing Transaction) throws -> [(need: NeededState, progress: Progress)] {

@@ -1,4 +1,5 @@
 import Foundation
+import Kernel
 import Postgres
 
 /// Tells the open pages of a child that something happened, whichever copy of the service heard of it.
@@ -6,5 +7,10 @@ enum LiveFeed {
     static let changes = CommittedChanges(channel: "notifier_feed")
 
     /// Remembers whose pages must look again once the batch is committed.
-    static func touch(_ children: [UUID]) { changes.note(children) }
+    ///
+    /// They are noted only after the commit, or another queue's batch could wake the pages before there is anything to read.
+    static func touch(_ children: [UUID], in tx: borrowing Transaction) { tx.afterCommit { changes.note(children) } }
+
+    /// Returns the identifier under which a change of a reader's rights is told.
+    static func rights(of reader: UUID) -> UUID { .derived(from: reader, "rights") }
 }

@@ -23,7 +23,7 @@ enum WhenAbsenceIsTold {
                 where excluded.version > known.version or excluded.version = known.version and known.is_confirmed is null
                 """)
         }
-        LiveFeed.touch(received.map(\.event.personID))
+        LiveFeed.touch(received.map(\.event.personID), in: tx)
     }
 
     /// The lessons of a day that a note covers; nil at an end that is open.

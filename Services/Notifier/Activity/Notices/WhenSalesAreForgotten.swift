@@ -23,6 +23,6 @@ enum WhenSalesAreForgotten {
                 and id not in (select unnest(\(kept)))
             returning child_id
             """, as: UUID.self)
-        LiveFeed.touch(children)
+        LiveFeed.touch(children, in: tx)
     }
 }

@@ -98,7 +98,7 @@ extension Announcement {
                 \(isAnonymousPoll) as is_anonymous, \(isFinishedTrip(at: family.now)) as is_over
             from announcement a left join announcement_reading r on r.announcement_id = a.id and r.person_id = \(reader)
             left join question q on q.announcement_id = a.id cross join lateral (select \(Invitation.day) as day offset 0) event
-            where \(condition) order by a.published_at desc, a.id limit 200
+            where \(condition) order by a.published_at desc, a.id limit \(maximumListed)
             """, as: Announcement.self)
     }
 
@@ -132,6 +132,9 @@ extension Announcement {
             or cardinality(\(family.silent)) > 0)
         """
     }
+
+    /// The most announcements that one list holds.
+    static let maximumListed: Int = 200
 
     /// Announcements that a reader has yet to read, confirm or answer, newest first.
     static func open(

@@ -13,12 +13,12 @@ struct LiveThreads: Sendable {
     let pages: Pages
 
     /// Remembers whose mailboxes change, for the next time that the feed tells its changes.
-    static func touch(_ people: [UUID]) { LiveFeed.touch(people.map(mailbox)) }
+    static func touch(_ people: [UUID], in tx: borrowing Transaction) { LiveFeed.touch(people.map(mailbox), in: tx) }
 
     /// Wakes these people's open pages. Call it after the commit.
     static func wake(_ people: [UUID], _ database: Database) async {
         guard !people.isEmpty else { return }
-        touch(people)
+        LiveFeed.changes.note(people.map(mailbox))
         await LiveFeed.changes.tell(database)
     }
 

@@ -131,7 +131,7 @@ struct SendMessage: Sendable {
             values (\(id), \(writer), \(subject), \(text), \(signature), \(answers), \(to.schools.sorted()), \(to.audiences.map(\.key).sorted()),
                 \(files.count), \(now), \(SearchWords.vector([subject, text] + files.map(\.name))), \(link))
             """)
-        LiveThreads.touch(Array(to.people.keys))
+        LiveThreads.touch(Array(to.people.keys), in: tx)
         let people = to.people.sorted { $0.key < $1.key }
         try tx.execute(
             """

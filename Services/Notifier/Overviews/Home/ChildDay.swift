@@ -49,6 +49,8 @@ struct ChildDay: Sendable {
     /// `comes.unusual` with the day's own changed bells, while its lessons last.
     let unusualDays: [UnusualDay]
     let account: ChildAccount?
+    /// Nil without the topic of attendance, and while only Access knows them all.
+    let cards: [CardBlock.Card]?
     /// It is not filtered for the reader.
     let standing: ChildStanding
     /// Control works of the next seven days.
@@ -123,6 +125,7 @@ struct ChildDay: Sendable {
         } else {
             next = nil
         }
+        cards = sharing.attendance ? material.cards(of: child.id) : nil
         standing = material.standing(of: child.id)
         account = sharing.money && !sharing.isPupil && modules.has(.wallet) ? standing.account : nil
     }

@@ -14,6 +14,7 @@ struct DayMaterial: Sendable {
         let representatives: [UUID]
         /// The latest confirmation of the school that he attends on the day.
         let gates: PassagesConfirmed?
+        let cards: [CardBlock.Card]?
     }
 
     let day: Day
@@ -65,6 +66,7 @@ struct DayMaterial: Sendable {
                 \(WhenAbsenceIsTold.noted(about: "wanted.id", on: day)) as absences,
                 \(WhenAbsenceIsTold.firstNotedDay(about: "wanted.id", inWeekAfter: day)) as coming_absence,
                 \(ChildStanding.json(of: "wanted.id", on: day)) as standing,
+                \(readers.isEmpty ? KnownCards.json(of: "wanted.id") : "null::jsonb" as SQL) as cards,
                 (select confirmation from gate_confirmation where school_id = wanted.attended) as gates
             from unnest(\(places.map(\.key)), \(places.map(\.value))) as wanted (id, attended)
             """
@@ -72,7 +74,8 @@ struct DayMaterial: Sendable {
             let absences = try row["absences", as: JSON<[WhenAbsenceIsTold.Lessons]>?.self]?.value ?? []
             let standing = try Standing(
                 state: ChildStanding(day: day), absences: absences, comingAbsence: row["coming_absence"],
-                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value)
+                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value,
+                cards: row["cards", as: JSON<[CardBlock.Card]>?.self]?.value)
             return try (row["id"], standing, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var standings: [UUID: Standing] = [:]
@@ -89,6 +92,8 @@ struct DayMaterial: Sendable {
     /// Those of the letters' readers who are a child's legal representatives.
     func representatives(of child: UUID) -> [UUID] { standings[child]?.representatives ?? [] }
     func comingAbsence(of child: UUID) -> Day? { standings[child]?.comingAbsence }
+    /// Nil while Notifier's copy of the child's cards may be incomplete, and for letters.
+    func cards(of child: UUID) -> [CardBlock.Card]? { standings[child]?.cards }
 
     /// Returns where the passages of a child's building end; nil if they cover the whole day, or Access does not say.
     func horizon(of child: ChildRecord, at now: Date) -> GateHorizon? {

@@ -26,6 +26,11 @@ struct KidBrief: Encodable, Sendable {
         let more: KidView.Link?
     }
 
+    struct BlockedCard: Encodable, Sendable {
+        let title: String
+        let consequence: String
+    }
+
     struct Homework: Encodable, Sendable {
         struct Task: Encodable, Sendable {
             let subject: String
@@ -56,6 +61,9 @@ struct KidBrief: Encodable, Sendable {
     let comingNote: KidView.Note?
     /// The URL of Access's fragment about the child's blocked cards.
     let blockedCardsPath: String?
+    /// Whether `blockedCard` says all that this fragment would, so that the page need not ask for it.
+    let knowsCards: Bool
+    let blockedCard: BlockedCard?
     let wholeDay: String
     /// The child's name for screen readers, when the `wholeDay` label lacks it.
     let wholeDayName: String?
@@ -110,6 +118,8 @@ extension KidBrief {
         }
         let hasCards = day.isToday && day.sharing.attendance && (day.modules.has(.entrance) || day.modules.has(.canteen))
         blockedCardsPath = hasCards ? Routes.address("/access/children/{child}/blocked-cards", id) : nil
+        knowsCards = day.cards != nil
+        blockedCard = hasCards ? Self.blockedCard(day, words) : nil
 
         let given = GivenName(day.name, day.child.gender)
         let isRussian = words.language == .russian
@@ -118,6 +128,14 @@ extension KidBrief {
         wholeDayName = whose == nil && !day.sharing.isPupil ? day.name : nil
         homework = Self.homework(day, for: day.sharing.isPupil ? nil : (isRussian ? given.dative : nil) ?? day.name, words)
         statisticsPage = day.hasStatistics ? Routes.address("/journal/children/{child}/statistics", id) : nil
+    }
+
+    private static func blockedCard(_ day: ChildDay, _ words: Words) -> BlockedCard? {
+        CardBlock(among: day.cards ?? [], on: day.day).map { block in
+            BlockedCard(
+                title: block.isBySchool ? words.tr("The school has blocked the card") : words.tr("The card is blocked"),
+                consequence: block.hasWorkingCard ? words.tr("another one works") : words.tr("there is no other"))
+        }
     }
 
     private static func outlook(_ account: ChildAccount, _ words: Words) -> String? {

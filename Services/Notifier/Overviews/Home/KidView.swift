@@ -132,7 +132,7 @@ struct KidView: Encodable, Sendable {
             : words.tr("Nothing has happened yet.")
         showsDiary = day.sharing.diary
         more = day.homework.isEmpty ? words.tr("The whole day and homework") : words.trn(day.homework.count, "The whole day; homework in one subject", "The whole day; homework in %d subjects")
-        diaryPath = day.sharing.isPupil ? "/journal/diary" : Routes.address("/journal/diary", query: ["child": day.child.id])
+        diaryPath = Routes.address("/journal/children/{child}/diary", day.child.id)
         absencePath = day.sharing.tellsAbsence == true && !day.child.hasLeft
             ? Routes.address("/journal/children/{child}/absence", day.child.id) : nil
         note = day.absences.isEmpty || day.lessons.isEmpty ? nil
@@ -207,8 +207,11 @@ struct HomePage: Page {
     let nextDayTitle: String?
     /// Whether something unusual happened today, so that the children stand above the coming days.
     let leadsWithToday: Bool
-    /// In seconds since 1970; the children's streams need not draw again what is this new.
+    /// In seconds since 1970.
     let drawnAt: Int
+    /// The one stream of all children; nil unless the page shows today.
+    let livePath: String?
+    let unreadCounts: [UnreadCount]
 }
 
 /// One child's article by itself, for other pages and for programs.
@@ -226,6 +229,7 @@ extension HomePage {
     private struct Read: Sendable {
         let days: [ChildDay]
         let news: [HomeNews]
+        let unread: UnreadCounts
         var missing: [MissingConsent] = []
         var unreached = Unreached()
         var writable: Set<UUID> = []
@@ -248,6 +252,7 @@ extension HomePage {
     }
 
     init(for visit: Visit, _ database: Database, _ catalogue: Catalogue) async throws {
+        let version: String = LiveFeed.changes.version()
         let read = try await database.read(keepingPlans: true) { tx -> Read in
             // This brings a pupil's own record along.
             let family = try Directory.children(of: visit.viewer, .seeFeed, at: visit.now, in: tx)
@@ -269,9 +274,11 @@ extension HomePage {
             }
             let (reader, news) = (visit.viewer, try HomeNews.all(for: visit, catalogue, in: tx))
             let places: [ComingPlace] = try ComingPlace.all(of: days, in: tx)
+            let unread: UnreadCounts = try UnreadCounts(for: visit, isBesideNews: true, in: tx)
             guard !reader.isPupil else {
                 return Read(
-                    days: days, news: news, work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx), places: places)
+                    days: days, news: news, unread: unread,
+                    work: try NewsOfCourses.waiting(for: visit, visit.words(catalogue), in: tx), places: places)
             }
             let shown: [ChildDay] = days.filter { !$0.child.hasLeft || $0.wasAtSchool }
             let unreached: Unreached = try Unreached.of(reader.personID, on: visit.today, in: tx)
@@ -280,7 +287,7 @@ extension HomePage {
             let urgent: [HomeNews] = news.filter { $0.isWaiting || $0.child != nil }
             let others: [HomeNews] = news.filter { !$0.isWaiting && $0.child == nil }
             return Read(
-                days: shown, news: urgent + changes + others, missing: try MissingConsent.all(for: visit, in: tx),
+                days: shown, news: urgent + changes + others, unread: unread, missing: try MissingConsent.all(for: visit, in: tx),
                 unreached: unreached, writable: writable,
                 work: try WaitsAtWork.all(for: visit, catalogue, in: tx),
                 leavers: try LeaverView.all(of: family, for: visit, in: tx), places: places)
@@ -308,7 +315,8 @@ extension HomePage {
             showsDiaries: kids.contains(where: \.showsDiary), showsHomework: kids.contains { $0.brief.homework != nil },
             showsStatistics: days.contains(where: \.hasStatistics), ahead: AheadView(days, places: read.places, words),
             nextDayTitle: NextDayView.heading(of: zip(days, kids), words), leadsWithToday: days.contains(where: \.wasUnusual),
-            drawnAt: Int(visit.now.timeIntervalSince1970))
+            drawnAt: Int(visit.now.timeIntervalSince1970), livePath: LivePage.address(of: kids, version: version),
+            unreadCounts: read.unread.counts)
         if menu.contains("my-children") { section = "my-children" }
     }
 }

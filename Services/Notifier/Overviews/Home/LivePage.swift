@@ -4,51 +4,93 @@ import Kernel
 import Postgres
 import Web
 
-/// A child's article that follows what happens.
+/// Keeps the children's articles on an open home page up to date. What the reader may see is decided anew for every event.
 struct LivePage: Sendable {
-    /// When the page that follows was drawn, in seconds since 1970. Without it the stream begins with the article.
+    /// What an open page says of itself.
+    struct Shown: Inputs {
+        /// Identifiers with commas between them.
+        let children: Input<String?> = Input.raw("children", cutTo: 4000).optional
+        /// The feed's version before the page was read. Without it the stream begins with every article.
+        let version: Input<String?> = Input.raw("version", cutTo: 100).optional
+    }
+
+    /// Pages of release 1.0.0 send it to the stream of one child, which does not depend on it.
     static let drawnAt: Input<Int?> = Input.whole("drawn", in: 0...9_999_999_999).optional
-    /// A page that is older, by either copy's clock, may have missed a change that the feed has forgotten.
-    private static let freshSeconds: TimeInterval = 4
+    /// An event without data makes the browser load the page again.
+    private static let reload: ServerEvent = ServerEvent("kid", "")
 
     let database: Database
     let pages: Pages
+    var feed: CommittedChanges = LiveFeed.changes
 
+    /// Returns the address of the stream for a page with these articles; nil if none of them shows today.
+    static func address(of kids: [KidView], version: String) -> String? {
+        let children: String = kids.filter(\.brief.isLive).map(\.id).joined(separator: ",")
+        return children.isEmpty ? nil : Routes.address("/notifier/home/live", query: ["children": children, "version": version])
+    }
+
+    /// Returns the stream of one child, which begins with his article.
     func events(of child: UUID, for visit: Visit) -> AsyncStream<ServerEvent> {
-        let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self, bufferingPolicy: .bufferingNewest(1))
-        let changes: AsyncStream<Void> = LiveFeed.changes.changes(of: child)
-        let isShown: Bool = Self.isJustDrawn(visit) && !LiveFeed.changes.mayHaveJustChanged(child)
-        let task = Task {
-            var ticks = changes.makeAsyncIterator()
-            var isDue: Bool = isShown ? await ticks.next() != nil : true
-            while isDue, let fragment = try? await fragment(of: child, for: visit) {
-                continuation.yield(ServerEvent("kid", fragment))
-                isDue = await ticks.next() != nil
+        events(of: [child], since: nil, template: "home/live", for: visit)
+    }
+
+    /// Returns the stream of a family, with an event for each child who has changed since the page was read.
+    func events(ofFamily visit: Visit) async throws -> AsyncStream<ServerEvent> {
+        let named: [Substring] = (visit.query(Shown().children) ?? "").split(separator: ",")
+        let children: Set<UUID> = Set(named.compactMap { UUID(uuidString: String($0)) })
+        // Checked before subscribing: even the moment of an event would tell something about a stranger's child.
+        let own: [ChildRecord] = try await database.read(keepingPlans: true) { try Self.family(of: visit.viewer, at: visit.now, in: $0) }
+        guard children.isSubset(of: own.map(\.id)) else {
+            return AsyncStream { continuation in
+                continuation.yield(Self.reload)
+                continuation.finish()
             }
-            continuation.finish()
         }
-        continuation.onTermination = { _ in task.cancel() }
+        return events(of: children, since: visit.query(Shown().version), template: "home/live-family", for: visit)
+    }
+
+    /// Returns the children whom a reader's home page may show.
+    private static func family(of reader: Viewer, at now: Date, in tx: borrowing Transaction) throws -> [ChildRecord] {
+        // This brings a pupil's own record along.
+        let children: [ChildRecord] = try Directory.children(of: reader, .seeFeed, at: now, in: tx)
+        return try reader.isPupil ? Directory.children([reader.personID], in: tx) : children
+    }
+
+    private func events(of children: Set<UUID>, since version: String?, template: String, for visit: Visit) -> AsyncStream<ServerEvent> {
+        let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self)
+        let rights: UUID = LiveFeed.rights(of: visit.viewer.personID)
+        let tasks: [Task<Void, Never>] = children.map { child in
+            let changes: AsyncStream<Void> = feed.changes(ofAny: [child, rights], since: version)
+            return Task {
+                for await _ in changes {
+                    guard let event = try? await event(about: child, template: template, for: visit) else { break }
+                    continuation.yield(event)
+                    if event == Self.reload { break }
+                }
+                continuation.finish()
+            }
+        }
+        continuation.onTermination = { _ in
+            for task in tasks { task.cancel() }
+        }
+        if tasks.isEmpty { continuation.finish() }
         return stream
     }
 
-    private static func isJustDrawn(_ visit: Visit) -> Bool {
-        visit.query(drawnAt).map { abs(visit.now.timeIntervalSince1970 - TimeInterval($0)) < freshSeconds } ?? false
-    }
-
-    /// The inside of the article as it is now, with the child's homework and figures.
-    ///
-    /// What the reader may see is decided anew each time.
-    func fragment(of child: UUID, for visit: Visit) async throws -> String? {
-        let pages = pages
-        return try await database.read(keepingPlans: true) { tx -> String? in
-            let now = max(visit.now, Date())
-            let day = visit.zone.day(of: now)
-            let powers = try Directory.powers(of: visit.viewer, about: [child], at: now, on: day, in: tx)
-            guard powers.may(.seeFeed, child), let record = try Directory.child(child, in: tx) else { return nil }
-            let sharing = Sharing(of: visit.viewer, for: child, by: powers)
-            let story = try ChildDay(record, on: day, for: sharing, at: now, in: tx)
-            return pages.render(
-                KidView(story, visit.words(pages.catalogue)), template: "home/live", language: visit.language)
+    /// Returns the inside of the article as it is now, with the child's homework and figures, or `reload` if the reader has lost him.
+    private func event(about child: UUID, template: String, for visit: Visit) async throws -> ServerEvent? {
+        try await database.read(keepingPlans: true) { tx -> ServerEvent? in
+            let now: Date = max(visit.now, Date())
+            guard let record = try Self.family(of: visit.viewer, at: now, in: tx).first(where: { $0.id == child }) else {
+                return Self.reload
+            }
+            let zone: SchoolZone = try Directory.zone(of: record.schoolID, in: tx)
+            let powers: Powers = try Directory.powers(of: visit.viewer, about: [child], at: now, on: zone.day(of: now), in: tx)
+            guard powers.may(.seeFeed, child) else { return nil }
+            let sharing: Sharing = Sharing(of: visit.viewer, for: child, by: powers)
+            let day: ChildDay = try ChildDay(record, on: zone.day(of: now), for: sharing, at: now, in: tx)
+            let kid: KidView = KidView(day, visit.words(pages.catalogue, zone: zone))
+            return pages.render(kid, template: template, language: visit.language).map { ServerEvent("kid", $0) }
         }
     }
 }

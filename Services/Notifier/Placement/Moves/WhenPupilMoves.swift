@@ -37,7 +37,7 @@ enum WhenPupilMoves {
             told.isOld = heard.isHistory
             try tell(told, of: transfer, at: moment, in: tx)
         }
-        LiveFeed.touch(received.filter { !$0.event.ended }.map(\.event.personID))
+        LiveFeed.touch(received.filter { !$0.event.ended }.map(\.event.personID), in: tx)
     }
 
     /// Writes one step's notices. The first day is told when it is first known, and again only when it changes.

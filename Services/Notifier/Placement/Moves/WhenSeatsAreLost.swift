@@ -21,6 +21,6 @@ enum WhenSeatsAreLost {
             childID: loss.personID, schoolID: loss.schoolID, day: day, at: loss.at, audience: .family, topic: .diary,
             facts: .seatsLost(titles: loss.titles), version: 1, isOld: heard.isHistory)
         try Notice.tell([notice], in: tx)
-        LiveFeed.touch([loss.personID])
+        LiveFeed.touch([loss.personID], in: tx)
     }
 }

@@ -29,6 +29,7 @@ import Web
             #expect(published.status == .seeOther)
             let address = String(published.location.prefix { $0 != "?" })
             try await expect(mother.get("/notifier/home").body.contains("Школа закрыта"))
+            try await expect(mother.get("/notifier/home").body.contains(/data-unread="announcements"[^>]*>1</))
             try await expect(mother.get("/notifier/unread", accept: "application/json").body.contains("\"count\":1"))
             let read = try await mother.get(address)
             #expect(read.status == .ok && read.body.contains("отключили воду") && read.body.contains(">Прочитала<"))

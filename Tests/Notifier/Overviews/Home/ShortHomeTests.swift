@@ -186,7 +186,7 @@ import Web
         for text in ["<b>Маше</b>, на понедельник", "<dd>№ 231</dd>", "Весь день Маши", "Весь день Егора", "уроки закончились"] {
             #expect(home.contains(text), "\(text)")
         }
-        #expect(home.ranges(of: "data-live=").count == 2)
+        #expect(home.ranges(of: "data-live=").count == 1)
         let own = try await page(school.masha)
         #expect(own.contains(">Понедельник</h2>") && own.contains("№ 231"))
         #expect(own.contains("<summary>Весь день</summary>"))

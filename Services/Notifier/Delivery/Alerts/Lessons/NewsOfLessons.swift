@@ -121,7 +121,7 @@ struct NewsOfLessons {
             let known = Self.key(of: notice).flatMap { heard[Reader(key: $0, person: person, channel: channel.rawValue)] } ?? .restored
             return known != notice.lesson?.state
         }
-        LiveFeed.touch(notices.map(\.childID))
+        LiveFeed.touch(notices.map(\.childID), in: tx)
     }
 
     /// Returns the notice of a change; nil if the lesson is over or after the next school day, unless it corrects a live notice.

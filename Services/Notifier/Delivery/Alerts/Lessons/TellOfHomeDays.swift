@@ -60,7 +60,7 @@ struct TellOfHomeDays: Sendable {
         try Notice.tell(Notice.these(replaced, in: tx).map { $0.ended(isOld: true) } + notices, in: tx)
         try PlanAlerts.plan(notices, at: now, in: tx)
         try tellPupils(notices, at: school, now: now, in: tx)
-        LiveFeed.touch(changed.map(\.child))
+        LiveFeed.touch(changed.map(\.child), in: tx)
     }
 
     /// A pupil subscribes to no alerts about himself, so he gets the news as he gets the school's announcements.
