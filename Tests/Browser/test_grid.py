@@ -67,6 +67,35 @@ def test_27_marks_take_32_presses_and_outlast_a_cut_network_and_a_closed_tab(vis
     expect(page.locator(WAITING)).to_have_count(0)
 
 
+def test_a_column_at_a_mark_a_second_takes_two_requests_and_a_link_waits_for_the_second(visitor: Any) -> None:
+    one = visitor("class-teacher")
+    page = open_book(one, "Труд")
+    marks = ["4" if value == "5" else "5" for value in values(page)[:27]]
+    page.locator(CELLS).first.click()
+    page.keyboard.type(marks[0])
+    page.locator("main h1").click()
+    settle(page)
+    other = one.context.new_page()
+    other.goto(page.url)
+    requests: list[str] = []
+    one.context.on("request", lambda request: requests.append(request.method) if re.search(r"/keypad($|\?)", request.url) else None)
+    page.clock.install(time=0)
+    page.clock.pause_at(3600)
+    page.locator(CELLS).nth(1).focus()
+    page.locator(CELLS).nth(1).select_text()
+    for count, mark in enumerate(marks[1:]):
+        page.keyboard.type(mark)
+        expect(page.locator(WAITING)).to_have_count(count % 20 + 1)
+        page.clock.run_for(1000)
+    expect(page.locator(".grid-state")).to_contain_text("Записываем клетки: 6")
+    with page.expect_navigation():
+        page.locator("a[href='/journal/gradebook']").first.dispatch_event("click")
+        page.clock.resume()
+    for row in (20, 26):
+        expect(other.locator(CELLS).nth(row)).to_have_value(marks[row])
+    assert values(other)[:27] == marks and sorted(requests) == ["GET", "GET", "POST", "POST"], requests
+
+
 def test_homework_restored_after_a_cut_network_is_shown_as_unsaved(visitor: Any) -> None:
     one = visitor("class-teacher")
     page = open_book(one, "Труд")

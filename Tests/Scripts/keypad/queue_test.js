@@ -33,6 +33,64 @@ function lesson(statuses, { onLine = true, isFull = false } = {}) {
   return { queue: new PressQueue({ teacher: "teacher", address: "/lesson", title: "7Б" }, () => {}), posted, stored };
 }
 
+/**
+ * Returns a table's queue. A press's cell is the first letter of its token.
+ * @param {string[]} tokens
+ * @param {(tokens: string[]) => Response} answer
+ */
+function table(tokens, answer, padding = "") {
+  lesson([]);
+  /** @type {string[][]} */
+  const batches = [];
+  /** @type {string[]} */
+  const recorded = [];
+  /** @type {(address: string, options: { body: URLSearchParams }) => Response} */
+  const value = (_, { body }) => {
+    const sent = body.getAll("presses").map((press) => press.trim());
+    batches.push(sent);
+    return answer(sent);
+  };
+  Object.defineProperty(globalThis, "fetch", { value, configurable: true });
+  const queue = new PressQueue(
+    { teacher: "teacher", address: "/lesson", title: "7Б" },
+    () => {},
+    undefined,
+    ({ token }) => recorded.push(token),
+  );
+  queue.edit(([press]) => tokens.map((token) => ({ ...press, token, body: token + padding, cell: token[0] })));
+  return { queue, batches, recorded };
+}
+
+/** @param {string[]} tokens Those that end in «!» are refused. */
+const results = (tokens) => Response.json({ results: tokens.map((token) => ({ token, status: token.endsWith("!") ? 409 : 200 })) });
+
+Deno.test("cells go together up to a held one, and only a refused one that was not typed again stays", async () => {
+  const { queue, batches, recorded } = table(["a!", "b", "b!", "a", "c", "d", "e"], results);
+  queue.held.add("d");
+  await queue.send();
+  assert.deepEqual([batches.length, recorded, queue.stopped?.status], [1, ["b", "a", "c"], 409]);
+  assert.deepEqual(queue.read().map(({ token }) => token), ["b!", "d", "e"]);
+});
+
+Deno.test("a batch is limited in presses and in bytes", async () => {
+  for (const { count, spaces, sizes } of [{ count: 61, spaces: 0, sizes: [60, 1] }, { count: 2, spaces: 40000, sizes: [1, 1] }]) {
+    const { queue, batches } = table(Array.from({ length: count }, (_, index) => String(index)), results, " ".repeat(spaces));
+    await queue.send();
+    assert.deepEqual(batches.map((batch) => batch.length), sizes);
+  }
+});
+
+Deno.test("cells wait unrefused through an older copy, a failure and an answer that does not name them", async () => {
+  const answers = [Response.json({ pupils: [], question: {} }, { status: 422 }), new Response("", { status: 502 }), results([])];
+  const { queue, recorded } = table(["a", "b"], (tokens) => answers.shift() ?? results(tokens));
+  for (const isOutdated of [true, undefined, undefined]) {
+    await queue.send();
+    assert.deepEqual([recorded, queue.refused(), queue.stopped?.isOutdated], [[], [], isOutdated]);
+  }
+  await queue.send();
+  assert.deepEqual([recorded, queue.read(), queue.stopped], [["a", "b"], [], null]);
+});
+
 Deno.test("stored presses are sent once, in their order", async () => {
   const { queue, posted, stored } = lesson([200, 200]);
   await Promise.all([queue.send(), queue.send()]);

@@ -89,7 +89,8 @@ export function showNotices() {
   const count = waiting.reduce((sum, queue) => sum + new Set(queue.presses.map((press) => press.cell ?? press.token)).size, 0);
   const isLoggedOut = waiting.some(({ stopped }) => stopped?.isSignedOut);
   const isCutOff = waiting.some(({ stopped }) => !navigator.onLine || (stopped && !stopped.press));
-  const why = isLoggedOut ? phrases.signedOut : isCutOff ? phrases.offline : asked.size ? phrases.unsaved : phrases.sending;
+  const cause = waiting.some(({ stopped }) => stopped?.isOutdated) ? phrases.outdated : phrases.offline;
+  const why = isLoggedOut ? phrases.signedOut : isCutOff ? cause : asked.size ? phrases.unsaved : phrases.sending;
   const isTyped = hasPasted() || cells.some(({ field, text }) => field && tidied(field.value) !== text);
   const caution = isCutOff && waiting.some((queue) => !queue.isKept) ? `. ${phrases.unkept}` : "";
   hasWaited ||= count > 0;

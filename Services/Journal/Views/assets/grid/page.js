@@ -3,7 +3,7 @@
 import { find } from "../../../../../Shared/Web/Assets/elements.js";
 import "../keypad/backlog.js";
 import { advise, endPaste, focusQuestion, hasPasted, panel, phrases, showNotices } from "./notices.js";
-import { isSending, isWaiting, keepHolding, queues, release, save, startSaving, undo } from "./saving.js";
+import { finishCell, isSending, isWaiting, keepHolding, prolongHolding, queues, release, save, startSaving, undo } from "./saving.js";
 import { book, cellOf, cells, enter, fillField, form, labelOf, rows, showOpenLesson, words } from "./table.js";
 import { continued, tidied, wholeEntry } from "./typing.js";
 
@@ -89,13 +89,14 @@ book.addEventListener("input", (event) => {
   if (isKey) moveOnIfWhole(cell);
 });
 
-book.addEventListener("focusout", ({ target }) => {
+book.addEventListener("focusout", ({ target, relatedTarget }) => {
   const cell = cellOf(target);
   // A window that loses the focus keeps its cursor.
   if (!cell?.field || target === document.activeElement) return;
   if (isEdited(cell) && needsEnter(cell)) advise(`${labelOf(cell)}: ${phrases.unchanged}`);
   else commit(cell);
-  if (cell === resumed) release();
+  if (!cellOf(relatedTarget)) release();
+  else if (cell === resumed) finishCell();
   [passed, resumed, lastFocused] = [undefined, undefined, cell];
   if (cell.was) return;
   const { field } = cell;
@@ -147,7 +148,7 @@ function takeKey(cell, event) {
     enter(passed.cell);
   } else if (passed && !shiftKey && (key === "Enter" || key === "Tab")) {
     // Whoever ends each mark with Enter, as in a spreadsheet, must not skip a pupil.
-    release();
+    finishCell();
   } else if (key === "Enter") {
     commit(cell, true);
     advise();
@@ -173,6 +174,7 @@ form.addEventListener("keydown", (event) => {
     if (cell) commit(cell);
     if (saveButton) form.requestSubmit(saveButton);
   } else if (cell) {
+    prolongHolding();
     if (!event.altKey && takeKey(cell, event)) event.preventDefault();
   } else if (event.key === "ArrowLeft" && event.target instanceof Element && event.target.matches("tbody a[tabindex]")) {
     event.preventDefault();

@@ -2,15 +2,19 @@
 
 import { find, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
 import { PressQueue } from "../keypad/queue.js";
-import { book, cells, drawCell, fillField, form, takeRecorded, words } from "./table.js";
+import { book, cells, drawCell, fillField, form, rows, takeRecorded, words } from "./table.js";
 
 /** @import { Press } from "../keypad/press.js" */
 /** @import { Lesson, RecordedCell, Stop } from "../keypad/queue.js" */
 /** @import { Cell } from "./table.js" */
 /** @typedef {{ cell: Cell, token: string, before: string }} Change */
 
-/** For how many milliseconds a mark stays in the browser, because the next key may complete or undo it. */
-const hold = 1200;
+/** Typed cells stay in the browser until no key was pressed for this many milliseconds, and then go in one request. */
+const pause = 4000;
+/** The same after the last row, where the next key can only complete or undo the mark. */
+const lastPause = 1200;
+/** After this many milliseconds further typing does not keep a cell from being sent. */
+const longestHold = 20000;
 const teacher = wordsOf(find(document, "[data-presses]")).presses;
 /** @type {Map<string, PressQueue>} */
 export const queues = new Map();
@@ -28,6 +32,12 @@ let steps = [];
 let waitingCells = new Set();
 /** @type {ReturnType<typeof setTimeout> | undefined} */
 let holding;
+let heldSince = 0;
+/**
+ * The change to which the teacher has come back. It is not sent until she leaves its cell again.
+ * @type {Change | undefined}
+ */
+let unfinished;
 
 /** @param {Cell} cell */
 const queueOf = (cell) => /** @type {PressQueue} */ (queues.get(cell.lesson));
@@ -66,28 +76,34 @@ function showRecorded(cell, recorded) {
 }
 
 /**
- * Asks for a cell whose press another tab has sent, or the keypad has left.
- * @param {Cell} cell
+ * Asks for the cells of presses that another tab has sent, or the keypad has left.
+ * @param {PressQueue} queue
+ * @param {Press[]} presses
  */
-async function refresh(cell) {
-  const known = cell.saved;
-  const asked = fetch(`${cell.lesson}?pupil=${cell.pupil}&work=${cell.place}`, { headers: { accept: "application/json" } });
+async function refresh(queue, presses) {
+  const stale = cells.filter((cell) =>
+    cell.lesson === queue.address && presses.some((press) => (press.cell ? press.cell === cell.key : press.pupils.includes(cell.pupil)))
+  );
+  if (!stale.length) return draw();
+  const known = stale.map((cell) => cell.saved);
+  const asked = fetch(`${queue.address}?cells=1`, { headers: { accept: "application/json" } });
   /** @type {Lesson | null} */
   const lesson = await asked.then((answer) => answer.json()).catch(() => null);
-  if (lesson?.cell && cell.saved === known) showRecorded(cell, lesson.cell);
+  stale.forEach((cell, index) => {
+    const recorded = lesson?.cells?.find(({ pupil, place }) => pupil.toLowerCase() === cell.pupil && String(place) === cell.place);
+    if (recorded && cell.saved === known[index]) showRecorded(cell, recorded);
+  });
   draw();
 }
 
 /**
  * @param {PressQueue} queue
- * @param {Lesson} lesson
  * @param {Press} press
+ * @param {RecordedCell} [recorded]
  */
-function takeAnswer(queue, lesson, press) {
-  if (lesson.question) return;
+function takeCell(queue, press, recorded) {
   const cell = cellOfPress(queue, press);
-  if (cell && lesson.cell) showRecorded(cell, lesson.cell);
-  else cells.filter((one) => one.lesson === queue.address && press.pupils.includes(one.pupil)).forEach(refresh);
+  if (cell && recorded) showRecorded(cell, recorded);
   // The press has recorded who was there.
   if (cell?.was) form.querySelector("[data-roll]")?.setAttribute("hidden", "");
 }
@@ -155,17 +171,45 @@ function saveOffered() {
   }
 }
 
-/** Sends all that waits, also the mark that was just typed. */
-export function release() {
+function sendFinished() {
   clearTimeout(holding);
+  holding = undefined;
   for (const queue of queues.values()) {
-    queue.held = undefined;
+    queue.held = new Set(unfinished && queue.held.has(unfinished.token) ? [unfinished.token] : []);
     if (queue.presses.length) queue.send();
   }
 }
 
+/** Sends all that waits, also the mark that was just typed. */
+export function release() {
+  unfinished = undefined;
+  sendFinished();
+}
+
+const isOverdue = () => holding !== undefined && performance.now() - heldSince >= longestHold;
+
+/** @param {number} delay */
+function sendAfter(delay) {
+  if (holding === undefined) heldSince = performance.now();
+  clearTimeout(holding);
+  holding = setTimeout(sendFinished, delay);
+}
+
+/** Keeps the held cells a little longer, because the teacher is skipping pupils or writing a comment. */
+export function prolongHolding() {
+  if (holding !== undefined && !isOverdue()) sendAfter(pause);
+}
+
 /** Keeps the last mark in the browser until the teacher leaves its cell again. */
-export const keepHolding = () => clearTimeout(holding);
+export function keepHolding() {
+  unfinished = steps.flat().pop();
+}
+
+/** Lets the mark to which the teacher had come back go with the next batch. */
+export function finishCell() {
+  unfinished = undefined;
+  if (holding === undefined) sendAfter(pause);
+}
 
 /**
  * Saves a typed text.
@@ -174,19 +218,23 @@ export const keepHolding = () => clearTimeout(holding);
  * @param {boolean} goesOn Whether the teacher has come back to the cell to finish it.
  */
 export function save(cell, text, goesOn) {
-  if (text === cell.text) return release();
+  if (text === cell.text) return finishCell();
   const step = steps[steps.length - 1] ?? [];
   const last = step[step.length - 1];
   const completes = goesOn && last?.cell === cell;
   const isRetracted = completes && retract(last);
   if (isRetracted) cell.text = last.before;
   const joinsStep = completes && (!isRetracted || step.length > 1);
-  release();
+  unfinished = undefined;
+  if (isOverdue()) release();
   const made = change(cell, text, joinsStep);
   if (joinsStep) steps[steps.length - 1].push(made);
   else steps.push([made]);
-  queueOf(cell).held = made.token;
-  holding = setTimeout(release, hold);
+  const queue = queueOf(cell);
+  queue.held.add(made.token);
+  // Whoever types over a refused cell is waiting to see whether it is right now.
+  const isRetyped = queue.refused().some(({ press }) => press?.cell === cell.key);
+  sendAfter(isRetyped || cell.row === rows.length - 1 ? lastPause : pause);
   if (cell.was) saveOffered();
   draw();
 }
@@ -261,7 +309,12 @@ export function startSaving() {
     if (queues.has(address)) continue;
     const lesson = { teacher, address, title: `${words.title}, ${day}` };
     /** @type {PressQueue} */
-    const queue = new PressQueue(lesson, draw, (answer, press) => takeAnswer(queue, answer, press));
+    const queue = new PressQueue(
+      lesson,
+      draw,
+      (answer, press) => answer.question || refresh(queue, [press]),
+      (press, cell) => takeCell(queue, press, cell),
+    );
     queues.set(address, queue);
     // A refused form has brought these cells back, with its own errors and questions.
     for (const press of queue.read()) {
@@ -278,9 +331,7 @@ export function startSaving() {
     /** @type {Press[]} */
     const before = JSON.parse(oldValue ?? "null")?.presses ?? [];
     const left = queue.read().map(({ token }) => token);
-    for (const press of before.filter(({ token }) => !left.includes(token))) {
-      const cell = cellOfPress(queue, press);
-      if (cell) refresh(cell);
-    }
+    const gone = before.filter(({ token }) => !left.includes(token));
+    if (gone.length) refresh(queue, gone.filter((press) => press.mayHaveArrived));
   });
 }

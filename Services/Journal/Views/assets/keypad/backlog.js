@@ -23,13 +23,14 @@ function sendLesson(address) {
   // A lesson that was cancelled meanwhile no longer opens, so its presses can be discarded here.
   const discard = make("button", { className: "btn" }, discardLabel ?? "");
   const line = make("li", {}, make("a", { href: address }, title), " ", discard);
-  const queue = new PressQueue({ teacher, address, title }, () => {
+  const queue = new PressQueue({ teacher, address, title }, showLine, undefined, () => {});
+  function showLine() {
     if (openLesson) return;
     discard.hidden = !queue.stopped?.press || Boolean(queue.stopped.question);
     if (queue.stopped) find(place, "ul").append(line);
     else line.remove();
     place.hidden = !place.querySelector("li");
-  });
+  }
   discard.addEventListener("click", () => {
     if (queue.stopped?.press) queue.drop(queue.stopped.press);
     queue.resume();

@@ -7,7 +7,17 @@
 /** @typedef {{ id: string, standing: string, comment?: string, isAway: boolean, signs: Sign[], seen: Field[] }} Pupil */
 /** @typedef {{ text: string, button?: string, asksReason: boolean, fields: Field[] }} Question */
 /** @typedef {{ shown: string, note?: string, isBad: boolean, isAbsence: boolean, hasComment: boolean }} Look */
-/** @typedef {{ text: string, look: Look, average?: string, explained?: string, work?: string, weight?: string }} RecordedCell */
+/**
+ * @typedef {object} RecordedCell
+ * @property {string} pupil
+ * @property {number} place
+ * @property {string} text
+ * @property {Look} look
+ * @property {string} [average]
+ * @property {string} [explained]
+ * @property {string} [work]
+ * @property {string} [weight]
+ */
 /**
  * @typedef {object} Lesson The lesson as the school has it now, with what other teachers have written.
  * @property {string} title
@@ -16,10 +26,12 @@
  * @property {{ text: string, token?: string }} [last]
  * @property {boolean} offersRoll
  * @property {RecordedCell} [cell] The cell that the press names.
+ * @property {RecordedCell[]} [cells] All cells, if they were asked for.
  * @property {Question} [question]
  */
 /** @typedef {{ title?: string, pupils?: undefined, question?: undefined, cell?: undefined }} Problem */
-/** @typedef {{ status: number, page?: Lesson | Problem }} Answer The status is 0 if no answer came. */
+/** @typedef {{ token: string, status: number, question?: Question, cell?: RecordedCell }} Outcome What became of one press of a batch. */
+/** @typedef {{ status: number, page?: (Lesson | Problem) & { results?: Outcome[] } }} Answer The status is 0 if no answer came. */
 /**
  * @typedef {object} Stop Why the first press is still here.
  * @property {Press} [press] The press, if the school has refused it. It then waits for the teacher.
@@ -28,10 +40,15 @@
  * @property {number} [status]
  * @property {RecordedCell} [recorded] What the school has in the refused press's cell.
  * @property {boolean} [isSignedOut]
+ * @property {boolean} [isOutdated] Whether a copy of Journal has answered that knows no batches.
  */
 
 const patience = 10000;
 const pause = 3000;
+/** The server takes no more presses in one request. */
+const mostPresses = 60;
+/** A browser finishes the requests of a closed page only while they have less than 64 KB together. */
+const mostBytes = 30000;
 
 /**
  * Returns how the keys of a teacher's lessons begin in localStorage. The lesson's address follows.
@@ -41,15 +58,15 @@ export const storagePrefix = (teacher) => `presses ${teacher} `;
 
 /**
  * @param {string} address
- * @param {Press} press
+ * @param {URLSearchParams} body
  * @returns {Promise<Answer>}
  */
-async function post(address, press) {
+async function post(address, body) {
   const stop = new AbortController();
   const timer = setTimeout(() => stop.abort(), patience);
   try {
-    const body = new URLSearchParams(press.body);
-    const answer = await fetch(address, { method: "POST", body, headers: { accept: "application/json" }, signal: stop.signal });
+    const keepalive = body.has("presses") && String(body).length < 2 * mostBytes;
+    const answer = await fetch(address, { method: "POST", body, keepalive, headers: { accept: "application/json" }, signal: stop.signal });
     return { status: answer.status, page: await answer.json() };
   } catch {
     return { status: 0 };
@@ -72,19 +89,34 @@ function stopFor(press, { status, page }) {
   return { isSignedOut: status === 401 && isSignedOut };
 }
 
+/**
+ * Returns why a press of a batch is still here, or null if it is recorded.
+ * @param {Press} press
+ * @param {Answer} answer
+ * @param {Outcome} [own]
+ * @returns {Stop | null}
+ */
+function stopInBatch(press, answer, own) {
+  if (own) return own.status === 200 ? null : { press, question: own.question, status: own.status, recorded: own.cell };
+  // An older copy takes a batch for a press without a key. It knows no typed cells either, so they wait for a newer one.
+  return answer.page?.pupils ? { isOutdated: true } : stopFor(press, answer);
+}
+
 /** The presses of one lesson, the oldest first. */
 export class PressQueue {
   /**
    * @param {{ teacher: string, address: string, title: string }} lesson
    * @param {() => void} onChange
    * @param {(lesson: Lesson, press: Press) => void} [onAnswer]
+   * @param {(press: Press, cell?: RecordedCell) => void} [onCell] If given, the table's cells go in batches, and it gets each recorded one.
    */
-  constructor({ teacher, address, title }, onChange, onAnswer) {
+  constructor({ teacher, address, title }, onChange, onAnswer, onCell) {
     this.key = storagePrefix(teacher) + address;
     this.address = address;
     this.title = title;
     this.onChange = onChange;
     this.onAnswer = onAnswer;
+    this.onCell = onCell;
     /** @type {Press[]} */
     this.presses = [];
     /** @type {Stop | null} */
@@ -98,10 +130,10 @@ export class PressQueue {
      */
     this.refusals = new Map();
     /**
-     * The token of a press that is kept, but not to be sent yet.
-     * @type {string | undefined}
+     * The tokens of presses that are kept, but not to be sent yet.
+     * @type {Set<string>}
      */
-    this.held = undefined;
+    this.held = new Set();
   }
 
   /** Sends now, and whenever the network or the reader comes back. */
@@ -159,7 +191,7 @@ export class PressQueue {
   }
 
   /**
-   * Returns the press whose turn it is. A refused cell that was typed again is dropped.
+   * Returns the presses of the next request. A refused cell that was typed again is dropped.
    * @private
    */
   next() {
@@ -167,40 +199,86 @@ export class PressQueue {
     waiting.forEach((press, index) => {
       if (this.refusals.has(press.token) && waiting.slice(index + 1).some(({ cell }) => cell === press.cell)) this.drop(press);
     });
-    const press = waiting.find(({ token }) => !this.refusals.has(token));
-    return press?.token === this.held ? undefined : press;
+    /** @type {Press[]} */
+    const batch = [];
+    let bytes = 0;
+    for (const press of waiting.filter(({ token }) => !this.refusals.has(token))) {
+      bytes += encodeURIComponent(press.body).length;
+      const joins = this.onCell && batch[0]?.cell && press.cell && batch.length < mostPresses && bytes <= mostBytes;
+      if (this.held.has(press.token) || (batch.length && !joins)) break;
+      batch.push(press);
+    }
+    return batch;
   }
 
   async send() {
     if (this.isSending || (this.stopped?.press && !this.stopped.press.cell)) return;
     this.isSending = true;
     clearTimeout(this.retry);
-    for (let press = this.next(); press; press = this.next()) {
-      const answer = navigator.onLine ? await this.deliver(press) : { status: 0 };
-      this.stopped = stopFor(press, answer);
-      if (!this.stopped) this.drop(press);
-      else if (!this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
-      if (answer.page?.pupils) this.onAnswer?.(answer.page, press);
-      if (this.stopped && !(this.stopped.press && press.cell)) break;
-      // The teacher may have answered the question while this press was on its way.
-      const { token, body } = press;
-      if (this.stopped && this.read().some((one) => one.token === token && one.body === body)) this.refusals.set(token, this.stopped);
+    for (let batch = this.next(); batch.length; batch = this.next()) {
+      const isBatch = Boolean(this.onCell && batch[0].cell);
+      const body = new URLSearchParams(isBatch ? batch.map((press) => ["presses", press.body]) : batch[0].body);
+      const answer = navigator.onLine ? await this.deliver(batch, body) : { status: 0 };
+      if (isBatch) this.settleBatch(batch, answer);
+      else this.settle(batch[0], answer);
+      if (this.stopped && !this.stopped.press) this.retry = setTimeout(() => this.send(), this.stopped.isSignedOut ? 20 * pause : pause);
+      if (this.stopped && !this.stopped.press?.cell) break;
       this.onChange();
     }
-    if (!this.next()) this.stopped = this.refused()[0] ?? null;
+    if (!this.next().length) this.stopped = this.refused()[0] ?? null;
     this.isSending = false;
     this.onChange();
   }
 
   /**
-   * Posts a press, and once more if the token had run out and could be renewed.
    * @private
    * @param {Press} press
+   * @param {Answer} answer
    */
-  async deliver(press) {
-    this.amend(press, { mayHaveArrived: true });
-    const answer = await post(this.address, press);
+  settle(press, answer) {
+    this.stopped = stopFor(press, answer);
+    if (this.stopped) this.setAside(this.stopped);
+    else this.drop(press);
+    if (answer.page?.pupils) this.onAnswer?.(answer.page, press);
+  }
+
+  /**
+   * @private
+   * @param {Press[]} batch
+   * @param {Answer} answer
+   */
+  settleBatch(batch, answer) {
+    const outcomes = batch.map((press) => answer.page?.results?.find(({ token }) => token === press.token));
+    const stops = batch.map((press, index) => stopInBatch(press, answer, outcomes[index]));
+    // A recorded press also ends the refused ones that came before it in its cell.
+    const ended = batch.filter((press, index) => batch.some(({ cell }, later) => later >= index && cell === press.cell && !stops[later]));
+    if (ended.length) this.edit((all) => all.filter((press) => !ended.some(({ token }) => token === press.token)));
+    this.stopped = stops.find((stop) => stop && !stop.press) ?? null;
+    stops.forEach((stop, index) => (stop ? this.setAside(stop) : this.onCell?.(batch[index], outcomes[index]?.cell)));
+  }
+
+  /**
+   * Lets a refused cell wait for the teacher, unless she has answered its question while it was on its way.
+   * @private
+   * @param {Stop} stop
+   */
+  setAside(stop) {
+    const { press } = stop;
+    if (press?.cell && this.read().some(({ token, body }) => token === press.token && body === press.body)) {
+      this.refusals.set(press.token, stop);
+    }
+  }
+
+  /**
+   * Posts presses, and once more if the token had run out and could be renewed.
+   * @private
+   * @param {Press[]} batch
+   * @param {URLSearchParams} body
+   */
+  async deliver(batch, body) {
+    this.edit((all) => all.map((press) => (batch.some(({ token }) => token === press.token) ? { ...press, mayHaveArrived: true } : press)));
+    const answer = await post(this.address, body);
     const isRenewed = answer.status === 401 && await Promise.race([renew(0), new Promise((done) => setTimeout(done, patience))]);
-    return isRenewed ? post(this.address, press) : answer;
+    return isRenewed ? post(this.address, body) : answer;
   }
 }
