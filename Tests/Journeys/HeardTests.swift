@@ -1,5 +1,4 @@
 import Events
-import Messaging
 import RabbitMQ
 import Service
 import Support
@@ -10,6 +9,7 @@ import Testing
 @testable import Identity
 @testable import Journal
 @testable import Ledger
+@testable import Messaging
 @testable import Notifier
 
 /// The queue `unrouted` must stay empty, so every fact has a listener or is known to have none.
@@ -44,5 +44,28 @@ import Testing
                 #expect(facts.contains(event.name) != Topology.unheard.contains(event.name), "\(event.name)")
             }
         }
+    }
+
+    @Test("only passages and the feed's purchases are gathered, and confirmations follow them", .database(LedgerService.migrations))
+    func gathered() async throws {
+        func hearings<S: SchoolService>(of service: S.Type) async throws -> [Hearing] {
+            S.hearings(try await S.parts(database: TestDatabase.current.database))
+        }
+        let services: [[Hearing]] = try await [
+            hearings(of: LedgerService.self), hearings(of: CanteenService.self), hearings(of: AccessService.self),
+            hearings(of: JournalService.self), hearings(of: NotifierService.self),
+        ]
+        var gathered: [String: Set<String>] = [:]
+        for hearing in services.joined() {
+            for subscription in hearing.subscriptions {
+                if subscription.patience > .zero { gathered[hearing.queue, default: []].insert(subscription.name) }
+                expectEqual(subscription.followsGathered, subscription.name == PassagesConfirmed.name, "\(hearing.queue)")
+            }
+        }
+        let expected: [String: Set<String>] = [
+            "access.edge": ["device.*.*"], "journal.passages": [PassageRecorded.name], "canteen.passages": [PassageRecorded.name],
+            "notifier.feed": [PassageRecorded.name, ChargeAccepted.name, SaleCompleted.name],
+        ]
+        #expect(gathered == expected)
     }
 }
