@@ -41,6 +41,14 @@ public struct PassagesConfirmed: Event {
     /// That is when two events have failed to come, or when a gate that reports every five minutes is overdue.
     public func expiry(of building: Building) -> Date { min(checkedAt + 3 * 60, building.completeUntil + 9 * 60) }
 
+    /// Returns what a consumer that is behind may still rely on: the days before this one.
+    public func withoutItsDay(in zone: SchoolZone) -> PassagesConfirmed {
+        let midnight: Date = zone.date(day, .midnight)
+        return PassagesConfirmed(
+            schoolID: schoolID, checkedAt: checkedAt, day: day, passageCount: 0,
+            buildings: buildings.map { Building(buildingID: $0.buildingID, completeUntil: min($0.completeUntil, midnight)) })
+    }
+
     public var aggregate: UUID { schoolID }
 
     public static var example: PassagesConfirmed {

@@ -132,12 +132,15 @@ public struct LessonRecorded: VersionedEvent {
     public let groupID: UUID?
     /// The files of the homework; nil for none.
     public let files: [HomeworkFile]?
+    /// Whether a teacher has written in the lesson since it began; nil from an older Journal. What is entered ahead is only a plan.
+    public let wasHeld: Bool?
     /// True when it exists no more; the other fields then say what was last known.
     public let ended: Bool
 
     public init(
         lessonID: UUID, version: Int64, classID: UUID, day: Day, number: Int, subject: String, topic: String? = nil,
-        homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, files: [HomeworkFile]? = nil, ended: Bool = false
+        homework: String? = nil, due: Day? = nil, groupID: UUID? = nil, files: [HomeworkFile]? = nil, wasHeld: Bool? = nil,
+        ended: Bool = false
     ) {
         self.lessonID = lessonID
         self.version = version
@@ -150,6 +153,7 @@ public struct LessonRecorded: VersionedEvent {
         self.due = due
         self.groupID = groupID
         self.files = files
+        self.wasHeld = wasHeld
         self.ended = ended
     }
 
@@ -159,7 +163,7 @@ public struct LessonRecorded: VersionedEvent {
         LessonRecorded(
             lessonID: Example.lesson, version: 2, classID: Example.schoolClass, day: Example.day, number: 3,
             subject: "Алгебра", topic: "Формулы сокращённого умножения", homework: "§ 12, № 214–218", due: Example.day + 3,
-            groupID: Example.group, files: HomeworkChanged.example.files, ended: false)
+            groupID: Example.group, files: HomeworkChanged.example.files, wasHeld: true, ended: false)
     }
 }
 
