@@ -25,9 +25,9 @@ enum GateDays {
         guard let earliest = known.map(\.day).min() else { return }
         try transaction.execute(
             """
-            insert into gate_day (passage_id, school_id, day, person_id, passed_at)
+            insert into gate_day (passage_id, school_id, day, person_id, passed_at, has_direction)
             select * from unnest(\(known.map(\.passageID)), \(known.map(\.schoolID)), \(known.map(\.day)), \(known.compactMap(\.personID)),
-                \(known.map(\.occurredAt)))
+                \(known.map(\.occurredAt)), \(known.map { $0.direction != .unknown }))
             order by 1
             on conflict do nothing
             """)
@@ -43,14 +43,15 @@ enum GateDays {
         let events = known.map(\.event)
         try transaction.execute(
             """
-            insert into gate_day as known (passage_id, school_id, day, person_id, version, ended, passed_at)
+            insert into gate_day as known (passage_id, school_id, day, person_id, version, ended, passed_at, has_direction)
             select distinct on (passage_id) * from unnest(\(events.map(\.passageID)), \(events.map(\.schoolID)), \(events.map(\.day)),
-                \(events.map(\.personID)), \(known.map(\.version)), \(events.map(\.ended)), \(events.map(\.occurredAt)))
-                as told (passage_id, school_id, day, person_id, version, ended, passed_at)
+                \(events.map(\.personID)), \(known.map(\.version)), \(events.map(\.ended)), \(events.map(\.occurredAt)),
+                \(events.map { $0.direction != .unknown }))
+                as told (passage_id, school_id, day, person_id, version, ended, passed_at, has_direction)
             order by passage_id, version desc
             on conflict (passage_id) do update
             set school_id = excluded.school_id, day = excluded.day, version = excluded.version, ended = excluded.ended,
-                passed_at = excluded.passed_at
+                passed_at = excluded.passed_at, has_direction = excluded.has_direction
             where excluded.version > known.version
             """)
     }

@@ -17,14 +17,11 @@ struct GateEvidence: Sendable, Equatable {
     var completeUntil: Date?
 
     static func store(_ events: [PassagesConfirmed], in tx: borrowing Transaction) throws {
-        for event in events.sorted(by: { $0.schoolID < $1.schoolID }) {
-            try tx.execute(
-                """
-                insert into gate_confirmation as known (school_id, checked_at, confirmation)
-                values (\(event.schoolID), \(event.checkedAt), \(JSON(event)))
-                on conflict (school_id) do update set checked_at = excluded.checked_at, confirmation = excluded.confirmation
-                where excluded.checked_at > known.checked_at
-                """)
+        try GateConfirmations.store(events, in: tx) { event in
+            """
+            select count(*) from gate_day where school_id = \(event.schoolID) and day = \(event.day) and has_direction and not ended
+                and (passed_at > \(event.checkedAt)) is not true
+            """
         }
     }
 

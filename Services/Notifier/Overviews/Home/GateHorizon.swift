@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -16,16 +17,18 @@ struct GateHorizon: Sendable {
         isOverdue = event.expiry(of: found) <= now
     }
 
-    /// Keeps the latest event of each school.
+    /// Since when the data are missing; nil if they only lag as they always do.
+    var missingSince: Date? { isOverdue ? completeUntil : nil }
+
+    /// Keeps each school's latest event whose passages are in the feed.
     static func store(_ events: [PassagesConfirmed], in tx: borrowing Transaction) throws {
-        try tx.execute(
+        try GateConfirmations.store(events, in: tx) { event in
             """
-            insert into gate_confirmation as known (school_id, checked_at, confirmation)
-            select distinct on (school) * from unnest(\(events.map(\.schoolID)), \(events.map(\.checkedAt)), \(events.map { JSON($0) }))
-                as told (school, checked_at, confirmation)
-            order by school, checked_at desc
-            on conflict (school_id) do update set checked_at = excluded.checked_at, confirmation = excluded.confirmation
-            where excluded.checked_at > known.checked_at
-            """)
+            select count(*) from \(Directory.pupilsWithZones) pupil, lateral (
+                select from notice where child_id = pupil.person_id and day = \(event.day) and kind in ('entered', 'left') and not ended
+                    and happened_at <= \(event.checkedAt) offset 0) passage
+            where pupil.school_id = \(event.schoolID)
+            """
+        }
     }
 }

@@ -68,11 +68,14 @@ import Testing
             try await canteen.order(canteen.today, of: unseen, at: canteen.morning)
             for child in [canteen.masha, other] { try await pass(child, on: canteen.today) }
             let tutor = try await counter.reader(canteen.tutor, sections: ["class-meals"])
-            // Minutes after the two came. The second event is outdated, and in the last a gate has turned out to be silent.
-            let steps: [(checked: Double, until: Double, isAbsent: Bool)] = [(5, 5, false), (4, 70, false), (70, 70, true), (80, 9, false)]
+            // Minutes after the two came. The second event is outdated, the third has overtaken a passage,
+            // and in the last a gate has turned out to be silent.
+            let steps: [(checked: Double, until: Double, count: Int, isAbsent: Bool)] = [
+                (5, 5, 2, false), (4, 70, 2, false), (69, 69, 3, false), (70, 70, 2, true), (80, 9, 2, false),
+            ]
             for step in steps {
                 let event: PassagesConfirmed = PassagesConfirmed(
-                    schoolID: canteen.school, checkedAt: canteen.morning + step.checked * 60, day: canteen.today, passageCount: 2,
+                    schoolID: canteen.school, checkedAt: canteen.morning + step.checked * 60, day: canteen.today, passageCount: step.count,
                     buildings: [.init(buildingID: canteen.school, completeUntil: canteen.morning + step.until * 60)])
                 try await canteen.database.transaction { try GateEvidence.store([event], in: $0) }
                 let page: Browser.Seen = try await tutor.get(lunchList)
