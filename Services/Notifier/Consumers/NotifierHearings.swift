@@ -221,15 +221,17 @@ enum NotifierHearings {
         let events = newest.map(\.value.0)
         try tx.execute(
             """
-            insert into lesson_record as known (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on, files)
+            insert into lesson_record as known
+                (lesson_id, class_id, day, number, subject, topic, homework, version, group_id, due_on, files, was_held)
             select * from unnest(\(events.map(\.lessonID)), \(events.map(\.classID)), \(events.map(\.day)),
                 \(events.map(\.number)), \(events.map(\.subject)), \(events.map { $0.ended ? nil : $0.topic }),
                 \(events.map { $0.ended ? nil : $0.homework }), \(newest.map(\.version)), \(events.map(\.groupID)),
-                \(events.map(\.due)), array(select jsonb_array_elements(\(JSON(events.map { $0.files ?? [] }))::jsonb)))
+                \(events.map(\.due)), array(select jsonb_array_elements(\(JSON(events.map { $0.files ?? [] }))::jsonb)),
+                \(events.map { $0.wasHeld ?? true }))
             on conflict (lesson_id) do update set class_id = excluded.class_id, day = excluded.day,
                 number = excluded.number, subject = excluded.subject, topic = excluded.topic,
                 homework = excluded.homework, version = excluded.version, group_id = excluded.group_id, due_on = excluded.due_on,
-                files = excluded.files, changed_at = clock_timestamp()
+                files = excluded.files, was_held = excluded.was_held, changed_at = clock_timestamp()
             where excluded.version \(VersionRule(for: lessons).comparison) known.version
             """)
         try touchPupils(of: events.map { ($0.classID, $0.day) }, in: tx)

@@ -77,10 +77,10 @@ struct LessonMaterial: Sendable {
         homeworkSince = since
         var homework: [UUID: [String: [Written]]] = [:]
         var taught: [UUID: [Written]] = [:]
-        let carried: SQL = "person_id, subject, day, number, topic, homework, true, '{}'::uuid[], lesson_id, files"
+        let carried: SQL = "person_id, subject, day, number, topic, homework, true, '{}'::uuid[], lesson_id, files, true"
         let written: [(group: UUID, isLast: Bool, one: Written)] = try tx.records(
             """
-            select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files from (
+            select place, subject, day, number, topic, homework, true as is_last, off_for, lesson_id, files, true as was_held from (
                 select distinct on (coalesce(group_id, class_id), subject, off_for) coalesce(group_id, class_id) as place,
                     subject, day, number, topic, case when due_on is null then homework end as homework, \(offFor) as off_for,
                     lesson_id, files
@@ -89,14 +89,15 @@ struct LessonMaterial: Sendable {
                 order by coalesce(group_id, class_id), subject, off_for, day desc, number desc
             ) latest
             union all
-            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]' from lesson_record
+            select coalesce(group_id, class_id), subject, day, number, topic, null, false, \(offFor), lesson_id, '[]', was_held
+            from lesson_record
             where \(isTheirs) and day between \(topicsSince ?? day) and \(day)
                 and (topic is not null or homework is not null)
             \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
         ) { row in
             let lesson = try TaughtLesson(
-                day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"])
+                day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], wasHeld: row["was_held"])
             let one: Written = try Written(
                 lesson: lesson, homework: row["homework"], id: row["lesson_id"],
                 files: row["files", as: JSON<[HomeworkFile]>.self].value, offFor: row["off_for"])

@@ -101,11 +101,12 @@ struct ChildWeek: Sendable {
         taught = sharing.diary ? attended.filter { $0.topic != nil || $0.homework != nil } : []
         let notes: [AbsenceNote] = sharing.attendance ? material.notes(of: record) : []
         self.notes = notes
+        let gateGap: Date? = modules.has(.entrance) ? material.gateGap(of: record, at: now) : nil
         let days = week.map { day in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
             return Self.day(
-                day, lessons, records.filter { $0.day == day }, standing.filter { $0.day == day }, notes, at: now,
-                in: zone)
+                day, lessons, attended.filter { $0.day == day && $0.wasHeld }, standing.filter { $0.day == day }, notes,
+                gateGap: gateGap, at: now, in: zone)
         }
         schoolDays = Set(days.filter { !$0.lessons.isEmpty }.map(\.day))
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
@@ -122,7 +123,7 @@ struct ChildWeek: Sendable {
     /// Builds one day from the timetable and from recorded lessons, since imported days may have no timetable.
     private static func day(
         _ day: Day, _ slots: [LessonSlot], _ records: [WeekMaterial.Record], _ notices: [Notice],
-        _ notes: [AbsenceNote],
+        _ notes: [AbsenceNote], gateGap: Date?,
         at now: Date, in zone: SchoolZone
     ) -> OneDay {
         let entries = notices.compactMap(\.attendance)
@@ -135,7 +136,7 @@ struct ChildWeek: Sendable {
             let presence = LessonPresence(
                 number: number, lessons.first { $0.number == number }, on: day, isWritten: written.contains(number),
                 notices,
-                notes, in: zone)
+                notes, gateGap: gateGap, in: zone)
             if presence == .missed { return .missed }
             return ahead.contains(number) ? .ahead : presence == .there ? .there : .unknown
         }
@@ -143,7 +144,7 @@ struct ChildWeek: Sendable {
         let own: [OneDay.Lesson] = apart.map { slot in
             let isWritten: Bool = records.contains { $0.place == slot.groupID && $0.number == slot.number }
             let presence: LessonPresence = LessonPresence(
-                number: slot.number, slot, on: day, isWritten: isWritten, notices, notes, in: zone)
+                number: slot.number, slot, on: day, isWritten: isWritten, notices, notes, gateGap: gateGap, in: zone)
             if presence == .missed { return .missed }
             return zone.date(day, slot.startsAt) > now ? .ahead : presence == .there ? .there : .unknown
         }

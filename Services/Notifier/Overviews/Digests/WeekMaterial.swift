@@ -22,6 +22,8 @@ struct WeekMaterial: Sendable {
         var place: UUID?
         /// The files of the homework, each with the lesson that it is attached to.
         var files: [(task: UUID, file: HomeworkFile)] = []
+        /// False while it has only what was entered ahead.
+        var wasHeld: Bool = true
     }
 
     /// Homework that was set beside that of a lesson.
@@ -43,6 +45,8 @@ struct WeekMaterial: Sendable {
         var tasks: [Task] = []
         /// Those of the readers who may send a note of absence.
         var representatives: [UUID] = []
+        /// The latest confirmation of his school's passages.
+        var gates: PassagesConfirmed?
     }
 
     let week: ClosedRange<Day>
@@ -62,6 +66,8 @@ struct WeekMaterial: Sendable {
     /// The lesson records by group; a whole class counts as a group.
     private let records: [UUID: [Record]]
     private let own: [UUID: Own]
+    /// The schools that have such a confirmation.
+    private let schools: [SchoolRecord]
 
     init(of children: [ChildRecord], week: ClosedRange<Day>, sentOn day: Day, to readers: [UUID], in tx: borrowing Transaction) throws {
         self.week = week
@@ -99,14 +105,14 @@ struct WeekMaterial: Sendable {
         let offFor: SQL = published.classesWithoutLesson(of: children, homes: homes, around: day)
         // What a child brings from before the summer stands under his own identifier, as if he were a group.
         let summer = SummerHomework(of: children, on: day)
-        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[], lesson_id, files"
+        let carried: SQL = "person_id, day, number, subject, topic, homework, due_on, '{}'::uuid[], lesson_id, files, true"
         let written = try tx.records(
             """
             select coalesce(group_id, class_id) as place, day, number, subject, topic, homework, due_on, \(offFor) as off_for,
-                lesson_id, files
+                lesson_id, files, was_held
             from lesson_record where \(isTheirs) and day between \(earliest) and \(until)
             union
-            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor), lesson_id, files
+            select coalesce(group_id, class_id), day, number, subject, topic, homework, due_on, \(offFor), lesson_id, files, was_held
             from lesson_record where \(isTheirs) and due_on between \(from) and \(lastDue) and day >= \(summer.july)
             \(summer.named(carried, for: from...max(from, until))) \(summer.forFirstLessons(carried, untilSeptember: 8))
             """
@@ -114,11 +120,14 @@ struct WeekMaterial: Sendable {
             let id: UUID = try row["lesson_id"]
             let record = try Record(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
-                due: row["due_on"], offFor: row["off_for"], files: row["files", as: JSON<[HomeworkFile]>.self].value.map { (id, $0) })
+                due: row["due_on"], offFor: row["off_for"], files: row["files", as: JSON<[HomeworkFile]>.self].value.map { (id, $0) },
+                wasHeld: row["was_held"])
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
         own = try Self.own(of: children, groups, coming, ahead: from...lastDue, sentOn: day, readers: readers, in: tx)
+        let confirmed: [UUID] = own.values.compactMap(\.gates?.schoolID).withoutRepeats
+        schools = try confirmed.isEmpty ? [] : Directory.schools(confirmed, in: tx)
     }
 
     /// Looks back one week before the reported one, and past the longest holidays for a class that is on a break all week.
@@ -169,15 +178,16 @@ struct WeekMaterial: Sendable {
                     where not h.is_for_all and h.id = any(array(select task_id from homework_task_pupil where person_id = c.id))) t
                 where not t.ended and t.due_on between \(ahead.lowerBound) and \(ahead.upperBound)) as tasks,
                 \(ChildStanding.json(of: "c.id", on: day)) as standing,
-                array(select guardian_id from legal where child_id = c.id) as representatives
-            from unnest(\(children.map(\.id))) as c (id)
+                array(select guardian_id from legal where child_id = c.id) as representatives,
+                (select confirmation from gate_confirmation where school_id = c.attended) as gates
+            from unnest(\(children.map(\.id)), \(children.map(\.schoolID))) as c (id, attended)
             """
         ) { row -> (UUID, Own, ChildStanding.Stored) in
             let own = try Own(
                 standing: ChildStanding(day: day),
                 averages: row["averages", as: JSON<[SubjectAverage]>?.self]?.value ?? [],
                 tasks: row["tasks", as: JSON<[Task]>?.self]?.value ?? [],
-                representatives: row["representatives"])
+                representatives: row["representatives"], gates: row["gates", as: JSON<PassagesConfirmed>?.self]?.value)
             return try (row["id"], own, row["standing", as: JSON<ChildStanding.Stored>.self].value)
         }
         var found: [UUID: Own] = [:]
@@ -196,6 +206,13 @@ struct WeekMaterial: Sendable {
             lessons(of: child, on: later, forHomework: true).contains { !$0.isClub }
         }
         return ahead.lowerBound...max(ahead.upperBound, next ?? day)
+    }
+
+    /// Returns since when the data of the gates in a child's building are missing; nil if they are not.
+    func gateGap(of child: ChildRecord, at now: Date) -> Date? {
+        guard let event = own[child.id]?.gates, let school = schools.first(where: { $0.id == event.schoolID }), let home = child.classID
+        else { return nil }
+        return GateHorizon(of: school.buildingID(ofClass: home), in: event, at: now)?.missingSince
     }
 
     func outings(of child: ChildRecord) -> [Outing] { published.outings[child.id] ?? [] }

@@ -23,7 +23,7 @@ extension ChildDay {
         let isWritten: Bool = writtenLessons.contains { LessonNumber.isSame($0.number, $0.subject, as: lesson.number, lesson.subject) }
         return LessonPresence(
             number: lesson.number, lesson, on: day, isWritten: isWritten, notices,
-            notes ?? [],
+            notes ?? [], gateGap: horizon?.missingSince,
             in: zone)
     }
 

@@ -35,7 +35,7 @@ struct ChildDay: Sendable {
     let notes: [AbsenceNote]?
     /// The lessons that are written down, of earlier days too in a letter; empty without the diary.
     let taught: [TaughtLesson]
-    /// The numbers of the day's lessons that are written down.
+    /// The numbers of the day's lessons that were held and are written down.
     let writtenLessons: [(number: Int, subject: String)]
     /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
@@ -98,7 +98,7 @@ struct ChildDay: Sendable {
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
         taught = sharing.diary ? written : []
-        writtenLessons = written.filter { $0.day == day }.map { ($0.number, $0.subject) }
+        writtenLessons = written.filter { $0.day == day && $0.wasHeld }.map { ($0.number, $0.subject) }
         let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
