@@ -248,4 +248,23 @@ import Testing
             }
         }
     }
+
+    @Test("AF-8: without the gates' data a child is neither recorded as present nor forgotten at closing time") func gateGap() async throws
+    {
+        let (masha, egor): (UUID, UUID) = (group.school.masha, group.school.egor)
+        try await group.open()
+        try await group.pass(egor, .entered, at: "8:00")
+        for (until, isMissing) in [("8:05", true), ("18:04", false)] {
+            let confirmed: PassagesConfirmed = PassagesConfirmed(
+                schoolID: group.school.school, checkedAt: CareGroup.moment(until), day: School.today, passageCount: 1,
+                buildings: [.init(buildingID: group.school.school, completeUntil: CareGroup.moment(until))])
+            try await group.school.database.transaction { try GateCoverage.remember(confirmed, .moscow, in: $0) }
+            try await group.at("18:05") { teacher, _ in
+                try await expectEqual(group.list(teacher).uncollected.contains { $0.id == masha }, isMissing)
+                let page: String = try await teacher.get(group.page).body
+                #expect(page.contains("<b>Нет данных турникетов с 8:05.") == isMissing)
+                #expect([egor, masha].map { page.contains("name=\"came\" value=\"\($0.text)") } == [true, false])
+            }
+        }
+    }
 }

@@ -37,7 +37,8 @@ struct DoorChild: Sendable {
     var lastPassage: Passage?
     /// Whether the gates would have seen him if he had come.
     var isWatched: Bool = false
-    var coverage: GateCoverage?
+    /// Since when the data of his building's gates are missing; nil if they are not, or cover the whole day.
+    var gateDataMissingSince: Date?
 
     var attendance: DoorPress.Attendance { DoorPress.Attendance(state: cell.attendance, reason: cell.reason, minutes: cell.lateMinutes) }
 
@@ -47,7 +48,10 @@ struct DoorChild: Sendable {
     var isExcused: Bool { (note != nil || isAtHome) && lastPassage?.isEntering != true }
 
     /// Whether the gates say that he is not in the building.
-    var isOutside: Bool { lastPassage.map { !$0.isEntering } ?? isWatched }
+    var isOutside: Bool { lastPassage.map { !$0.isEntering } ?? (isWatched && gateDataMissingSince == nil) }
+
+    /// Whether the gates have him inside, or cannot see him at all.
+    var mayBeInside: Bool { lastPassage?.isEntering ?? !isWatched }
 
     func isAtLessons(at time: TimeOfDay) -> Bool { (lessonsBegin ?? time) <= time && time < (lessonsEnd ?? time) }
 
@@ -57,7 +61,7 @@ struct DoorChild: Sendable {
         if departure != nil { return .gone }
         if !presses.isEmpty || attendance.state == .late { return .here }
         if isExcused { return .away }
-        return isCalled && !isOutside ? .here : .expected
+        return isCalled && mayBeInside ? .here : .expected
     }
 
     /// His exit during the meeting, unless he has come back or the teacher has said since where he is.

@@ -34,7 +34,7 @@ struct DoorForm {
                 let choice: DoorMeeting.Choice = try DoorMeeting.Choice(visit, in: tx)
                 if let text = Self.obstacle(to: choice, visit) { throw PressAtDoor.Refusal(text: text) }
                 try choice.meeting.key.lock(in: tx)
-                try PressAtDoor(list: DoorList(choice.meeting, in: tx), reader: reader, outbox: outbox).run(in: tx)
+                try PressAtDoor(list: DoorList(choice.meeting, at: visit.now, in: tx), reader: reader, outbox: outbox).run(in: tx)
                 return choice.meeting.address
             }
             return visit.wantsJSON ? .page(try await DoorPage(for: visit, database)) : .seeOther(address)

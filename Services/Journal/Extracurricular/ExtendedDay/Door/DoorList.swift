@@ -16,7 +16,7 @@ struct DoorList: Sendable {
 
     func child(_ id: UUID?) -> DoorChild? { children.first { $0.record.id == id } }
 
-    init(_ meeting: DoorMeeting, in tx: borrowing Transaction) throws {
+    init(_ meeting: DoorMeeting, at now: Date, in tx: borrowing Transaction) throws {
         self.meeting = meeting
         let lesson: UUID = meeting.key.lessonID
         let day: Day = meeting.key.day
@@ -36,7 +36,7 @@ struct DoorList: Sendable {
                 isCalled: isCalled == true && !presses.contains(where: \.completedRoll),
                 presses: presses.filter { $0.child == record.id && !$0.isUndone }, list: lists[record.id] ?? PickupList())
         }
-        if !children.isEmpty { try addHints(about: ids, in: tx) }
+        if !children.isEmpty { try addHints(about: ids, at: now, in: tx) }
     }
 
     /// The condition that membership `m` holds on a day. An order of that very day ends it a day earlier, but the child is still here.
@@ -47,7 +47,7 @@ struct DoorList: Sendable {
         """
     }
 
-    private mutating func addHints(about ids: [UUID], in tx: borrowing Transaction) throws {
+    private mutating func addHints(about ids: [UUID], at now: Date, in tx: borrowing Transaction) throws {
         let day: Day = meeting.key.day
         let school: UUID = meeting.group.schoolID
         let starts: TimeOfDay = meeting.planned?.time.starts ?? .midnight
@@ -77,7 +77,7 @@ struct DoorList: Sendable {
             child.isAtHome = calendar.learningDay(day, of: home, pupil: id).areMealsOff
             child.lessonsEnd = bells.map(\.ends).filter { starts < $0 }.max()
             child.isWatched = gates.watch(id, of: home, at: school)
-            child.coverage = gates.coverage(of: home, at: school)
+            child.gateDataMissingSince = gates.coverage(of: home, at: school)?.missingSince(at: now, upTo: zone.start(of: day + 1))
             child.lastPassage = passages.first { $0.0 == id }.map { _, passage, moment, isEntering in
                 DoorChild.Passage(id: passage, at: moment, time: zone.timeOfDay(of: moment), isEntering: isEntering)
             }

@@ -68,6 +68,8 @@ struct DoorPage: Page {
     let isDayOff: Bool
     /// Why nothing can be recorded.
     let obstacle: String?
+    /// Since when the turnstiles' data are missing, so that an exit raises no alarm; nil if they are not.
+    let gateGap: String?
     let counts: Counts
     let pupils: [DoorRow]
     let alarms: [DoorRow]
@@ -86,7 +88,7 @@ struct DoorPage: Page {
     init(for visit: Visit, _ database: Database, question: Question? = nil) async throws {
         let (choice, list, obstacle) = try await database.read { tx in
             let choice: DoorMeeting.Choice = try DoorMeeting.Choice(visit, in: tx)
-            return (choice, try DoorList(choice.meeting, in: tx), DoorForm.obstacle(to: choice, visit))
+            return (choice, try DoorList(choice.meeting, at: visit.now, in: tx), DoorForm.obstacle(to: choice, visit))
         }
         let meeting: DoorMeeting = choice.meeting
         let group: UUID = meeting.group.id
@@ -107,6 +109,7 @@ struct DoorPage: Page {
         self.isDayOff = isDayOff
         self.obstacle = obstacle
         self.question = question
+        gateGap = children.compactMap(\.gateDataMissingSince).min().map { GateCoverage.words(missingSince: $0, visit) }
         counts = Counts(expected: count(.expected), here: count(.here), gone: count(.gone), away: count(.away))
         pupils = rows(children)
         alarms = rows(children.filter { isLive && $0.alarm != nil })
@@ -135,7 +138,7 @@ struct DoorPage: Page {
     private static func roll(of children: [DoorChild], at now: TimeOfDay?, _ visit: Visit) -> Roll? {
         let came: [DoorChild] = children.filter { child in
             guard let now else { return child.state == .expected && (child.lastPassage != nil || !child.isWatched) && child.alarm == nil }
-            return child.state == .expected && !child.isOutside && !child.isAtLessons(at: now) && child.trip?.takeIn(now) != true
+            return child.state == .expected && child.mayBeInside && !child.isAtLessons(at: now) && child.trip?.takeIn(now) != true
         }
         let missing: [DoorChild] = children.filter { $0.state == .away && !$0.isDecided }
         guard !came.isEmpty || !missing.isEmpty else { return nil }

@@ -91,7 +91,7 @@ struct DoorRow: Encodable, Sendable {
         guard isToday else { return visit.tr("nothing is recorded") }
         let now: TimeOfDay = visit.zone.timeOfDay(of: visit.now)
         if let trip = child.trip, trip.takeIn(now) { return visit.tr("on the trip «%@»", trip.title) }
-        if child.lastPassage == nil, let since = child.coverage?.missingSince(at: visit.now, upTo: visit.now) {
+        if child.lastPassage == nil, let since = child.gateDataMissingSince {
             return GateCoverage.words(missingSince: since, visit)
         }
         if child.isOutside {

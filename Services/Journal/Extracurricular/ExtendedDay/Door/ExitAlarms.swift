@@ -26,7 +26,7 @@ package enum ExitAlarms {
                 let hasBegun: Bool = meeting.planned.map { $0.time.starts <= zone.timeOfDay(of: now) } ?? false
                 guard try hasBegun || WrittenLesson.find(meeting.key.lessonID, in: tx) != nil else { continue }
                 try meeting.key.lock(in: tx)
-                try follow(DoorList(meeting, in: tx), in: tx, outbox)
+                try follow(DoorList(meeting, at: now, in: tx), in: tx, outbox)
             }
         }
     }

@@ -57,7 +57,7 @@ struct PressAtDoor {
         guard !changes.isEmpty else { return }
         try write(cells, in: tx)
         for press in changes { try press.save(in: tx, outbox) }
-        let after: DoorList = try DoorList(list.meeting, in: tx)
+        let after: DoorList = try DoorList(list.meeting, at: visit.now, in: tx)
         try settleRoll(after, by: changes.map(\.id), in: tx)
         if key.day == visit.today { try ExitAlarms.follow(after, in: tx, outbox) }
     }
