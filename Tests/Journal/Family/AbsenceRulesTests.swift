@@ -71,6 +71,8 @@ private func time(_ text: String) -> TimeOfDay { TimeOfDay(text)! }
 extension AbsenceRulesTests {
     @Test("BY-08: the table of what gate, register and parents say together") func discrepancies() {
         let today = AbsenceTerm(from: day("2026-11-20"), until: day("2026-11-20"))
+        var moved: PupilDay = pupilDay("..", gate: ["+8:50", "-9:50"])
+        moved.formerBells = [SchoolTimetable.Bell(starts: time("9:00"), ends: time("9:45"))]
         let cases: [(PupilDay, String, Discrepancy?)] = [
             (pupilDay("н.", gate: ["+8:50"]), "9:20", Discrepancy(kind: .markedAbsent, lessons: [1], passedAt: time("8:50"))),
             // At school though his parents say that he is ill; late by half a lesson; ill since the first bell.
@@ -79,6 +81,9 @@ extension AbsenceRulesTests {
             (pupilDay("+.", gate: ["+8:50", "-9:50"]), "9:55", Discrepancy(kind: .leftEarly, lessons: [2], passedAt: time("9:50"))),
             (pupilDay("+.", gate: ["+8:50", "-9:50"], note: today), "9:55", nil), (pupilDay("++", gate: ["+8:50", "-9:50"]), "10:20", nil),
             (pupilDay("++", gate: ["+8:50", "-10:40"]), "10:50", nil),
+            // He went out after the roll was called; he went home with the class in which he began the day.
+            (pupilDay("+.", gate: ["+8:50", "-9:20"]), "9:55", Discrepancy(kind: .leftEarly, lessons: [2], passedAt: time("9:20"))),
+            (moved, "9:55", nil),
             (pupilDay("н."), "9:20", Discrepancy(kind: .absentWithoutReason, lessons: [1])), (pupilDay("н.", note: today), "9:20", nil),
             (pupilDay("н.", isGateInUse: false), "9:20", Discrepancy(kind: .absentWithoutReason, lessons: [1])),
             (pupilDay(".."), "9:05", nil), (pupilDay(".."), "9:15", Discrepancy(kind: .absentWithoutReason, lessons: [])),

@@ -132,12 +132,12 @@ package struct GradebookForm: Sendable {
         try RecordLesson(
             slot: key, school: learners.school, subject: slot.subject, topic: topic, homework: homework, due: due,
             works: Dictionary(uniqueKeysWithValues: works.map { ($0, .init(work: $1, cells: cells[$0] ?? [:])) }),
-            teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form)
+            teacher: visit.viewer.personID, teacherName: name, reason: lock.reason(form), hasBegun: begins <= visit.now
         ).run(at: visit.now, in: tx, outbox: outbox)
         if minutes != written?.minutes { try tx.execute("update lesson set homework_minutes = \(minutes) where id = \(key.lessonID)") }
         try LessonTaskForm(key: key, subject: slot.subject, learners: listed, reader: reader).save(after: written, in: tx, outbox: outbox)
-        // Whoever writes in it after it has begun knows who is not there.
-        if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
+        if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
+        if begins <= visit.now, reader[inputs.allPresent] == true { try RollCall.confirm(key, at: visit.now, in: tx) }
         if reader[inputs.fromKeypad] == true {
             return .saved(learners.keypadAddress(day, number, query: ["saved": 1], fragment: "plan"))
         }

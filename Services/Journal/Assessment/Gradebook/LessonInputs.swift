@@ -76,6 +76,8 @@ package struct LessonInputs: Inputs {
     let works = LessonWork.places.map { Work(place: $0) }
     let cells = Cells()
     let early = EarlyMarks.inputs
+    /// «Все были»: the teacher says that every pupil without an absence is in the lesson.
+    let allPresent = Input.yesWhenSent("all-present", value: "1")
     /// Leads back to the lesson's keypad instead of the gradebook.
     let fromKeypad = Input.yesWhenSent("keypad", value: "1")
     /// The teacher's choice in an edit conflict: his own value or the other person's. `{row}` is the field's name.

@@ -39,9 +39,17 @@ package struct RollCall {
         try hasBegun(key, timetable, visit) && OwnLessons.written([key.lessonID], in: tx)[key.lessonID]?.isCalled != true
     }
 
-    /// Marks a lesson's attendance as taken. The lesson's row must already exist.
-    static func record(_ key: LessonKey, at now: Date, in tx: borrowing Transaction) throws {
-        try tx.execute("update lesson set called_at = \(now) where id = \(key.lessonID) and called_at is null")
+    /// Marks a lesson as held, and publishes that if its topic or homework was entered ahead. The lesson's row must already exist.
+    static func record(_ key: LessonKey, at now: Date, in tx: borrowing Transaction, outbox: Outbox) throws {
+        let wasPlanned: Bool? = try tx.first(
+            "update lesson set called_at = \(now) where id = \(key.lessonID) and called_at is null returning num_nonnulls(topic, homework) > 0",
+            as: Bool.self)
+        if wasPlanned == true { try LessonFiles.announce(key.lessonID, in: tx, outbox: outbox) }
+    }
+
+    /// Notes the teacher's word that everybody is in a held lesson, whatever the gates say.
+    static func confirm(_ key: LessonKey, at now: Date, in tx: borrowing Transaction) throws {
+        try tx.execute("update lesson set all_present_at = \(now) where id = \(key.lessonID)")
     }
 
     private static func hasBegun(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
@@ -75,7 +83,8 @@ package struct RollCall {
                     teacher: visit.viewer.personID, teacherName: visit.viewer.name
                 ).run(at: visit.now, in: tx, outbox: outbox)
             }
-            try Self.record(key, at: visit.now, in: tx)
+            try Self.record(key, at: visit.now, in: tx, outbox: outbox)
+            try Self.confirm(key, at: visit.now, in: tx)
             return Routes.address("/journal/gradebook", query: ["saved": 1])
         }
         return .seeOther(address)

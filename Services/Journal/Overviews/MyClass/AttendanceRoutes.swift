@@ -24,6 +24,12 @@ enum AttendanceRoutes {
             try await forms.confirm($0, isAll: false)
         }
         book.post("/journal/classes/{class}/pupils/{pupil}/settlement", .giveReasons, about: schoolClass) { try await forms.settle($0) }
+        book.post("/journal/classes/{class}/pupils/{pupil}/sighting", .giveReasons, about: schoolClass) {
+            try await forms.recordSighting($0, isSeen: true)
+        }
+        book.post("/journal/classes/{class}/pupils/{pupil}/sighting/removal", .giveReasons, about: schoolClass) {
+            try await forms.recordSighting($0, isSeen: false)
+        }
         book.form(
             "/journal/classes/{class}/reasons", .giveReasons, about: schoolClass, inputs: ClassForms.inputs,
             again: { visit, errors in try await ClassTodayPage(for: visit, database, errors: errors) }

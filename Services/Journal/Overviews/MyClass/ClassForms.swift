@@ -82,14 +82,30 @@ struct ClassForms {
 
     /// BY-08: resolves a discrepancy between gate, register and notes with one press.
     func settle(_ visit: Visit) async throws -> Answer {
+        try await changeDay(visit) { [outbox] pupil, record, tx in
+            try SettleDiscrepancy(child: pupil, schoolClass: record, zone: visit.zone, by: visit.viewer.personID)
+                .run(at: visit.now, in: tx, outbox: outbox)
+        }
+    }
+
+    /// Records that a pupil is at school without his card, or takes that back.
+    func recordSighting(_ visit: Visit, isSeen: Bool) async throws -> Answer {
+        try await changeDay(visit) { [outbox] pupil, record, tx in
+            try RecordSighting.run(of: pupil, in: record, isSeen: isSeen, at: visit.now, tx, outbox)
+        }
+    }
+
+    /// Changes the day of the path's pupil, who must be in the path's class.
+    private func changeDay(
+        _ visit: Visit, _ change: @escaping @Sendable (UUID, ClassRecord, borrowing Transaction) throws -> Void
+    ) async throws -> Answer {
         let schoolClass = try visit.uuid("class")
         let pupil = try visit.uuid("pupil")
-        try await database.transaction { [outbox] tx in
+        try await database.transaction { tx in
             guard let record = try Directory.schoolClass(schoolClass, in: tx),
                 try Directory.pupils(of: schoolClass, in: tx).contains(where: { $0.id == pupil })
             else { throw Problem.notFound }
-            try SettleDiscrepancy(child: pupil, schoolClass: record, zone: visit.zone, by: visit.viewer.personID)
-                .run(at: visit.now, in: tx, outbox: outbox)
+            try change(pupil, record, tx)
         }
         return Self.back(schoolClass, .settled)
     }

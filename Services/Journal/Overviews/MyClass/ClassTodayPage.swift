@@ -37,6 +37,8 @@ struct ClassTodayPage: Page {
         let button: String
         /// The address of the form for giving another reason; only for an unexplained absence.
         let other: String?
+        /// The address that records him as at school without a card; only if he has not come in.
+        var sighting: String?
     }
 
     struct Part: Encodable, Sendable, Equatable {
@@ -71,6 +73,8 @@ struct ClassTodayPage: Page {
     let troubles: [Trouble]
     let hasTroubles: Bool
     let maySettle: Bool
+    /// The pupils who are at school by the class teacher's word, each with the button that takes it back.
+    let sightings: [Trouble]
     let parts: [Part]
     let isFree: Bool
     /// The address of Canteen's page of the class's meals today; nil for a user who does not order them.
@@ -104,15 +108,15 @@ extension ClassTodayPage {
         day = "\(visit.format.longDate(visit.today)), \(time.text)"
         done = visit.query(ClassForms.Done.input).map { visit.tr($0.words) }
         let names = Dictionary(today.members.map { ($0.id, $0.listedName) }, uniquingKeysWith: { first, _ in first })
-        notes = (sight == .presence ? [] : today.waiting).map { note in
-            Self.note(note, of: names[note.personID] ?? "", files: files[note.id], schoolClass, visit)
-        }
+        let waiting: [AbsenceNote] = sight == .presence ? [] : today.waiting
+        notes = waiting.map { Self.note($0, of: names[$0.personID] ?? "", files: files[$0.id], schoolClass, visit) }
         hasNotes = !notes.isEmpty
         confirmation =
             mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
         let unclear = today.pupils.compactMap { pupil in pupil.day.discrepancy(at: time).map { (child: pupil.child, found: $0) } }
         troubles = unclear.map { Self.trouble($0.child, $0.found, schoolClass, visit) }
         hasTroubles = !troubles.isEmpty
+        sightings = Self.sightings(in: today, schoolClass, visit)
         maySettle = mayReason
         let placed = today.pupils.map { (child: $0.child, day: $0.day, place: $0.day.place(at: time)) }
         let above = Set(unclear.map(\.child.id))
@@ -203,7 +207,20 @@ extension ClassTodayPage {
             name: child.listedName, words: words,
             address: Routes.address("/journal/classes/{class}/pupils/{pupil}/settlement", schoolClass, child.id), button: button,
             other: found.kind == .absentWithoutReason
-                ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil)
+                ? Routes.address("/journal/classes/{class}/today", schoolClass, query: ["pupil": child.id], fragment: "reason") : nil,
+            sighting: found.lessons.isEmpty
+                ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, child.id) : nil)
+    }
+
+    private static func sightings(in today: ClassToday, _ schoolClass: UUID, _ visit: Visit) -> [Trouble] {
+        today.pupils.compactMap { child, day in
+            day.seenAt.map { time in
+                Trouble(
+                    name: child.listedName, words: visit.tr("noted at %@", time.text),
+                    address: Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting/removal", schoolClass, child.id),
+                    button: visit.tr("Undo the record"), other: nil)
+            }
+        }
     }
 
     /// Returns the detail beside a pupil's name: the time of entry or exit, the missed lessons, or the reason.

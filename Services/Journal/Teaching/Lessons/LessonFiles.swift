@@ -67,18 +67,20 @@ extension LessonRecorded {
     package static func all(where condition: SQL, in tx: borrowing Transaction) throws -> [LessonRecorded] {
         try tx.records(
             """
-            select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, \(LessonFiles.column(of: "lesson.id"))
+            select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at is not null as was_held,
+                \(LessonFiles.column(of: "lesson.id"))
             from (
-                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id from lesson
+                select id, version, class_id, day, number, subject, topic, homework, due_on, group_id, called_at from lesson
                 union all
-                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id from removed_lesson
+                select id, version, class_id, day, number, subject, null::text, null::text, null::date, group_id, null::timestamptz
+                from removed_lesson
             ) lesson where \(condition)
             """
         ) { row in
             try LessonRecorded(
                 lessonID: row["id"], version: row["version"], classID: row["class_id"], day: row["day"], number: row["number"],
                 subject: row["subject"], topic: row["topic"], homework: row["homework"], due: row["due_on"], groupID: row["group_id"],
-                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value)
+                files: row["files", as: JSON<[HomeworkFile]>?.self]?.value, wasHeld: row["was_held"])
         }
     }
 }

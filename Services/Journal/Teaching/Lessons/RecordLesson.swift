@@ -36,10 +36,12 @@ package struct RecordLesson {
     let teacherName: String
     /// Why marks are corrected, where families have read them as those of a closed period.
     var reason: String?
+    /// Whether the lesson has begun, so that a change of its text also marks it as held.
+    let hasBegun: Bool
 
     package init(
         slot: LessonKey, school: UUID, subject: String, topic: String?, homework: String?, due: Day? = nil,
-        works: [Int: Work], teacher: UUID?, teacherName: String, reason: String? = nil
+        works: [Int: Work], teacher: UUID?, teacherName: String, reason: String? = nil, hasBegun: Bool = false
     ) {
         self.slot = slot
         self.school = school
@@ -51,6 +53,7 @@ package struct RecordLesson {
         self.teacher = teacher
         self.teacherName = teacherName
         self.reason = reason
+        self.hasBegun = hasBegun
     }
 
     /// How much was changed.
@@ -97,25 +100,26 @@ package struct RecordLesson {
         _ id: UUID, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
     ) throws -> Bool {
         let (weight, tenths) = first.work.kept
+        let calledAt: Date? = hasBegun ? now : nil
         let saved = try transaction.first(
             """
             insert into lesson as written (id, school_id, class_id, group_id, day, number, subject, topic, homework, due_on, work, weight,
-                tenths, recorded_by, recorded_at)
+                tenths, recorded_by, recorded_at, called_at)
             values (\(id), \(school), \(slot.classID), \(slot.groupID), \(slot.day), \(slot.number), \(subject), \(topic), \(homework),
-                \(due), \(first.work.title), \(weight), \(tenths), \(teacher), \(now))
+                \(due), \(first.work.title), \(weight), \(tenths), \(teacher), \(now), \(calledAt))
             on conflict (id) do update set topic = excluded.topic, homework = excluded.homework, due_on = excluded.due_on, work = excluded.work,
                 weight = excluded.weight, tenths = excluded.tenths, recorded_by = excluded.recorded_by, recorded_at = excluded.recorded_at,
-                version = written.version + 1
+                called_at = coalesce(written.called_at, excluded.called_at), version = written.version + 1
             where (written.topic, written.homework, written.due_on, written.work, written.weight, written.tenths)
                 is distinct from (excluded.topic, excluded.homework, excluded.due_on, excluded.work, excluded.weight, excluded.tenths)
-            returning version, \(LessonFiles.column(of: "written.id"))
-            """, as: Int64.self, JSON<[HomeworkFile]>?.self)
-        guard let (version, files) = saved else { return false }
+            returning version, called_at is not null, \(LessonFiles.column(of: "written.id"))
+            """, as: Int64.self, Bool.self, JSON<[HomeworkFile]>?.self)
+        guard let (version, wasHeld, files) = saved else { return false }
         guard version > 1 || topic != nil || homework != nil else { return false }
         try outbox.publish(
             LessonRecorded(
                 lessonID: id, version: version, classID: slot.classID, day: slot.day, number: slot.number, subject: subject,
-                topic: topic, homework: homework, due: due, groupID: slot.groupID, files: files?.value, ended: false), in: transaction)
+                topic: topic, homework: homework, due: due, groupID: slot.groupID, files: files?.value, wasHeld: wasHeld), in: transaction)
         return true
     }
 

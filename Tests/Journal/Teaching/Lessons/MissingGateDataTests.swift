@@ -1,10 +1,13 @@
+import Directory
 import Events
 import Foundation
+import HTTPTypes
 import Kernel
 import Messaging
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 
 @testable import Journal
@@ -115,6 +118,107 @@ import Testing
             _ = try await school.reader(school.biologist, client).post(school.lesson + "/roll", [:])
         }
         try await expectEqual(told(after: 77), ["Masha absentWithoutReason ended"])
+        let held: [String] = try await school.database.rows(
+            "select convert_from(body, 'UTF8')::jsonb #>> '{data,wasHeld}' from outbox where type = \(LessonRecorded.name) order by seq",
+            as: String.self)
+        #expect(held == ["false", "true"])
+    }
+
+    @Test("BY-08: a classmate's mark, a topic and an undone «н» silence no alert; a teacher's word on attendance ends it", arguments: 0..<4)
+    func classmatesMark(way: Int) async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        try await confirm(1, until: -4)
+        try await school.serve(at: at(5)) { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            let token: String = UUID.v7().text
+            _ = try await teacher.post(school.lesson, ["topic": "Клетка", "cell-\(school.egor.text)": "5"])
+            for press in [["key": "absent", "away": school.masha.text, "press": token], ["key": "undo", "undone": token]] {
+                try await expectEqual(teacher.post(school.lesson + "/keypad", press).status, .seeOther)
+            }
+        }
+        try await expectEqual(told(after: 10, 70), ["check"])
+        try await confirm(1, until: 75)
+        try await expectEqual(told(), ["Masha absentWithoutReason", "check ended"])
+        let words: [(path: String, form: [String: String])] = [
+            ("/keypad", ["key": "present"]), ("", ["all-present": "1"]), ("", ["cell-\(school.masha.text)": "4"]),
+            ("", ["cell-\(school.egor.text)": "н", "was-cell-\(school.egor.text)": "5"]),
+        ]
+        try await school.serve(at: at(76)) { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            try await expect(teacher.get(school.lesson + "/keypad").body.contains("Все были"))
+            try await expectEqual(teacher.post(school.lesson + words[way].path, words[way].form).status, .seeOther)
+            try await expect(!teacher.get(school.lesson + "/keypad").body.contains("Все были"))
+        }
+        try await expectEqual(told(after: 77), ["Masha absentWithoutReason ended"])
+    }
+
+    @Test("BY-08: a classmate's mark does not bring back a pupil who has left") func markAfterExit() async throws {
+        try await school.open()
+        for pupil in [school.masha, school.egor] { try await pass(pupil, at: -20, heard: -20) }
+        try await pass(school.masha, .left, at: -5, heard: -5)
+        try await school.serve(at: at(5)) { client in
+            _ = try await school.reader(school.biologist, client).post(school.lesson, ["cell-\(school.egor.text)": "5"])
+        }
+        try await expectEqual(told(after: 10, 70), ["Masha leftEarly"])
+    }
+
+    @Test("BY-08: the class teacher says that a pupil is at school without a card, and can take it back") func sighting() async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        let base: String = "/journal/classes/\(school.schoolClass.text)"
+        let address: String = "\(base)/pupils/\(school.masha.text)/sighting"
+        try await school.serve(at: at(15)) { client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            let biologist: Browser = try await school.reader(school.biologist, client)
+            try await expect(teacher.get(base + "/today").body.contains(address + "\""))
+            try await expectEqual(biologist.post(address).status, .notFound)
+            try await expectEqual(teacher.post("\(base)/pupils/\(school.mother.text)/sighting").status, .notFound)
+            for _ in 1...2 { try await expectEqual(teacher.post(address).status, .seeOther) }
+            let page: String = try await teacher.get(base + "/today").body
+            #expect(page.contains(address + "/removal") && !page.contains("Нужно уточнить") && !page.contains("отсутствует 1"))
+            try await expect(!biologist.get(school.lesson + "/keypad").body.contains("Поставить им"))
+        }
+        try await expectEqual(told(after: 16, 76), [])
+        try await school.serve(at: at(80)) { _ = try await school.reader(school.classTeacher, $0).post(address + "/removal") }
+        try await expectEqual(told(after: 140), ["Masha absentWithoutReason"])
+    }
+
+    /// Moves Masha, during the day, to a class whose only lesson is the second, before those of her own.
+    private func moveMasha() async throws {
+        let other: ClassChanged = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "А")
+        let moved: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: other.classID, accountNumber: "1", pupilCode: "1",
+            since: friday, begunDays: [BegunDay(day: friday, schoolID: school.school, classID: school.schoolClass)])
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(other)], in: tx)
+            _ = try ImportTimetable(table: NamedRows(text: "class,day,number,subject,teacher,room\n7А,fri,2,Химия,,"))
+                .run(school: school.school, from: friday, at: School.noon, in: tx)
+            try Directory.apply([Told(moved)], in: tx)
+        }
+    }
+
+    @Test("BY-08: the held alert of a pupil who changes class during a gap goes out once, and only if true", arguments: [false, true])
+    func movedDuringGap(hasCome: Bool) async throws {
+        try await school.open()
+        try await pass(school.egor, at: -20, heard: -20)
+        try await confirm(1, until: -4)
+        try await expectEqual(told(after: 10, 70), ["check"])
+        try await moveMasha()
+        try await expectEqual(told(after: 72), ["check ended"])
+        if hasCome { try await pass(school.masha, at: -2, heard: 75) }
+        try await confirm(hasCome ? 2 : 1, until: 75)
+        try await expectEqual(told(after: 76), hasCome ? [] : ["Masha absentWithoutReason"])
+    }
+
+    @Test("BY-08: on the day of a move nobody is missed before the lessons of both classes have begun") func movedToEarlierShift()
+        async throws
+    {
+        try await school.open()
+        try await pass(school.egor, at: -90, heard: -90)
+        try await moveMasha()
+        try await expectEqual(told(after: -30, 30), [])
+        try await expectEqual(told(after: 90), ["Masha absentWithoutReason"])
     }
 
     @Test("BY-08: «at school, but marked absent» is withdrawn by an exit before the lesson, not by one after it", arguments: [-5, 50])

@@ -27,6 +27,8 @@ struct LessonTask: Sendable {
     var copies: [Copy] = []
     /// Whether the lesson's attendance is taken.
     var isCalled: Bool = false
+    /// Whether a teacher has pressed «Все были».
+    var areAllPresent: Bool = false
 
     /// The column `is_called`, for a query that joins `lesson` to the identifiers `wanted.id`.
     static let isCalledColumn: SQL = """
@@ -62,6 +64,7 @@ struct LessonTask: Sendable {
                 exists (select from submission where task_id = wanted.id offset 0) as has_submissions,
                 \(SubmissionSettings.isEnabled(at: "\(school)")) as takes_work,
                 (select count(*) from homework_task where lesson_id = wanted.id) as extra_count, \(isCalledColumn),
+                all_present_at is not null as are_all_present,
                 (select jsonb_agg(jsonb_build_object('source', c.source_id, 'topic', c.topic, 'homework', c.homework))
                     from lesson_copy c where c.lesson_id = wanted.id) as copies
             from (
@@ -79,7 +82,8 @@ struct LessonTask: Sendable {
                 key: key, topic: row["topic"], homework: row["homework"], due: row["due_on"], minutes: row["homework_minutes"],
                 files: row["files", as: JSON<[HomeworkFile]>?.self]?.value ?? [], needsSubmission: row["needs_submission"],
                 hasSubmissions: row["has_submissions"], schoolTakesWork: row["takes_work"], extraCount: row["extra_count"],
-                copies: row["copies", as: JSON<[Copy]>?.self]?.value ?? [], isCalled: row["is_called"])
+                copies: row["copies", as: JSON<[Copy]>?.self]?.value ?? [], isCalled: row["is_called"],
+                areAllPresent: row["are_all_present"])
             return (id, task)
         }
         return Dictionary(found) { $1 }

@@ -28,6 +28,8 @@ struct AwayHints: Sendable {
                 """
                 select person_id from gate_passage
                 where person_id = any(\(all.map(\.id))) and school_id = \(school) and day = \(day) and not ended and passed_at <= \(ends)
+                union all
+                select person_id from sighting where school_id = \(school) and day = \(day)
                 """, as: UUID.self)
             gates = try WatchingGates(of: [school], over: all.map(\.id), on: day, in: tx)
         }

@@ -156,7 +156,7 @@ extension KeypadPage {
         (isShut, lock) = (!lesson.lock.mayWrite, lesson.lock.words(visit))
         correction = lesson.lock.field(sent?.form, FieldErrors(), visit)
         commentField = FormRenderer(for: visit, typed: nil).field(inputs.comment, pupils.first(where: \.isChosen)?.comment)
-        offersRoll = read.isRollDue && !read.hints.pupils.isEmpty
+        offersRoll = read.offersRoll(at: visit.now)
         hasRemarks = lesson.learners.hasRemarks
         plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, read.classes, visit)
         atHome = lesson.home.shown(
@@ -229,6 +229,16 @@ extension KeypadPage {
             marks = learners.only == nil ? try learners.marks(in: lesson.slot.subject, of: period, today: visit.today, in: tx) : [:]
         }
 
+        /// Whether «Все были» is offered beside the strip: the gates leave a doubt, and the teacher has not said who is absent.
+        func offersRoll(at now: Date) -> Bool {
+            guard lesson.begins <= now, !classes.source.areAllPresent, absentCount == 0 else { return false }
+            return !hints.pupils.isEmpty || hints.dataMissingSince != nil && !isRollDue
+        }
+
+        private var absentCount: Int {
+            lesson.learners.pupils.count { [.absent, .excused].contains(lesson.cell(of: $0.id, place: LessonWork.first).attendance) }
+        }
+
         func strip(_ visit: Visit) -> Strip {
             let away = hints.pupils
             let all = lesson.learners.pupils
@@ -257,7 +267,7 @@ extension KeypadPage {
                     text: hints.haveAllEntered ? visit.tr("Everybody has entered the school") : gap + visit.tr("Who is absent?"),
                     key: "present", button: visit.tr("Everybody was there"))
             }
-            let absent = all.count { [.absent, .excused].contains(lesson.cell(of: $0.id, place: LessonWork.first).attendance) }
+            let absent: Int = absentCount
             return Strip(text: isRollDue ? visit.tr("Who is absent?") : visit.tr("In the lesson: %@ of %@", all.count - absent, all.count))
         }
 

@@ -21,6 +21,8 @@ struct PressEffect {
     var name: LessonPress.Name?
     /// The step of the press that it undoes.
     var undoneStep: Int?
+    /// Whether it is «Все были».
+    var confirmsPresence: Bool = false
 
     /// Whether one ``RecordLesson`` can write both effects, provided that their cells differ.
     func combines(with other: PressEffect) -> Bool { reason == other.reason && isCompletion == other.isCompletion }
@@ -38,7 +40,8 @@ extension KeypadLesson {
                 due: written?.due, works: recordedWorks(after: changing), teacher: teacher,
                 teacherName: try Directory.person(teacher, in: tx)?.name.initials ?? visit.viewer.name, reason: first.reason
             ).run(at: now, in: tx, outbox: outbox)
-            if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx) }
+            if begins <= visit.now { try RollCall.record(key, at: visit.now, in: tx, outbox: outbox) }
+            if changing.contains(where: \.confirmsPresence) { try RollCall.confirm(key, at: visit.now, in: tx) }
         }
         try LessonPress.add(effects, in: self, by: teacher, at: now, in: tx)
         try LessonPress.markUndone(steps: effects.compactMap(\.undoneStep), of: key.lessonID, in: tx)

@@ -67,7 +67,7 @@ struct PressKey {
             effect = PressEffect(place: LessonWork.first, cells: absences(), name: name)
         case .present:
             guard lesson.begins <= visit.now else { throw Refusal(text: visit.tr("This lesson has not begun yet")) }
-            effect = PressEffect(place: LessonWork.first, cells: [:])
+            effect = PressEffect(place: LessonWork.first, cells: [:], confirmsPresence: true)
         case .undo:
             guard let restoring = try undoing() else { return nil }
             effect = restoring

@@ -59,10 +59,7 @@ package struct ClassToday: Sendable {
         let children: [UUID: [ChildRecord]]
         /// The recorded lessons, by class ID and lesson ID.
         let written: [UUID: [UUID: WrittenLesson]]
-        /// The attendance entries, by lesson ID and pupil ID.
-        var attendance: [UUID: [UUID: (state: AttendanceState, reason: AbsenceReason?)]] = [:]
-        /// The lessons whose attendance is taken. A topic or homework that was entered ahead says nothing of who came.
-        var called: Set<UUID> = []
+        let register: DayRegister
         let notes: [AbsenceNote]
         /// The day's entries and exits at the gate, by pupil ID and school ID.
         var passages: [UUID: [UUID: [PupilDay.Passage]]] = [:]
@@ -74,6 +71,8 @@ package struct ClassToday: Sendable {
         let trips: [UUID: [TripPlace]]
         /// Where pupils began the day, if an order has moved them since; by pupil ID.
         var began: [UUID: [PupilPlaces.Place]] = [:]
+        /// The bells of the day's lessons in the classes that those pupils have left, by class ID.
+        var formerBells: [UUID: [SchoolTimetable.Bell]] = [:]
 
         /// - Parameter timetables: the timetable of each class, by class ID.
         init(_ timetables: [UUID: SchoolTimetable], on day: Day, _ zone: SchoolZone, in transaction: borrowing Transaction) throws {
@@ -89,20 +88,7 @@ package struct ClassToday: Sendable {
             trips = Dictionary(grouping: away.trips, by: \.personID)
             let schools: [UUID] = Set(timetables.values.map(\.school)).sorted()
             gates = try WatchingGates(of: schools, over: ids, on: day, in: transaction)
-            let lessons: [UUID] = written.values.flatMap(\.keys)
-            for (lesson, person, text, reason) in try transaction.rows(
-                """
-                select lesson_id, person_id, state, reason from attendance where lesson_id = any(\(lessons))
-                union all
-                select id, null, null, null from lesson where id = any(\(lessons))
-                    and (called_at is not null or exists (select from mark where lesson_id = lesson.id and not ended offset 0))
-                """, as: UUID.self, UUID?.self, String?.self, String?.self)
-            {
-                called.insert(lesson)
-                guard let person, let text else { continue }
-                let state = AttendanceState(rawValue: text) ?? .present
-                attendance[lesson, default: [:]][person] = (state, RegisterSign.reason(reason.flatMap(AbsenceReason.init), of: state))
-            }
+            register = try DayRegister(of: written.values.flatMap(\.keys), at: schools, on: day, zone, in: transaction)
             var passed: [UUID: [UUID: [PupilDay.Passage]]] = [:]
             var moved: [UUID: [PupilPlaces.Place]] = [:]
             let classes: [UUID] = timetables.keys.sorted()
@@ -145,6 +131,13 @@ package struct ClassToday: Sendable {
             }
             passages = passed
             began = moved
+            let former: [PupilPlaces.Place] = ids.flatMap { moved[$0] ?? [] }.filter { schools.contains($0.schoolID) }
+            for (school, places) in Dictionary(grouping: former, by: \.schoolID) {
+                let whole: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
+                for left in places.map(\.classID) {
+                    formerBells[left] = whole.slots(of: left, on: day).compactMap { whole.bell($0.number, of: left, on: day) }
+                }
+            }
         }
 
         func today(of schoolClass: UUID, _ timetable: SchoolTimetable) -> ClassToday {
@@ -161,20 +154,25 @@ package struct ClassToday: Sendable {
                 let passed: [PupilDay.Passage] = passages[child.id]?[timetable.school] ?? []
                 // Who began the day at another school is not expected here until the gate or a teacher has seen him.
                 if let places = began[child.id], places.allSatisfy({ $0.schoolID != timetable.school }), passed.isEmpty {
-                    let states: [AttendanceState] = timed.compactMap { attendance[$0.id]?[child.id]?.state }
+                    let states: [AttendanceState] = timed.compactMap { register.cells[$0.id]?[child.id]?.state }
                     guard states.contains(where: { $0 != .absent && $0 != .excused }) else { return nil }
                 }
                 // Who began the day in another class may end it there, so an empty cell here does not say that he is present.
                 let former: [PupilPlaces.Place] = (began[child.id] ?? []).filter { $0.classID != schoolClass }
+                let telling: [PupilDay.Passage] = gates.telling(passed, of: schoolClass, at: timetable.school)
+                let isGateInUse: Bool = gates.watch(child.id, of: schoolClass, at: timetable.school)
+                let coverage: GateCoverage? = gates.coverage(of: schoolClass, at: timetable.school)
+                let isWatched: Bool = isGateInUse || coverage != nil && gates.hasCard(child.id)
                 let lessons = timed.compactMap { slot, bell, id -> PupilDay.Lesson? in
                     guard groups.learns(child.id, in: slot.part, slot.subject, of: schoolClass, on: day, by: timetable) else { return nil }
                     // Nobody waits there for who is released.
                     guard releases.release(of: child.id, from: slot.subject, on: day) == nil else { return nil }
-                    let cell = attendance[id]?[child.id]
+                    let cell = register.cells[id]?[child.id]
                     guard cell != nil || former.allSatisfy({ $0.schoolID == timetable.school }) else { return nil }
+                    let isPresent: Bool = former.isEmpty && register.impliesPresence(in: id, bell, telling, isWatched: isWatched)
                     return PupilDay.Lesson(
                         number: slot.number, starts: bell.starts, ends: bell.ends,
-                        state: cell?.state ?? (called.contains(id) && former.isEmpty ? .present : nil),
+                        state: cell?.state ?? (isPresent ? .present : nil),
                         reason: cell?.reason)
                 }
                 let going: [TripPlace] = (trips[child.id] ?? []).filter { $0.schoolID == timetable.school }
@@ -182,12 +180,13 @@ package struct ClassToday: Sendable {
                     lessons.compactMap { trip.note(forLesson: $0.number, of: schoolClass, on: day, timetable) }
                 }
                 let own = PupilDay(
-                    passages: gates.telling(passed, of: schoolClass, at: timetable.school), lessons: lessons,
+                    passages: telling, lessons: lessons,
                     notes: notes.filter { $0.personID == child.id && $0.term.takesIn(day) } + excuses,
-                    day: day, isGateInUse: gates.watch(child.id, of: schoolClass, at: timetable.school),
+                    day: day, isGateInUse: isGateInUse,
                     trips: going.compactMap { $0.hours(on: day) },
                     learning: timetable.schoolDays.learningDay(day, of: schoolClass, pupil: child.id),
-                    coverage: gates.coverage(of: schoolClass, at: timetable.school), hasCard: gates.hasCard(child.id))
+                    coverage: coverage, hasCard: gates.hasCard(child.id), seenAt: register.sightings[timetable.school]?[child.id],
+                    formerBells: former.flatMap { formerBells[$0.classID] ?? [] })
                 return (child, own)
             }
             // Who came in before an order took him from the school still counts today, but no lesson waits for him.

@@ -25,7 +25,7 @@ extension PupilDay {
     /// | inside during a lesson | absent from it | `markedAbsent` |
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
-    /// | nobody came in with his card | nothing is written, no note, the first lesson runs | `absentWithoutReason` |
+    /// | nobody came in with his card | no teacher has seen him, no note, the first lesson runs | `absentWithoutReason` |
     package func discrepancy(at time: TimeOfDay) -> Discrepancy? {
         guard isExpected else { return nil }
         let passages = passages.filter { $0.time <= time }
@@ -41,15 +41,17 @@ extension PupilDay {
             // Who has left with a trip is expected only when it is back.
             if trip?.takeIn(time, margin: Self.aroundTrip) == true { return nil }
             let out: TimeOfDay = max(last.time, trip?.returns ?? last.time)
+            if let end = formerBells.map(\.ends).max(), end <= out.adding(minutes: Self.onTheWay) { return nil }
             let left = lessons.filter { out.adding(minutes: Self.onTheWay) < $0.ends }
             // A later lesson at which he was seen: he came back with somebody else.
-            guard !left.contains(where: { $0.isMissed == false }) else { return nil }
-            let open = left.filter { !isExplained($0) }
+            guard !left.contains(where: { $0.isMissed == false && out <= $0.starts }) else { return nil }
+            let open = left.filter { $0.isMissed != false && !isExplained($0) }
             return open.isEmpty ? nil : Discrepancy(kind: .leftEarly, lessons: open.map(\.number), passedAt: last.time)
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
         if !open.isEmpty { return Discrepancy(kind: .absentWithoutReason, lessons: open.map(\.number)) }
-        guard passages.isEmpty, let first = begun.first, gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
+        guard passages.isEmpty, seenAt == nil, let first = begun.first,
+            gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
             begun.allSatisfy({ $0.state == nil && !isExplained($0) })
         else { return nil }
         return Discrepancy(kind: .absentWithoutReason, lessons: [])

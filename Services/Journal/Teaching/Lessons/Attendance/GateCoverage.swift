@@ -29,7 +29,7 @@ struct GateCoverage: Sendable {
             """, as: Int.self)
         let isApplied: Bool = applied ?? 0 >= confirmed.passageCount
         // A school's first confirmation is stored in any case, so that its gates are not taken for those of an older Access.
-        let limit: Date = isApplied ? .distantFuture : zone.date(confirmed.day, .midnight)
+        let usable: PassagesConfirmed = isApplied ? confirmed : confirmed.withoutItsDay(in: zone)
         let buildings: [PassagesConfirmed.Building] = confirmed.buildings
         // A day that has ended short of passages stays so, and its held alerts can never be confirmed.
         try tx.executeLater(
@@ -41,7 +41,7 @@ struct GateCoverage: Sendable {
             """
             insert into gate_coverage as known (school_id, checked_at, building_ids, complete_until, expires_at)
             values (\(confirmed.schoolID), \(confirmed.checkedAt), \(buildings.map(\.buildingID)),
-                \(buildings.map { min($0.completeUntil, limit) }), \(buildings.map(confirmed.expiry)))
+                \(usable.buildings.map(\.completeUntil)), \(buildings.map(confirmed.expiry)))
             on conflict (school_id) do update set checked_at = excluded.checked_at, building_ids = excluded.building_ids,
                 complete_until = excluded.complete_until, expires_at = excluded.expires_at
             where \(isApplied) and excluded.checked_at >= known.checked_at

@@ -57,6 +57,10 @@ package struct PupilDay: Sendable {
     /// How far the data of his building's gates reach; nil where Access does not say, and they count as complete.
     var coverage: GateCoverage?
     var hasCard: Bool = false
+    /// When his class teacher said that he is at school without having passed a gate.
+    package var seenAt: TimeOfDay?
+    /// The bells of the class in which he began the day, if an order has moved him since. He may keep to the hours of either class.
+    var formerBells: [SchoolTimetable.Bell] = []
 
     var isExpected: Bool { learning?.isExpectedAtSchool ?? true }
 
@@ -102,6 +106,7 @@ package struct PupilDay: Sendable {
             return isExplained(written) ? .excused : .missing
         }
         if let passage { return passage.isEntering ? .here(since: passage.time) : .left(passage.time) }
+        if seenAt != nil { return .here(since: nil) }
         // Nothing has been heard of him: the lesson that is on, or comes next, decides.
         guard let lesson = lessons.first(where: { time < $0.ends }) ?? lessons.last else { return .unknown }
         if note(for: lesson.number) != nil { return .excused }

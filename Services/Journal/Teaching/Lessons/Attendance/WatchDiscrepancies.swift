@@ -94,6 +94,7 @@ package struct DiscrepancyRound: ScheduledJob {
         return try await Round.each("school", of: schools, id: \.id, in: database) { school in
             let day = school.zone.day(of: now)
             try await database.transaction { tx in
+                try tx.execute("delete from sighting where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
                 _ = try tx.execute("delete from gate_passage where school_id = \(school.id) and day < \(day - WhenSomebodyPasses.kept)")
             }
             // Nobody waits for a child that has no lessons, or at night.
