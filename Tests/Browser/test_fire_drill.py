@@ -2,6 +2,7 @@
 
 import re
 
+from chaos import stopped
 from conftest import DESK, PHONE, fits, sign_in, submit, wait_for
 from playwright.sync_api import expect
 
@@ -26,6 +27,10 @@ def test_a_fire_drill_with_the_network_off(visitor, demo):
     """BY-09: ticks outlive a reload without a network, a tick taken back undoes nobody else's, and the list leaves at sign-out."""
     phone, desk = prepared(visitor, demo, "class-teacher", PHONE), prepared(visitor, demo, "guard", DESK)
     teacher, guard = phone.page, desk.page
+    # While Access is down, the page that stands in for the guard's leads to the stored list.
+    with stopped(demo, "access"):
+        desk.go("/access/inside", 503).get_by_role("main").get_by_role("link", name="Перекличка").click()
+        expect(guard.get_by_role("button", name="Начать перекличку")).to_be_visible()
     for device in (phone, desk):
         device.context.set_offline(True)
 
