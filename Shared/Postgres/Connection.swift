@@ -186,6 +186,13 @@ final class Connection {
         return try read(result)
     }
 
+    /// Returns the key under which a read caches a statement's result; nil if it is never cached.
+    func question(of sql: SQL) throws -> RememberedAnswers.Question? {
+        let statement: Prepared = try prepared(sql)
+        parameters.fill(sql.values)
+        return statement.isSteady ? parameters.question(to: statement.name) : nil
+    }
+
     /// Sends a statement without waiting for anything. False, and nothing sent, when the server does not know it yet or its
     /// values might not fit into the socket's buffer: then it has to be run by whoever may block.
     func send(_ sql: SQL) throws -> Bool {

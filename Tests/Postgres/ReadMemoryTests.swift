@@ -35,6 +35,18 @@ private let things = [
         }
     }
 
+    @Test("prefetched queries take one statement, and keep their rows, order, nulls and empty texts") func prefetched() async throws {
+        let texts: [[String?]] = [["b", nil, "", "a"], [], [nil], ["ё", "ё"], []]
+        let queries: [SQL] = texts.map { "select word from unnest(\($0)) with ordinality as t (word, n) order by n desc" }
+        let ask: @Sendable (borrowing Transaction) throws -> [[String?]] = { tx in
+            try tx.prefetch(queries + ["select random()"])
+            return try queries.map { try tx.rows($0, as: String?.self).reversed() }
+        }
+        let reading: Int = try await sent { try await expectEqual(database.read(ask), texts) }
+        let writing: Int = try await sent { try await expectEqual(database.transaction(.readCommitted, ask), texts) }
+        expectEqual([reading, writing], [1, texts.count])
+    }
+
     @Test("who asked for the first row only leaves all of them to the next") func firstThenAll() async throws {
         let three: SQL = "select n from generate_series(1, 3) n"
         let count = try await sent {
