@@ -17,7 +17,7 @@ extension [ChildRecord] {
     /// Returns these pupils with `distinction` set for the namesakes among them.
     ///
     /// - Parameter byClass: whether only classmates count as namesakes, because the list is shown class by class.
-    func labelled(byClass: Bool = false) -> [ChildRecord] {
+    public func labelled(byClass: Bool = false) -> [ChildRecord] {
         guard count > 1 else { return self }
         let labels = Dictionary(grouping: self) { byClass ? $0.classID : nil }.mapValues { pupils in
             NameLabels(

@@ -29,9 +29,22 @@ public struct GroupPowers: Sendable {
         Set(groups(for: permission).compactMap { groups[$0]?.place.schoolID })
     }
 
-    fileprivate init(_ entitlement: Entitlement, _ groups: [UUID: (place: Entitlement.Place, subjects: Set<String>)]) {
+    /// A group with the subjects that the viewer teaches in it.
+    fileprivate struct Group: Record {
+        let id: UUID
+        let place: Entitlement.Place
+        let subjects: Set<String>
+
+        init(row: DatabaseRow) throws {
+            id = try row["id"]
+            place = try Entitlement.Place(schoolID: row["school_id"], classID: row["class_id"], hasLeft: row["ended"])
+            subjects = try Set(row["subjects", as: [String].self])
+        }
+    }
+
+    fileprivate init(_ entitlement: Entitlement, _ groups: [Group]) {
         self.entitlement = entitlement
-        self.groups = groups
+        self.groups = groups.reduce(into: [:]) { $0[$1.id] = ($1.place, $1.subjects) }
     }
 }
 
@@ -43,19 +56,30 @@ extension Directory {
         let known = try Known(of: viewer, about: .oneself, in: tx)
         let entitlement = Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day)
         let schools = (known.rights?.roles ?? []).map(\.schoolID).withoutRepeats
-        guard !schools.isEmpty else { return GroupPowers(entitlement, [:]) }
-        let groups = try tx.records(
-            """
-            select g.id, g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end as class_id,
-                g.ended, array(
-                    select t.subject from directory_group_teacher t
-                    where t.group_id = g.id and not g.ended and \(TaughtBy(viewer.personID, on: day).teaches)) as subjects
-            from directory_group g where g.school_id \(schools.matched)
-            """
-        ) { row in
-            let place = try Entitlement.Place(schoolID: row["school_id"], classID: row["class_id"], hasLeft: row["ended"])
-            return try (row["id", as: UUID.self], (place: place, subjects: Set(row["subjects", as: [String].self])))
-        }
-        return GroupPowers(entitlement, Dictionary(groups, uniquingKeysWith: { $1 }))
+        guard !schools.isEmpty else { return GroupPowers(entitlement, []) }
+        let groups: [GroupPowers.Group] = try tx.records(
+            taughtGroups(where: "g.school_id \(schools.matched)", by: viewer, on: day), as: GroupPowers.Group.self)
+        return GroupPowers(entitlement, groups)
+    }
+
+    /// What the viewer may do on a day about some groups; about any other he may do nothing. A read sends one statement for it.
+    public static func groupPowers(of viewer: Viewer, about ids: [UUID], on day: Day, in tx: borrowing Transaction) throws -> GroupPowers {
+        let query: SQL = taughtGroups(where: "g.id \(ids.matched)", by: viewer, on: day)
+        if tx.memory(Recalled.self).own(of: viewer) == nil { try tx.prefetch([Known.statement(viewer, .oneself, groupsOn: nil), query]) }
+        let known: Known = try Known(of: viewer, about: .oneself, in: tx)
+        let schools: [UUID] = (known.rights?.roles ?? []).map(\.schoolID)
+        return GroupPowers(
+            Entitlement(viewer: viewer, rights: known.rights, sessionHasEnded: known.sessionHasEnded, on: day),
+            try tx.records(query, as: GroupPowers.Group.self).filter { schools.contains($0.place.schoolID) })
+    }
+
+    private static func taughtGroups(where condition: SQL, by viewer: Viewer, on day: Day) -> SQL {
+        """
+        select g.id, g.school_id, case when cardinality(g.class_ids) = 1 then g.class_ids[1] end as class_id,
+            g.ended, array(
+                select t.subject from directory_group_teacher t
+                where t.group_id = g.id and not g.ended and \(TaughtBy(viewer.personID, on: day).teaches)) as subjects
+        from directory_group g where \(condition)
+        """
     }
 }
