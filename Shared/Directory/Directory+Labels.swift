@@ -18,7 +18,7 @@ extension [ChildRecord] {
     ///
     /// - Parameter byClass: whether only classmates count as namesakes, because the list is shown class by class.
     public func labelled(byClass: Bool = false) -> [ChildRecord] {
-        guard count > 1 else { return self }
+        guard count > 1 || first?.distinction != nil else { return self }
         let labels = Dictionary(grouping: self) { byClass ? $0.classID : nil }.mapValues { pupils in
             NameLabels(
                 pupils.compactMap { pupil in
