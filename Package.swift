@@ -199,7 +199,7 @@ let journalModules: [Target] = [
             "Overviews/MyClass", "Placement/GroupPages", "Placement/Moves", "ImportExport/Exchange", "Migrations", "Views",
             "HourlyRound.swift", "ImportCommands.swift", "JournalReports.swift", "JournalRoutes.swift", "JournalService.swift",
             "JournalService+Export.swift", "JournalStates.swift", "WhatIsKept.swift", "Family/Statistics/stamp_marks.sql",
-            "Timetable/stamp_timetable.sql",
+            "Timetable/stamp_timetable.sql", "Teaching/Lessons/stamp_rolls.sql",
         ] + readmes(below: "Services/Journal"),
         swiftSettings: .strict),
     .overJournalCore("Extracurricular/Portfolio", ["Files"]),
@@ -237,7 +237,7 @@ let executables: [Target] = [
         "Journal", journalParts + ["Files", "Lists", "Tables"],
         functions: [
             "Family/Statistics/stamp_marks", "Extracurricular/Supplementary/Contracts/take_place_in_group",
-            "Extracurricular/Supplementary/Organisations/keep_school_words", "Timetable/stamp_timetable",
+            "Extracurricular/Supplementary/Organisations/keep_school_words", "Timetable/stamp_timetable", "Teaching/Lessons/stamp_rolls",
         ],
         apart: journalCoreFolders + foldersOverJournalCore),
     .service(

@@ -41,13 +41,16 @@ struct ControlWork: Sendable, Equatable {
 
     /// Returns the title of the control work planned for a lesson: the group's own, or else the whole class's.
     static func planned(for key: LessonKey, _ subject: String, in transaction: borrowing Transaction) throws -> String? {
-        try transaction.first(
-            """
-            select title from control_work
-            where class_id = \(key.classID) and day = \(key.day) and number = \(key.number) and subject = \(subject) and not ended
-                and (group_id is null or group_id = \(key.groupID))
-            order by group_id nulls last limit 1
-            """, as: String.self)
+        try transaction.first(plannedQuery(for: key, subject), as: String.self)
+    }
+
+    static func plannedQuery(for key: LessonKey, _ subject: String) -> SQL {
+        """
+        select title from control_work
+        where class_id = \(key.classID) and day = \(key.day) and number = \(key.number) and subject = \(subject) and not ended
+            and (group_id is null or group_id = \(key.groupID))
+        order by group_id nulls last limit 1
+        """
     }
 
     /// Whether it is written in a lesson: by the whole class, or by the group that learns there.

@@ -3,7 +3,6 @@ import Events
 import Foundation
 import Kernel
 import Postgres
-import Synchronization
 
 /// A school's timetable, calendar, periods at home, bells and hours of clubs, cached in the process.
 ///
@@ -13,12 +12,16 @@ import Synchronization
 ///
 /// A table that is read here needs a trigger there.
 final class TimetableSnapshot: Sendable {
+    /// Tells this snapshot from all others, for caches of what is computed from it.
+    let version: UUID = UUID.v7()
     /// All timetable lines of the school, ended ones included, sorted by weekday and number.
     ///
     /// Those that a scheduled change of year will end have that end already, though it is not stored yet.
     let lines: [TimetableLine]
     /// The same lines with the ends that are stored.
     let storedLines: [TimetableLine]
+    /// The classes and groups in which any line names a teacher.
+    let groupsByTeacher: [UUID: Set<UUID>]
     let subjects: SubjectSettings
     let clubs: ClubTimetable
     let days: SchoolDaysDraft
@@ -65,6 +68,9 @@ final class TimetableSnapshot: Sendable {
         self.lines = lines
         self.days = days
         storedLines = stored
+        groupsByTeacher = lines.reduce(into: [:]) { groups, line in
+            for teacher in line.teachers { groups[teacher, default: []].insert(line.group) }
+        }
         let clubs: ClubTimetable = try ClubTimetable.read(
             school: school, calendar, whole.closedDays, whole.schoolDays, changes: changes, in: transaction)
         let empty: SchoolTimetable = timetable([], []).including(clubs, naming: [])
@@ -115,45 +121,43 @@ extension TimetableSnapshot {
         var today: Day?
     }
 
-    /// The maximum number of cached schools. A school of a thousand pupils takes two or three megabytes.
-    private static let capacity = 200
-    private static let cache = Mutex<[UUID: (stamp: Stamp, snapshot: TimetableSnapshot)]>([:])
+    /// A school of a thousand pupils takes two or three megabytes.
+    private static let cache: BoundedCache<UUID, (stamp: Stamp, snapshot: TimetableSnapshot)> = BoundedCache(capacity: 200)
 
     /// Returns a school's snapshot. While the cached one is current, this costs one SQL statement.
     static func of(school: UUID, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
-        let stamps = try stamps(where: "school_id = \(school)", in: transaction)
+        let stamps = try stamps(of: [school], in: transaction)
         return try snapshot(of: school, stamps[school] ?? Stamp(), in: transaction)
     }
 
     /// Returns the snapshots of several schools, whose stamps are checked in one SQL statement.
     static func of(schools: Set<UUID>, in transaction: borrowing Transaction) throws -> [UUID: TimetableSnapshot] {
-        guard let first = schools.first else { return [:] }
-        let condition: SQL = schools.count == 1 ? "school_id = \(first)" : "school_id = any(\(schools.sorted()))"
-        let stamps = try stamps(where: condition, in: transaction)
+        guard !schools.isEmpty else { return [:] }
+        let stamps = try stamps(of: schools.sorted(), in: transaction)
         var found: [UUID: TimetableSnapshot] = [:]
         for school in schools { found[school] = try snapshot(of: school, stamps[school] ?? Stamp(), in: transaction) }
         return found
     }
 
-    private static func stamps(where condition: SQL, in transaction: borrowing Transaction) throws -> [UUID: Stamp] {
-        let rows = try transaction.rows(
-            "select school_id, id, current_date from timetable_stamp where \(condition) order by id", as: UUID.self, UUID.self, Day.self)
+    static func stampQuery(of schools: [UUID]) -> SQL {
+        let condition: SQL = schools.count == 1 ? "school_id = \(schools[0])" : "school_id = any(\(schools))"
+        return "select school_id, id, current_date from timetable_stamp where \(condition) order by id"
+    }
+
+    private static func stamps(of schools: [UUID], in transaction: borrowing Transaction) throws -> [UUID: Stamp] {
+        let rows = try transaction.rows(stampQuery(of: schools), as: UUID.self, UUID.self, Day.self)
         var stamps: [UUID: Stamp] = [:]
         for (school, id, today) in rows { stamps[school, default: Stamp(today: today)].ids.append(id) }
         return stamps
     }
 
     private static func snapshot(of school: UUID, _ stamp: Stamp, in transaction: borrowing Transaction) throws -> TimetableSnapshot {
-        if let known = cache.withLock({ $0[school] }), known.stamp == stamp { return known.snapshot }
+        if let known = cache[school], known.stamp == stamp { return known.snapshot }
         let snapshot = try read(school: school, in: transaction)
         // A transaction that writes may have seen half of a change that was committed between its statements.
         let after = try transaction.rows("select id from timetable_stamp where school_id = \(school) order by id", as: UUID.self)
         guard after == stamp.ids else { return snapshot }
-        cache.withLock { cache in
-            // At random: the rounds go through all schools in order, and would always evict the one that they need next.
-            if cache[school] == nil, cache.count >= capacity, let evicted = cache.keys.randomElement() { cache[evicted] = nil }
-            cache[school] = (stamp, snapshot)
-        }
+        cache.store((stamp, snapshot), for: school)
         return snapshot
     }
 }

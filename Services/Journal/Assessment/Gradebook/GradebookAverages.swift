@@ -24,20 +24,19 @@ struct GradebookAverages: Sendable {
 
     /// - Parameters:
     ///   - lessons: recorded lessons of these learners in the subject and period.
+    ///   - plain: the result of ``withoutRetakes(_:_:)``, if the caller has it already.
     ///   - cells: at least those of `lessons`, by lesson and pupil.
     init(
-        of learners: Learners, in subject: String, _ period: StudyPeriods.Period, lessons: [WrittenLesson],
+        of learners: Learners, in subject: String, _ period: StudyPeriods.Period, lessons: [WrittenLesson], plain: [WrittenLesson]? = nil,
         cells: [UUID: [UUID: LessonCells]], today: Day, in tx: borrowing Transaction
     ) throws {
-        rules = try AssessmentRules.of(school: learners.school, in: tx)
+        rules = learners.rules
         isShown = learners.hasAverage(in: subject, period)
         guard isShown else { return }
         var placed: [UUID: [(position: Position, addend: Average.Addend)]] = [:]
-        var counted: [UUID] = []
-        for lesson in lessons {
-            guard let own = cells[lesson.id], !own.values.contains(where: \.hasRetake) else { continue }
-            counted.append(lesson.id)
-            for (pupil, cell) in own where learners.counts(for: pupil, from: lesson.day, to: lesson.day) {
+        let counted: [WrittenLesson] = plain ?? Self.withoutRetakes(lessons, cells)
+        for lesson in counted {
+            for (pupil, cell) in cells[lesson.id] ?? [:] where learners.counts(for: pupil, from: lesson.day, to: lesson.day) {
                 for (place, mark) in cell.marks {
                     let tenths: Int = (lesson.works[place] ?? lesson.work).tenths
                     for given in mark.given {
@@ -50,7 +49,10 @@ struct GradebookAverages: Sendable {
                 }
             }
         }
-        let others: [UUID: [WorkMark]] = try learners.marks(in: subject, of: period, besides: counted, today: today, in: tx)
+        let known: [UUID] = counted.map(\.id)
+        let pupils: [UUID] = try tx.rows(learners.otherMarksQuery(in: subject, of: period, besides: known), as: UUID.self)
+        let others: [UUID: [WorkMark]] = try learners.listing(Set(pupils), in: tx)
+            .marks(in: subject, of: period, besides: known, today: today, in: tx)
             .filter { learners.counts(for: $0.key, from: period.starts, to: period.ends) }
         let shown: Set<UUID> = Set(lessons.map(\.id))
         brought = others.mapValues { own in
@@ -66,6 +68,11 @@ struct GradebookAverages: Sendable {
         addends = placed.mapValues { own in own.sorted { $0.position < $1.position }.map(\.addend) }
         // The first grade gets no marks, though it may have imported ones.
         if learners.grade == 1, addends.isEmpty { isShown = false }
+    }
+
+    /// Returns the lessons whose marks count just as their cells show them.
+    static func withoutRetakes(_ lessons: [WrittenLesson], _ cells: [UUID: [UUID: LessonCells]]) -> [WrittenLesson] {
+        lessons.filter { cells[$0.id]?.values.contains(where: \.hasRetake) == false }
     }
 
     /// Where a mark stands in the gradebook.

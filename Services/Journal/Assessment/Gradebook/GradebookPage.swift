@@ -186,29 +186,27 @@ extension GradebookPage {
                 learners.only == nil && other.subject == slot.subject && learners.allow(other)
             }
             // A substitute knows this lesson alone.
-            let term =
-                try learners.only == nil
-                ? TermLessons(around: key, slot.subject, learners, timetable, visit, where: own, in: tx) : TermLessons.none
+            let term = try learners.only == nil ? TermLessons(around: key, slot.subject, learners, visit, in: tx) : TermLessons.none
             let open = try term.open ?? WrittenLesson.find(key.lessonID, in: tx)
             let others: [UUID] = (term.before + term.after).map(\.id)
             let cells: [UUID: [UUID: LessonCells]] = try LessonCells.of(others + [key.lessonID], in: tx)
             let members: [ChildRecord] = learners.pupils
             learners = try learners.at(key, subject: slot.subject, cells: cells[key.lessonID] ?? [:], in: tx)
+            let counted: [UUID] = learners.counted(from: key.day, to: key.day)
+            let first: Day = term.before.first?.day ?? key.day
+            let last: Day = term.after.last?.day ?? key.day
+            let away: [SQL] = [Releases.query(of: counted, from: first, to: last)] + NotesOfLesson.queries(key, learners.pupils, timetable)
+            let standing: LessonStanding = try LessonStanding(
+                key, slot.subject, learners, term, due: open?.due, cells: cells, visit, prefetching: away, in: tx)
             return Reading(
                 earlier: timetable.step(from: key, by: -1, where: own), later: timetable.step(from: key, by: 1, where: own),
                 learners: learners, slot: slot, key: key, term: term,
                 open: open, notes: try NotesOfLesson(key, learners.pupils, timetable, in: tx),
                 home: try LessonAtHome(key, slot, learners.pupils, timetable, in: tx), cells: cells,
-                isRollDue: try RollCall.isDue(key, timetable, visit, in: tx),
+                isRollDue: RollCall.hasBegun(key, timetable, visit) && !standing.planning.classes.source.isCalled,
                 writers: undecided.isEmpty ? nil : try LastWriters.of(key.lessonID, in: tx),
-                standing: try LessonStanding(
-                    key, slot.subject, learners, term, cells: cells, visit, in: tx),
-                releases: try Releases(
-                    of: learners.counted(from: key.day, to: key.day), from: term.before.first?.day ?? key.day,
-                    to: term.after.last?.day ?? key.day, in: tx),
+                standing: standing, releases: try Releases(of: counted, from: first, to: last, in: tx),
                 marking: try LessonMarking(learners, slot.subject, on: key.day, in: tx),
-                offer: try PlanOffer(key, slot.subject, timetable, today: visit.today, in: tx),
-                load: try HomeworkLoad(key, slot.subject, due: open?.due, learners, in: tx),
                 exempt: members.filter { learners.isExempt($0.id, from: slot.subject, on: key.day) })
         }
         title = visit.tr("Gradebook")
@@ -244,6 +242,7 @@ extension GradebookPage {
         let places = OpenWorks.places(of: read.open, reader)
         let openCells = read.cells[read.key.lessonID] ?? [:]
         let lessonKey = RemarkForm.name(of: read.key)
+        let grid: [[[Cell]]] = [read.term.before, read.term.after].map(read.shown)
         rows = read.learners.pupils.enumerated().map { index, pupil in
             let field = inputs.cells.cell(pupil.id).name
             var (value, was) = shown(field, openCells[pupil.id]?.entry.text ?? "")
@@ -263,7 +262,7 @@ extension GradebookPage {
             let wrong = [errors[field]] + further.map { errors[$0.field] }
             return Row(
                 number: index + 1, name: name, field: field,
-                cells: read.shown(of: pupil.id, in: read.term.before), laterCells: read.shown(of: pupil.id, in: read.term.after),
+                cells: grid[0][index], laterCells: grid[1][index],
                 was: was, wasField: inputs.cells.was(field).name, value: value,
                 error: wrong.contains { $0 != nil } ? wrong.compactMap(\.self).joined(separator: " ") : nil, isWrong: errors[field] != nil,
                 remarks: Routes.address("/journal/children/{child}/remarks", pupil.id, query: ["lesson": lessonKey]),
@@ -289,8 +288,8 @@ extension GradebookPage {
         self.works = works
         before = texts.dropLast().filter { works.shows($0.0) }.map { Before(name: inputs.cells.was($0).name, value: $1.was) }
         time = HomeworkTime(
-            form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""), read.load,
-            homework: read.open?.homework, visit)
+            form.field(inputs.minutes), was: (inputs.cells.was(inputs.minutes.name).name, texts.last?.1.was ?? ""),
+            read.standing.planning.load, homework: read.open?.homework, visit)
         fields = inputs.fields(read.open, works: LessonWork.first...LessonWork.first, form)
         let isUnmarked: Bool = read.marking.common == .firstGrade || read.marking.common == .ungraded
         hidesWork = isUnmarked && !works.hasSeveral && fields.suffix(2).map(\.value) == ["", LessonWork().weightText]
@@ -298,7 +297,7 @@ extension GradebookPage {
         hasDisagreements = !disagreements.isEmpty
         isTyped = typed != nil
         asksRoll = read.isRollDue && typed == nil && read.notes.byPupil.isEmpty
-        offer = read.offer.shown(
+        offer = read.standing.planning.offer.shown(
             read.open, hasWork: read.open?.work.title ?? standing.planned != nil, mayWrite: !standing.isShut,
             isSubstitute: read.learners.only != nil, visit)
         self.address = read.learners.address(read.key.day, read.slot.number)
@@ -405,27 +404,33 @@ extension GradebookPage {
         let standing: LessonStanding
         let releases: Releases
         let marking: LessonMarking
-        let offer: PlanOffer
-        let load: HomeworkLoad
         let exempt: [ChildRecord]
 
         func release(of pupil: UUID, on day: Day) -> Release? {
             learners.roll.hasGone(pupil, by: day) ? nil : releases.release(of: pupil, from: slot.subject, on: day)
         }
 
-        /// What a pupil has in lessons that are not open.
-        func shown(of pupil: UUID, in lessons: [TermLessons.Lesson]) -> [Cell] {
-            let hasReleases = releases.all.contains { $0.personID == pupil }
-            var shown: [Cell] = []
-            shown.reserveCapacity(lessons.count)
+        /// Returns each pupil's cells in lessons that are not open. Most are empty, so only the others are visited.
+        func shown(in lessons: [TermLessons.Lesson]) -> [[Cell]] {
+            let rows: [UUID: Int] = Dictionary(learners.pupils.enumerated().map { ($1.id, $0) }) { first, _ in first }
+            let empty: [Cell] = Array(repeating: GradebookPage.cell(nil), count: lessons.reduce(0) { $0 + $1.places.count })
+            let released: [UUID] = releases.all.filter { $0.subject == slot.subject }.map(\.personID)
+            var shown: [[Cell]] = Array(repeating: empty, count: learners.pupils.count)
+            var column: Int = 0
             for lesson in lessons {
-                let own: LessonCells? = learners.counting(cells[lesson.id]?[pupil], of: pupil, in: slot.subject, on: lesson.day)
-                let isReleased: Bool = hasReleases && release(of: pupil, on: lesson.day) != nil
-                for place in lesson.places {
-                    var cell: Cell = GradebookPage.cell(own, place: place, isReleased: isReleased)
-                    cell.typed = TypedColumn.Text(cells[lesson.id]?[pupil], place: place, shownAs: cell)
-                    shown.append(cell)
+                var written: [UUID: LessonCells] = cells[lesson.id] ?? [:]
+                for pupil in released where written[pupil] == nil { written[pupil] = LessonCells() }
+                for (pupil, stored) in written {
+                    guard let row = rows[pupil] else { continue }
+                    let own: LessonCells? = learners.counting(stored, of: pupil, in: slot.subject, on: lesson.day)
+                    let isReleased: Bool = released.contains(pupil) && release(of: pupil, on: lesson.day) != nil
+                    for (offset, place) in lesson.places.enumerated() {
+                        var cell: Cell = GradebookPage.cell(own, place: place, isReleased: isReleased)
+                        cell.typed = TypedColumn.Text(stored, place: place, shownAs: cell)
+                        shown[row][column + offset] = cell
+                    }
                 }
+                column += lesson.places.count
             }
             return shown
         }

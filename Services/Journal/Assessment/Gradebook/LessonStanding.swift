@@ -40,17 +40,18 @@ struct LessonStanding: Sendable {
     private let period: StudyPeriods.Period
     let averages: GradebookAverages
     private let planned: String?
-    private let carried: [String]
+    let planning: LessonPlanning
     private let lock: LessonLock
     private let group: UUID?
     private let isSubstitute: Bool
     private let tasks: String
-    private let classes: OtherClasses
 
-    /// - Parameter cells: those of the term's lessons, by lesson and pupil.
+    /// - Parameters:
+    ///   - cells: those of the term's lessons, by lesson and pupil.
+    ///   - others: the page's other small queries, which are sent in the same statement.
     init(
-        _ key: LessonKey, _ subject: String, _ learners: Learners, _ term: TermLessons,
-        cells: [UUID: [UUID: LessonCells]], _ visit: Visit, in tx: borrowing Transaction
+        _ key: LessonKey, _ subject: String, _ learners: Learners, _ term: TermLessons, due: Day?,
+        cells: [UUID: [UUID: LessonCells]], _ visit: Visit, prefetching others: [SQL], in tx: borrowing Transaction
     ) throws {
         self.key = key
         self.subject = subject
@@ -58,16 +59,20 @@ struct LessonStanding: Sendable {
         self.period = period
         group = learners.addressedGroup
         isSubstitute = learners.only != nil
+        let plain: [WrittenLesson] = GradebookAverages.withoutRetakes(term.written, cells)
+        var queries: [SQL] = [
+            ControlWork.plannedQuery(for: key, subject), SchoolLocks.query(of: learners.school, years: [period.year], today: visit.today),
+        ]
+        if learners.only == nil { queries.append(learners.otherMarksQuery(in: subject, of: period, besides: plain.map(\.id))) }
+        planning = try LessonPlanning(key, subject, due: due, learners, visit, prefetching: queries + others, in: tx)
         averages =
             try learners.only != nil
-            ? GradebookAverages(rules: AssessmentRules.of(school: learners.school, in: tx))
+            ? GradebookAverages(rules: learners.rules)
             : GradebookAverages(
-                of: learners, in: subject, period, lessons: term.written, cells: cells, today: visit.today, in: tx)
+                of: learners, in: subject, period, lessons: term.written, plain: plain, cells: cells, today: visit.today, in: tx)
         planned = try ControlWork.planned(for: key, subject, in: tx)
-        carried = try CarriedHomework.notices(for: key, subject, learners, visit, in: tx)
         lock = try LessonLock(visit, learners, key.day, in: tx)
         tasks = learners.homeworkAddress(key.day, key.number)
-        classes = try OtherClasses(key, subject, learners, visit, in: tx)
     }
 
     /// Default values for the work's title and weight, taken from the planned control work; empty if none is planned.
@@ -77,15 +82,15 @@ struct LessonStanding: Sendable {
         let query: TeacherAddress.Query = ["subject": subject]
         let works = TeacherAddress.controlWorks(key.classID, group: group, query: query)
         let results = TeacherAddress.results(key.classID, group: group, query: query)
-        let taskCount: Int = classes.source.extraCount
+        let taskCount: Int = planning.classes.source.extraCount
         return Shown(
-            planned: planned, carried: carried,
+            planned: planned, carried: planning.carried,
             controlWorks: isSubstitute || key.isMeeting ? nil : works, results: isSubstitute ? nil : results,
             register: TeacherAddress.register(key.classID, group: group, query: query),
             pdf: TeacherAddress.printedRegister(key.classID, group: group, query: ["period": period.key, "subject": subject]), tasks: tasks,
             taskCount: taskCount == 0 ? nil : taskCount,
             lock: lock.words(visit), isShut: !lock.mayWrite, correction: lock.field(typed, errors, visit),
             givesOnes: averages.rules.givesOnes,
-            task: LessonTaskPanel(classes, mayWrite: lock.mayWrite, FormRenderer(for: visit, typed: typed, errors: errors)))
+            task: LessonTaskPanel(planning.classes, mayWrite: lock.mayWrite, FormRenderer(for: visit, typed: typed, errors: errors)))
     }
 }

@@ -34,11 +34,6 @@ package struct RollCall {
         return Routes.address("/journal/classes/{class}/lessons/{day}/{number}/roll", key.classID, key.day, number)
     }
 
-    /// Whether a lesson has begun and its attendance is not yet recorded.
-    static func isDue(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit, in tx: borrowing Transaction) throws -> Bool {
-        try hasBegun(key, timetable, visit) && OwnLessons.written([key.lessonID], in: tx)[key.lessonID]?.isCalled != true
-    }
-
     /// Marks a lesson as held, and publishes that if its topic or homework was entered ahead. The lesson's row must already exist.
     static func record(_ key: LessonKey, at now: Date, in tx: borrowing Transaction, outbox: Outbox) throws {
         let wasPlanned: Bool? = try tx.first(
@@ -52,7 +47,7 @@ package struct RollCall {
         try tx.execute("update lesson set all_present_at = \(now) where id = \(key.lessonID)")
     }
 
-    private static func hasBegun(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
+    static func hasBegun(_ key: LessonKey, _ timetable: SchoolTimetable, _ visit: Visit) -> Bool {
         visit.zone.date(key.day, timetable.bell(key.number, of: key.classID, on: key.day)?.starts ?? .midnight) <= visit.now
     }
 

@@ -33,26 +33,25 @@ struct TermLessons: Sendable {
 }
 
 extension TermLessons {
-    /// - Parameter own: whether a lesson of the timetable stands in this gradebook.
-    init(
-        around open: LessonKey, _ subject: String, _ learners: Learners, _ timetable: SchoolTimetable, _ visit: Visit,
-        where own: (SchoolTimetable.Slot) -> Bool, in transaction: borrowing Transaction
-    ) throws {
+    init(around open: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in transaction: borrowing Transaction) throws {
+        let timetable = learners.timetable
         let term = learners.period(on: open.day, today: visit.today)
+        let first = timetable.calendar.notBeforeHorizon(term.starts)
+        let openID = open.lessonID
+        try transaction.prefetch([
+            WrittenLesson.heldQuery(open.classID, group: open.groupID, subject: subject, from: first, to: term.ends),
+            WrittenLesson.query(openID),
+        ])
         let written = try WrittenLesson.held(
-            open.classID, group: open.groupID, subject: subject, from: timetable.calendar.notBeforeHorizon(term.starts), to: term.ends,
-            in: transaction
+            open.classID, group: open.groupID, subject: subject, from: first, to: term.ends, in: transaction
         ).filter { !timetable.isDropped($0.id, of: learners.id, on: $0.day) }
         var lessons = written.map { Lesson(id: $0.id, day: $0.day, number: $0.number, written: $0) }
         let known = Set(written.map(\.id))
         let last = min(term.ends, visit.today)
-        for day in term.firstDay <= last ? Array(term.firstDay...last) : [] {
-            for slot in timetable.slots(of: open.classID, on: day) where own(slot) {
-                let id = slot.key(in: open.classID, on: day).lessonID
-                if !known.contains(id) { lessons.append(Lesson(id: id, day: day, number: slot.number, written: nil)) }
-            }
+        let scheduled: [LessonKey] = term.firstDay <= last ? learners.scheduled(subject, within: term.firstDay...last) : []
+        for key in scheduled where key.groupID == learners.part && !known.contains(key.lessonID) {
+            lessons.append(Lesson(id: key.lessonID, day: key.day, number: key.number, written: nil))
         }
-        let openID = open.lessonID
         self.open = written.first { $0.id == openID }
         lessons.removeAll { $0.id == openID }
         lessons.sort { ($0.day, $0.number) < ($1.day, $1.number) }

@@ -38,14 +38,27 @@ struct CarriedHomework: Sendable {
     static func of(
         _ pupils: [UUID], over turn: Day, _ timetable: SchoolTimetable, in tx: borrowing Transaction
     ) throws -> [CarriedHomework] {
+        let found: [CarriedHomework] = try tx.records(query(pupils, over: turn, timetable)) { row in
+            try CarriedHomework(
+                id: row["id"], isExtra: row["is_extra"],
+                lesson: LessonKey(
+                    classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"]),
+                subject: row["subject"], text: row["homework"], due: row["due_on"], isForAll: row["is_for_all"],
+                pupils: Set(row["pupils", as: [UUID].self]), done: Set(row["done", as: [UUID].self]))
+        }.filter { !$0.pupils.isEmpty }
+        guard found.contains(where: { $0.due == nil }) else { return found }
+        let whole: SchoolTimetable = try SchoolTimetable.of(school: timetable.school, in: tx)
+        return found.filter { $0.due != nil || !$0.hadNextLesson(before: turn, whole) }
+    }
+
+    private static func query(_ pupils: [UUID], over turn: Day, _ timetable: SchoolTimetable) -> SQL {
         let yearEnd: Day = timetable.calendar.terms.map(\.ends).filter { $0 < turn }.max() ?? turn
         let isForFirstLesson: SQL = "due_on is null and day >= \(yearEnd - lastDays)"
         let isTheirs: SQL = """
             (class_id = any(array(select place_id from stay)) and group_id is null
                 or group_id = any(array(select place_id from stay))) and day between \(turn - reach) and \(turn - 1)
             """
-        let found: [CarriedHomework] = try tx.records(
-            """
+        return """
             with stay as materialized (
                 select person_id, place_id, from_on, until_on from \(Directory.placesOfLearning) p
                 where person_id = any(\(pupils)) and school_id = \(timetable.school)
@@ -79,17 +92,6 @@ struct CarriedHomework: Sendable {
                         and d.homework = given.homework) as done
             from given where homework is not null order by day, number, is_extra, id
             """
-        ) { row in
-            try CarriedHomework(
-                id: row["id"], isExtra: row["is_extra"],
-                lesson: LessonKey(
-                    classID: row["class_id"], day: row["day"], number: row["number"], groupID: row["group_id"]),
-                subject: row["subject"], text: row["homework"], due: row["due_on"], isForAll: row["is_for_all"],
-                pupils: Set(row["pupils", as: [UUID].self]), done: Set(row["done", as: [UUID].self]))
-        }.filter { !$0.pupils.isEmpty }
-        guard found.contains(where: { $0.due == nil }) else { return found }
-        let whole: SchoolTimetable = try SchoolTimetable.of(school: timetable.school, in: tx)
-        return found.filter { $0.due != nil || !$0.hadNextLesson(before: turn, whole) }
     }
 
     private func hadNextLesson(before turn: Day, _ timetable: SchoolTimetable) -> Bool {
@@ -99,18 +101,29 @@ struct CarriedHomework: Sendable {
         return next.map { $0.day < turn } ?? false
     }
 
-    /// Returns a sentence for each task that the pupils bring to a lesson, its subject's first from the due day on.
-    static func notices(
-        for key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
-    ) throws -> [String] {
+    /// Returns the day of the change of year and the first due day that a lesson covers; nil if nothing can be carried to it.
+    private static func dueDays(for key: LessonKey, _ subject: String, _ learners: Learners) -> (turn: Day, first: Day)? {
         let timetable: SchoolTimetable = learners.timetable
-        guard !key.isMeeting, let turn = turn(before: key.day...key.day, timetable.calendar) else { return [] }
+        guard !key.isMeeting, let turn = turn(before: key.day...key.day, timetable.calendar) else { return nil }
         let before: LessonKey? = timetable.step(from: key, by: -1) { slot in
             slot.subject == subject && (slot.part == nil || key.groupID == nil || slot.part?.id == key.groupID)
         }
         let first: Day = max(turn, before.map { $0.day + 1 } ?? turn)
-        guard first <= key.day else { return [] }
-        return try of(learners.pupils.map(\.id), over: turn, timetable, in: tx)
+        guard first <= key.day else { return nil }
+        return (turn, first)
+    }
+
+    /// Returns the query behind a lesson's notices, if they need one.
+    static func query(for key: LessonKey, _ subject: String, _ learners: Learners) -> SQL? {
+        dueDays(for: key, subject, learners).map { query(learners.pupils.map(\.id), over: $0.turn, learners.timetable) }
+    }
+
+    /// Returns a sentence for each task that the pupils bring to a lesson, its subject's first from the due day on.
+    static func notices(
+        for key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction
+    ) throws -> [String] {
+        guard let (turn, first) = dueDays(for: key, subject, learners) else { return [] }
+        return try of(learners.pupils.map(\.id), over: turn, learners.timetable, in: tx)
             .filter { $0.subject == subject && (first...key.day).contains($0.due ?? turn) }
             .map { task in
                 let day: String = visit.format.date(task.lesson.day)

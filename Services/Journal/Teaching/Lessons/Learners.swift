@@ -32,12 +32,15 @@ package struct Learners: Sendable {
     let only: LessonChange?
     /// Who will have come by a future lesson. Until then nothing is written about them here, and only their names are shown.
     private(set) var awaited: [ChildRecord] = []
+    /// The user's rights to them, to their classes, and to the groups in which the timetable gives him lessons.
     let may: MayWrite
     /// The timetable of their whole school.
     let snapshot: TimetableSnapshot
+    let groupSnapshot: GroupSnapshot
     private let group: GroupRecord
     private let today: Day
 
+    var rules: AssessmentRules { groupSnapshot.rules }
     package var grade: Int? { home?.name.grade }
     package var purpose: GroupPurpose? { journal?.group.purpose }
     var isOfOneClass: Bool { journal == nil && group.classIDs.count <= 1 }
@@ -60,9 +63,12 @@ package struct Learners: Sendable {
     /// - Parameter day: the day by which a course finds its ``home``.
     package init(of id: UUID, on day: Day, only: LessonChange? = nil, _ visit: Visit, in transaction: borrowing Transaction) throws {
         self.only = only
-        guard let group = try Directory.group(id, in: transaction) else { throw Problem.notFound }
+        let known: GroupSnapshot = try GroupSnapshot.of(id, today: visit.today, in: transaction)
+        let group: GroupRecord = known.group
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: group.schoolID, in: transaction)
-        let may: MayWrite = try MayWrite(visit.viewer, id, on: visit.today, in: transaction)
+        let asked: [UUID] = (snapshot.groupsByTeacher[visit.viewer.personID] ?? []).union([id] + group.classIDs).sorted()
+        let may: MayWrite = MayWrite(try Directory.groupPowers(of: visit.viewer, about: asked, on: visit.today, in: transaction), id)
+        groupSnapshot = known
         self.id = id
         self.group = group
         self.may = may
@@ -79,15 +85,15 @@ package struct Learners: Sendable {
             journal = own
             timetable = snapshot.timetable(only: id).adding(meetings: own.meetings, of: id)
         } else {
-            guard let home = try Directory.schoolClass(group.classIDs.first ?? id, in: transaction) else { throw Problem.notFound }
+            guard let home = known.home else { throw Problem.notFound }
             self.home = home
             classID = home.id
             part = group.kind == .wholeClass ? nil : id
             title = Self.title(group.kind == .merged ? nil : home.name, part: group.kind == .wholeClass ? nil : group.title)
             timetable = snapshot.timetable(only: home.id).ofGradebooks.seen { may.isHead }
         }
-        roll = try Roll(of: group, today: visit.today, in: transaction)
-        pupils = try Directory.childrenBySurname(Array(roll.pupils(from: visit.today, to: visit.today)), in: transaction)
+        roll = known.roll
+        pupils = known.pupils
     }
 
     /// Lets a club or course meet outside its hours. It changes nothing for a class.
@@ -133,7 +139,8 @@ package struct Learners: Sendable {
     package func listing(_ people: Set<UUID>, in transaction: borrowing Transaction) throws -> Learners {
         guard people != Set(pupils.map(\.id)) else { return self }
         var other = self
-        other.pupils = try Directory.childrenBySurname(Array(people), in: transaction)
+        let listed: [ChildRecord] = pupils.filter { people.contains($0.id) }
+        other.pupils = listed.count == people.count ? listed.labelled() : try groupSnapshot.children(people, in: transaction)
         return other
     }
 
@@ -153,11 +160,10 @@ package struct Learners: Sendable {
         }
         let members: Set<UUID> = try withoutClassesAtHome(taking(roll), from: lesson, in: transaction)
         guard lesson.day > today else { return try listing(members.union(written), in: transaction) }
-        let ahead: Roll = try Roll(of: group, today: today, includingComing: true, in: transaction)
+        let ahead: Roll = try groupSnapshot.comingRoll(in: transaction)
         let expected: Set<UUID> = try withoutClassesAtHome(taking(ahead), from: lesson, in: transaction)
         var then: Learners = try listing(members.intersection(expected).union(written), in: transaction)
-        let coming: [UUID] = expected.subtracting(members).subtracting(written).sorted()
-        then.awaited = coming.isEmpty ? [] : try Directory.childrenBySurname(coming, in: transaction)
+        then.awaited = try groupSnapshot.children(expected.subtracting(members).subtracting(written), in: transaction)
         return then
     }
 

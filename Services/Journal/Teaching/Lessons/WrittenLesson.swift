@@ -62,8 +62,10 @@ package struct WrittenLesson: Sendable, Equatable {
     }
 
     package static func find(_ id: UUID, in transaction: borrowing Transaction) throws -> WrittenLesson? {
-        try found("\(columns) where id = \(id)", in: transaction).first
+        try found(query(id), in: transaction).first
     }
+
+    static func query(_ id: UUID) -> SQL { "\(columns) where id = \(id)" }
 
     static func find(all ids: [UUID], in transaction: borrowing Transaction) throws -> [WrittenLesson] {
         try found("\(columns) where id = any(\(ids))", in: transaction)
@@ -124,12 +126,15 @@ package struct WrittenLesson: Sendable, Equatable {
     static func held(
         _ schoolClass: UUID, group: UUID?, subject: String, from: Day, to: Day, in transaction: borrowing Transaction
     ) throws -> [WrittenLesson] {
-        try found(
-            """
-            \(columns) where class_id = \(schoolClass) and group_id is not distinct from \(group) and subject = \(subject)
-                and day between \(from) and \(to)
-            order by day, number
-            """, in: transaction)
+        try found(heldQuery(schoolClass, group: group, subject: subject, from: from, to: to), in: transaction)
+    }
+
+    static func heldQuery(_ schoolClass: UUID, group: UUID?, subject: String, from: Day, to: Day) -> SQL {
+        """
+        \(columns) where class_id = \(schoolClass) and group_id is not distinct from \(group) and subject = \(subject)
+            and day between \(from) and \(to)
+        order by day, number
+        """
     }
 
     /// The last lessons of a subject before a place in the timetable, oldest first.

@@ -93,10 +93,18 @@ struct HomeworkLoad: Sendable {
     private(set) var limit: Int?
     private let grade: Int
     private let rest: HomeworkNorms.Rest?
+    /// The query for the minutes; nil if there are none to add up.
+    private(set) var query: SQL?
 
     /// - Parameter named: the day that the teacher has named; nil for the next lesson.
     init(_ key: LessonKey, _ subject: String, due named: Day?, _ learners: Learners, in tx: borrowing Transaction) throws {
-        let timetable = try SchoolTimetable.of(school: learners.school, in: tx)
+        self.init(unread: key, subject, due: named, learners)
+        try read(key, learners, in: tx)
+    }
+
+    /// Finds the due day. The minutes and their limit come with ``read(_:_:in:)``.
+    init(unread key: LessonKey, _ subject: String, due named: Day?, _ learners: Learners) {
+        let timetable = learners.snapshot.timetable()
         let next = timetable.step(from: key, by: 1) { $0.subject == subject && (key.groupID == nil || $0.part?.id == key.groupID) }
         due = named ?? next?.day
         grade = learners.grade ?? 0
@@ -104,6 +112,32 @@ struct HomeworkLoad: Sendable {
         rest = key.isMeeting ? nil : HomeworkNorms.rest(given: key.day, due: due, grade: grade, timetable, of: key.classID)
         // The first of two lessons in a row gives nothing to take home.
         guard let due, due > key.day, !key.isMeeting else { return }
+        query = Self.query(key, due: due, learners, timetable)
+    }
+
+    mutating func read(_ key: LessonKey, _ learners: Learners, in tx: borrowing Transaction) throws {
+        guard let query else { return }
+        let timetable = learners.snapshot.timetable()
+        let classes = timetable.classes(of: learners.id)
+        let rows = try tx.records(query) { row in
+            try (
+                minutes: row["minutes", as: Int.self], classID: row["class_id", as: UUID?.self], groupID: row["group_id", as: UUID?.self],
+                isForSome: row["is_for_some", as: Bool.self], pupils: Set(row["pupils", as: [UUID].self])
+            )
+        }
+        limit = HomeworkNorms.limit(grade: grade, firstGrade: rows.first { $0.classID == nil }?.minutes ?? 0)
+        let sums = learners.pupils.map { pupil in
+            rows.filter { task in
+                guard let schoolClass = task.classID else { return false }
+                let part = task.groupID.flatMap(timetable.part)
+                if task.isForSome || task.groupID != nil && part?.isWhole != true { return task.pupils.contains(pupil.id) }
+                return (part?.classIDs ?? [schoolClass]).contains(classes.count == 1 ? key.classID : pupil.classID ?? key.classID)
+            }.reduce(0) { $0 + $1.minutes }
+        }
+        minutes = sums.max() ?? 0
+    }
+
+    private static func query(_ key: LessonKey, due: Day, _ learners: Learners, _ timetable: SchoolTimetable) -> SQL {
         let classes = timetable.classes(of: learners.id)
         // Homework without a day of its own is due if its lesson is the last before that day's. A class may have been divided between them.
         let before = classes.flatMap { schoolClass in
@@ -117,8 +151,7 @@ struct HomeworkLoad: Sendable {
         // Before the change of year the class had other pupils.
         let since: Day = timetable.calendar.turns.values.filter { $0 <= key.day }.max() ?? key.day - 365
         let isTheirs: SQL = "(class_id = any(\(classes)) or group_id = any(\(parts))) and day >= \(since)"
-        let rows = try tx.records(
-            """
+        return """
             with given as (
                 select homework_minutes as minutes, class_id, group_id, null::uuid as task from lesson
                 where id = any(\(before)) and due_on is null and homework is not null and day >= \(since)
@@ -137,22 +170,6 @@ struct HomeworkLoad: Sendable {
             union all
             select first_grade_minutes, null, null, false, '{}' from homework_limit where school_id = \(learners.school)
             """
-        ) { row in
-            try (
-                minutes: row["minutes", as: Int.self], classID: row["class_id", as: UUID?.self], groupID: row["group_id", as: UUID?.self],
-                isForSome: row["is_for_some", as: Bool.self], pupils: Set(row["pupils", as: [UUID].self])
-            )
-        }
-        limit = HomeworkNorms.limit(grade: grade, firstGrade: rows.first { $0.classID == nil }?.minutes ?? 0)
-        let sums = learners.pupils.map { pupil in
-            rows.filter { task in
-                guard let schoolClass = task.classID else { return false }
-                let part = task.groupID.flatMap(timetable.part)
-                if task.isForSome || task.groupID != nil && part?.isWhole != true { return task.pupils.contains(pupil.id) }
-                return (part?.classIDs ?? [schoolClass]).contains(classes.count == 1 ? key.classID : pupil.classID ?? key.classID)
-            }.reduce(0) { $0 + $1.minutes }
-        }
-        minutes = sums.max() ?? 0
     }
 
     /// Returns the day's total as a sentence, `На 23 ноября задано 80 мин из 150`; nil while no minutes are entered.

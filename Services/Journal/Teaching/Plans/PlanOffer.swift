@@ -29,20 +29,37 @@ struct PlanOffer: Sendable {
         let shortage: String?
     }
 
+    private struct Lines: Hashable {
+        let group: UUID
+        let plan: UUID
+        let numbers: ClosedRange<Int>
+    }
+
     static let inputs = Fields()
+    /// A line is current as long as the ``GroupSnapshot`` with which it was read.
+    private static let lines: BoundedCache<Lines, (snapshot: UUID, line: PlanLine?)> = BoundedCache(capacity: 4000)
 
     private let address: String
     private var found: (numbers: ClosedRange<Int>, count: Int, line: PlanLine)?
     private var shortage = 0
 
-    init(_ key: LessonKey, _ subject: String, _ timetable: SchoolTimetable, today: Day, in tx: borrowing Transaction) throws {
+    init(_ key: LessonKey, _ subject: String, _ learners: Learners, today: Day, in tx: borrowing Transaction) throws {
         let book = PlanYear.Book(classID: key.classID, groupID: key.groupID, subject: subject)
         address = PlanProgress.address(book.id, subject)
-        let year = try PlanYear(of: [key.classID], timetable, with: key.day, subject: subject, today: today, in: tx)
+        let year = try PlanYear(
+            of: [key.classID], learners.timetable, with: key.day, subject: subject, today: today, learners: learners, in: tx)
         guard let course = year.course(of: book) else { return }
         shortage = year.shortage(of: course, in: book)
         guard let numbers = course.lines(of: PlanLesson(day: key.day, number: key.number)) else { return }
-        found = PlanLine(joining: try PlanLine.of(course.use.plan, numbers, in: tx)).map { (numbers, course.use.count, $0) }
+        let wanted: Lines = Lines(group: learners.id, plan: course.use.plan, numbers: numbers)
+        found = try Self.line(wanted, learners.groupSnapshot, in: tx).map { (numbers, course.use.count, $0) }
+    }
+
+    private static func line(_ wanted: Lines, _ snapshot: GroupSnapshot, in tx: borrowing Transaction) throws -> PlanLine? {
+        if let known = lines[wanted], known.snapshot == snapshot.version { return known.line }
+        let line: PlanLine? = PlanLine(joining: try PlanLine.of(wanted.plan, wanted.numbers, in: tx))
+        if tx.isRead { lines.store((snapshot.version, line), for: wanted) }
+        return line
     }
 
     /// - Parameter hasWork: whether the lesson's work has a name, written or planned.

@@ -36,42 +36,22 @@ struct PlanYear: Sendable {
     ///   - day: any day of the school year.
     ///   - subject: the subject to read; nil for all.
     ///   - withUnplanned: whether the subject's lessons are also read for gradebooks that follow no plan.
+    ///   - learners: the class whose cached schedule spares the walk through the year.
     init(
         of classes: [UUID], _ timetable: SchoolTimetable, with day: Day, subject: String? = nil, withUnplanned: Bool = false, today: Day,
-        in tx: borrowing Transaction
+        learners: Learners? = nil, in tx: borrowing Transaction
     ) throws {
-        // An organisation without terms teaches in summer too.
-        let isAllYear: Bool = timetable.calendar.terms.isEmpty && classes.contains { timetable.clubs.group($0) != nil }
-        let first = isAllYear ? timetable.calendar.firstDay(ofYearBegunBy: day) : timetable.calendar.firstDay(ofYearWith: day)
-        let last = Day(year: first.year + 1, month: isAllYear ? 8 : 6, day: isAllYear ? 31 : 30) ?? first
+        let (first, last, isAllYear) = Self.days(of: classes, timetable, with: day)
         year = first.year
         isComplete = isAllYear || timetable.calendar.terms.contains { $0.starts <= last && $0.ends >= last - 75 }
         withoutHours = Set(classes.filter { timetable.clubs.group($0) != nil && timetable.clubs.hours[$0] == nil })
-        let ofSubject: SQL = subject.map { "subject = \($0)" } ?? "true"
         let unplanned = withUnplanned && subject != nil ? classes : []
         var uses: [Book: PlanUse?] = [:]
         var recorded: [Book: Set<PlanLesson>] = [:]
         var firstTopics: [Book: PlanLesson] = [:]
         // A lesson comes as its day of the year and its number in one integer.
         func lesson(_ code: Int) -> PlanLesson { PlanLesson(day: first + code / 100, number: code % 100) }
-        _ = try tx.records(
-            """
-            with used as (select * from plan_use where class_id = any(\(classes)) and year = \(first.year) and \(ofSubject))
-            select class_id, nullif(group_id, class_id) as group_id, subject, plan_id, joined as numbers, places,
-                (select lines from lesson_plan where id = plan_id) as lines, null::int as first_topic
-            from used
-            union all
-            select asked.class_id, held.group_id, asked.subject, null, held.numbers, null, null,
-                (select (day - \(first)::date) * 100 + number from lesson
-                    where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last)
-                        and group_id is not distinct from held.group_id and number between 0 and 99 and topic <> ''
-                    order by day, number limit 1)
-            from (select class_id, subject from used union select unnest(\(unplanned)), \(subject)::text) asked cross join lateral (
-                select group_id, array_agg((day - \(first)::date) * 100 + number) as numbers from lesson
-                where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last) and number between 0 and 99
-                group by group_id) held
-            """
-        ) { row in
+        _ = try tx.records(Self.query(of: classes, timetable, with: day, subject: subject, unplanned: unplanned)) { row in
             let book = try Book(classID: row["class_id"], groupID: row["group_id"], subject: row["subject"])
             let numbers = try row["numbers", as: [Int].self]
             guard let places = try row["places", as: JSON<[PlanUse.Place]>?.self]?.value else {
@@ -91,6 +71,14 @@ struct PlanYear: Sendable {
         let clubs: [UUID] = Set(wanted.map(\.classID)).filter { timetable.clubs.group($0) != nil }.sorted()
         let members: [UUID: [GroupPeople.Learner]] = Dictionary(grouping: try GroupPeople.learners(of: clubs, in: tx), by: \.groupID)
         for schoolClass in Set(wanted.map(\.classID)) {
+            if let learners, let subject, learners.journal == nil, learners.classID == schoolClass {
+                let scheduled: [LessonKey] = learners.scheduled(subject, within: first...last).filter { $0.classID == schoolClass }
+                for (group, lessons) in Dictionary(grouping: scheduled, by: \.groupID) {
+                    let book: Book = Book(classID: schoolClass, groupID: group, subject: subject)
+                    own[book] = lessons.map { PlanLesson(day: $0.day, number: $0.number) }
+                }
+                continue
+            }
             let pupils: [GroupPeople.Learner]? = clubs.contains(schoolClass) ? members[schoolClass] ?? [] : nil
             for day in first...last {
                 // A group did not meet while it had no pupils.
@@ -103,6 +91,35 @@ struct PlanYear: Sendable {
             }
         }
         for book in Set(own.keys).union(recorded.keys) { add(recorded[book] ?? [], to: book, timetable, today: today) }
+    }
+
+    private static func days(of classes: [UUID], _ timetable: SchoolTimetable, with day: Day) -> (first: Day, last: Day, isAllYear: Bool) {
+        // An organisation without terms teaches in summer too.
+        let isAllYear: Bool = timetable.calendar.terms.isEmpty && classes.contains { timetable.clubs.group($0) != nil }
+        let first = isAllYear ? timetable.calendar.firstDay(ofYearBegunBy: day) : timetable.calendar.firstDay(ofYearWith: day)
+        let last = Day(year: first.year + 1, month: isAllYear ? 8 : 6, day: isAllYear ? 31 : 30) ?? first
+        return (first, last, isAllYear)
+    }
+
+    static func query(of classes: [UUID], _ timetable: SchoolTimetable, with day: Day, subject: String?, unplanned: [UUID] = []) -> SQL {
+        let (first, last, _) = days(of: classes, timetable, with: day)
+        let ofSubject: SQL = subject.map { "subject = \($0)" } ?? "true"
+        return """
+            with used as (select * from plan_use where class_id = any(\(classes)) and year = \(first.year) and \(ofSubject))
+            select class_id, nullif(group_id, class_id) as group_id, subject, plan_id, joined as numbers, places,
+                (select lines from lesson_plan where id = plan_id) as lines, null::int as first_topic
+            from used
+            union all
+            select asked.class_id, held.group_id, asked.subject, null, held.numbers, null, null,
+                (select (day - \(first)::date) * 100 + number from lesson
+                    where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last)
+                        and group_id is not distinct from held.group_id and number between 0 and 99 and topic <> ''
+                    order by day, number limit 1)
+            from (select class_id, subject from used union select unnest(\(unplanned)), \(subject)::text) asked cross join lateral (
+                select group_id, array_agg((day - \(first)::date) * 100 + number) as numbers from lesson
+                where class_id = asked.class_id and subject = asked.subject and day between \(first) and \(last) and number between 0 and 99
+                group by group_id) held
+            """
     }
 
     /// Merges a gradebook's recorded lessons into those of the timetable.

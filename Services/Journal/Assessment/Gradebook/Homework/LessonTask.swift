@@ -57,23 +57,7 @@ struct LessonTask: Sendable {
     static func around(
         _ lesson: UUID, and others: [UUID] = [], at school: UUID, in tx: borrowing Transaction
     ) throws -> [UUID: LessonTask] {
-        let found: [(UUID, LessonTask)] = try tx.records(
-            """
-            select wanted.id, class_id, group_id, day, number, topic, homework, due_on, homework_minutes,
-                coalesce(needs_submission, false) as needs_submission, \(LessonFiles.column(of: "wanted.id")),
-                exists (select from submission where task_id = wanted.id offset 0) as has_submissions,
-                \(SubmissionSettings.isEnabled(at: "\(school)")) as takes_work,
-                (select count(*) from homework_task where lesson_id = wanted.id) as extra_count, \(isCalledColumn),
-                all_present_at is not null as are_all_present,
-                (select jsonb_agg(jsonb_build_object('source', c.source_id, 'topic', c.topic, 'homework', c.homework))
-                    from lesson_copy c where c.lesson_id = wanted.id) as copies
-            from (
-                select unnest(\([lesson] + others)::uuid[]) as id
-                union select lesson_id from lesson_copy where source_id = \(lesson)
-                union select source_id from lesson_copy where lesson_id = \(lesson)) wanted
-            left join lateral (select * from lesson where id = wanted.id offset 0) lesson on true
-            """
-        ) { row in
+        let found: [(UUID, LessonTask)] = try tx.records(query(around: lesson, and: others, at: school)) { row in
             let id: UUID = try row["id"]
             let key: LessonKey? = try row["class_id", as: UUID?.self].map {
                 try LessonKey(classID: $0, day: row["day"], number: row["number"], groupID: row["group_id"], ownID: id)
@@ -87,6 +71,24 @@ struct LessonTask: Sendable {
             return (id, task)
         }
         return Dictionary(found) { $1 }
+    }
+
+    static func query(around lesson: UUID, and others: [UUID], at school: UUID) -> SQL {
+        """
+        select wanted.id, class_id, group_id, day, number, topic, homework, due_on, homework_minutes,
+            coalesce(needs_submission, false) as needs_submission, \(LessonFiles.column(of: "wanted.id")),
+            exists (select from submission where task_id = wanted.id offset 0) as has_submissions,
+            \(SubmissionSettings.isEnabled(at: "\(school)")) as takes_work,
+            (select count(*) from homework_task where lesson_id = wanted.id) as extra_count, \(isCalledColumn),
+            all_present_at is not null as are_all_present,
+            (select jsonb_agg(jsonb_build_object('source', c.source_id, 'topic', c.topic, 'homework', c.homework))
+                from lesson_copy c where c.lesson_id = wanted.id) as copies
+        from (
+            select unnest(\([lesson] + others)::uuid[]) as id
+            union select lesson_id from lesson_copy where source_id = \(lesson)
+            union select source_id from lesson_copy where lesson_id = \(lesson)) wanted
+        left join lateral (select * from lesson where id = wanted.id offset 0) lesson on true
+        """
     }
 
     static func of(_ lesson: UUID, at school: UUID, in tx: borrowing Transaction) throws -> LessonTask {

@@ -29,11 +29,15 @@ struct OtherClasses: Sendable {
 
     var source: LessonTask { task(of: key) }
 
-    init(_ key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit, in tx: borrowing Transaction) throws {
+    /// - Parameter known: the result of ``targets(_:_:_:_:)``, if the caller has it already.
+    init(
+        _ key: LessonKey, _ subject: String, _ learners: Learners, targets known: [Target]? = nil, _ visit: Visit,
+        in tx: borrowing Transaction
+    ) throws {
         self.key = key
         self.subject = subject
         self.learners = learners
-        targets = learners.only == nil && learners.journal == nil ? Self.targets(key, subject, learners, visit) : []
+        targets = known ?? Self.targets(key, subject, learners, visit)
         tasks = try LessonTask.around(key.lessonID, and: targets.flatMap(\.lessons).map(\.lessonID), at: learners.school, in: tx)
         // A lesson that got a copy may have been moved far away or cancelled since.
         for related in tasks.values.compactMap(\.key) {
@@ -83,7 +87,10 @@ struct OtherClasses: Sendable {
             .filter { $0.subject == subject && $0.part?.id == lesson.groupID }.map { $0.key(in: lesson.classID, on: lesson.day).lessonID }
     }
 
-    private static func targets(_ key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit) -> [Target] {
+    static func targets(_ key: LessonKey, _ subject: String, _ learners: Learners, _ visit: Visit) -> [Target] {
+        guard learners.only == nil, learners.journal == nil, learners.snapshot.groupsByTeacher[visit.viewer.personID] != nil else {
+            return []
+        }
         let timetable: SchoolTimetable = learners.snapshot.timetable().ofGradebooks
         let year: Range<Day> = timetable.calendar.studyYear(with: key.day)
         let lines: [TimetableLine] = learners.snapshot.lines.filter {

@@ -22,15 +22,9 @@ struct AwayHints: Sendable {
         let school: UUID = lesson.learners.school
         var passed: [UUID] = []
         var gates: WatchingGates = WatchingGates()
-        let ends: Date = lesson.bell.map { visit.zone.date(day, $0.ends) } ?? visit.now
+        let ends: Date = Self.end(of: lesson, visit)
         if day == visit.today, lesson.begins <= visit.now {
-            passed = try tx.rows(
-                """
-                select person_id from gate_passage
-                where person_id = any(\(all.map(\.id))) and school_id = \(school) and day = \(day) and not ended and passed_at <= \(ends)
-                union all
-                select person_id from sighting where school_id = \(school) and day = \(day)
-                """, as: UUID.self)
+            passed = try tx.rows(Self.passedQuery(all, at: school, on: day, by: ends), as: UUID.self)
             gates = try WatchingGates(of: [school], over: all.map(\.id), on: day, in: tx)
         }
         func coverage(_ pupil: UUID) -> GateCoverage? {
@@ -56,6 +50,28 @@ struct AwayHints: Sendable {
             let hasPassed: Bool? = passed.contains(pupil.id) ? true : isWatched(pupil.id) ? false : nil
             return Self.seemsAway(by: lesson.notes.byPupil[pupil.id], hasPassed: hasPassed)
         }
+    }
+
+    static func queries(_ lesson: KeypadLesson, _ visit: Visit) -> [SQL] {
+        guard lesson.key.day == visit.today, lesson.begins <= visit.now else { return [] }
+        let learners: Learners = lesson.learners
+        return [
+            passedQuery(learners.pupils, at: learners.school, on: visit.today, by: end(of: lesson, visit)),
+            WatchingGates.query(of: [learners.school], over: learners.pupils.map(\.id), on: visit.today),
+        ]
+    }
+
+    private static func end(of lesson: KeypadLesson, _ visit: Visit) -> Date {
+        lesson.bell.map { visit.zone.date(lesson.key.day, $0.ends) } ?? visit.now
+    }
+
+    private static func passedQuery(_ all: [ChildRecord], at school: UUID, on day: Day, by ends: Date) -> SQL {
+        """
+        select person_id from gate_passage
+        where person_id = any(\(all.map(\.id))) and school_id = \(school) and day = \(day) and not ended and passed_at <= \(ends)
+        union all
+        select person_id from sighting where school_id = \(school) and day = \(day)
+        """
     }
 
     /// The gate outranks a note, but not a trip: its pupils come to school and leave from there.

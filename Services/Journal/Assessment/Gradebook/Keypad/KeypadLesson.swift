@@ -40,14 +40,15 @@ struct KeypadLesson: Sendable {
             if try LessonChange.find(lesson: key.lessonID, in: tx)?.isCancelled == true { throw GradebookForm.notHeld }
         }
         (self.timetable, self.slot, self.key) = (timetable, slot, key)
-        learners = try all.at(key, subject: slot.subject, in: tx)
+        if tx.isRead { try Self.prefetch(key, slot.subject, all, visit, in: tx) }
+        cells = try LessonCells.of(key.lessonID, in: tx)
+        learners = try all.at(key, subject: slot.subject, cells: cells, in: tx)
         marking = try LessonMarking(learners, slot.subject, on: day, in: tx)
         bell = timetable.bell(number, of: all.classID, on: day)
         begins = visit.zone.date(day, bell?.starts ?? .midnight)
         lock = try LessonLock(visit, all, day, in: tx)
-        rules = try AssessmentRules.of(school: all.school, in: tx)
+        rules = all.rules
         written = try WrittenLesson.find(key.lessonID, in: tx)
-        cells = try LessonCells.of(key.lessonID, in: tx)
         notes = try NotesOfLesson(key, learners.pupils, timetable, in: tx)
         home = try LessonAtHome(key, slot, learners.pupils, timetable, in: tx)
         presses = try LessonPress.of(key.lessonID, by: visit.viewer.personID, in: tx)
@@ -56,6 +57,20 @@ struct KeypadLesson: Sendable {
             works[LessonWork.first] = LessonWork(title: planned, tenths: ControlWork.weight * 10)
         }
         self.works = works
+    }
+
+    private static func prefetch(
+        _ key: LessonKey, _ subject: String, _ all: Learners, _ visit: Visit, in tx: borrowing Transaction
+    ) throws {
+        let id: UUID = key.lessonID
+        let own: [SQL] = [
+            ControlWork.plannedQuery(for: key, subject),
+            SchoolLocks.query(of: all.school, years: [all.period(on: key.day, today: visit.today).year], today: visit.today),
+            LessonPress.query(id, by: visit.viewer.personID), WrittenLesson.query(id), LessonCells.query([id]),
+        ]
+        // The notes are read again if the cells show an entry of somebody who was no member on that day.
+        let members: [ChildRecord] = try all.at(key, subject: subject, cells: [:], in: tx).pupils
+        try tx.prefetch(own + NotesOfLesson.queries(key, members, all.timetable))
     }
 
     func cell(of pupil: UUID, place: Int) -> CellEntry { cells[pupil]?.entry(of: place) ?? .empty }

@@ -132,7 +132,8 @@ extension KeypadPage {
     init(for visit: Visit, _ database: Database, sent: FormReader? = nil, refusal: PressKey.Refusal? = nil) async throws {
         let inputs = PressKey.inputs
         let asked = sent ?? visit.queryReader
-        let read = try await database.read(keepingPlans: true) { try Reading(visit, in: $0) }
+        let chosen: UUID? = asked[inputs.pupil]
+        let read = try await database.read(keepingPlans: true) { try Reading(visit, chosen: chosen, in: $0) }
         let lesson = read.lesson
         title = lesson.learners.heading(lesson.slot.subject)
         let number = lesson.key.dayAndHour(lesson.bell, visit)
@@ -158,7 +159,7 @@ extension KeypadPage {
         commentField = FormRenderer(for: visit, typed: nil).field(inputs.comment, pupils.first(where: \.isChosen)?.comment)
         offersRoll = read.offersRoll(at: visit.now)
         hasRemarks = lesson.learners.hasRemarks
-        plan = KeypadPlan(lesson, read.offer, read.load, carried: read.carried, read.classes, visit)
+        plan = KeypadPlan(lesson, read.planning, visit)
         atHome = lesson.home.shown(
             linkAt: LessonLinkForm.address(of: lesson.key, lesson.learners), isKeypad: true, FormRenderer(for: visit, typed: nil))
     }
@@ -205,33 +206,33 @@ extension KeypadPage {
         let lesson: KeypadLesson
         let releases: Releases
         let hints: AwayHints
-        let offer: PlanOffer
-        let load: HomeworkLoad
-        let carried: [String]
-        let classes: OtherClasses
+        let planning: LessonPlanning
         let isRollDue: Bool
-        /// The period's marks by pupil; none for a substitute, who knows this lesson alone.
+        let summaries: [UUID: KeypadMarks.Summary]
+        /// The period's marks of the pupils whose cells are asked for; none for a substitute, who knows this lesson alone.
         let marks: [UUID: [WorkMark]]
 
-        init(_ visit: Visit, in tx: borrowing Transaction) throws {
+        init(_ visit: Visit, chosen: UUID?, in tx: borrowing Transaction) throws {
             let lesson = try KeypadLesson(visit, isWriting: false, in: tx)
             let learners = lesson.learners
             let day = lesson.key.day
             self.lesson = lesson
-            releases = try Releases(of: learners.counted(from: day, to: day), from: day, to: day, in: tx)
+            let counted: [UUID] = learners.counted(from: day, to: day)
+            let given: KeypadMarks = KeypadMarks(learners, lesson.slot.subject, on: day, today: visit.today)
+            let queries: [SQL] = [Releases.query(of: counted, from: day, to: day)] + AwayHints.queries(lesson, visit) + given.queries
+            planning = try LessonPlanning(
+                lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, visit, prefetching: queries, in: tx)
+            releases = try Releases(of: counted, from: day, to: day, in: tx)
             hints = try AwayHints(lesson, releases, visit, in: tx)
-            offer = try PlanOffer(lesson.key, lesson.slot.subject, lesson.timetable, today: visit.today, in: tx)
-            load = try HomeworkLoad(lesson.key, lesson.slot.subject, due: lesson.written?.due, learners, in: tx)
-            classes = try OtherClasses(lesson.key, lesson.slot.subject, learners, visit, in: tx)
-            carried = try CarriedHomework.notices(for: lesson.key, lesson.slot.subject, learners, visit, in: tx)
-            isRollDue = lesson.begins <= visit.now && !classes.source.isCalled
-            let period = learners.period(on: day, today: visit.today)
-            marks = learners.only == nil ? try learners.marks(in: lesson.slot.subject, of: period, today: visit.today, in: tx) : [:]
+            isRollDue = lesson.begins <= visit.now && !planning.classes.source.isCalled
+            let asksAll: Bool = visit.isAsked(KeypadPage.query.cells)
+            let redrawn: [UUID] = learners.pupils.map(\.id).filter { asksAll || $0 == chosen }
+            (summaries, marks) = try given.read(inFull: redrawn, in: tx)
         }
 
         /// Whether «Все были» is offered beside the strip: the gates leave a doubt, and the teacher has not said who is absent.
         func offersRoll(at now: Date) -> Bool {
-            guard lesson.begins <= now, !classes.source.areAllPresent, absentCount == 0 else { return false }
+            guard lesson.begins <= now, !planning.classes.source.areAllPresent, absentCount == 0 else { return false }
             return !hints.pupils.isEmpty || hints.dataMissingSince != nil && !isRollDue
         }
 
@@ -310,10 +311,9 @@ extension KeypadPage {
             if let gone = lesson.learners.roll.departure(of: child, visit) { return gone }
             let day: Day = lesson.key.day
             guard lesson.learners.only == nil, lesson.learners.counts(for: child.id, from: day, to: day) else { return "" }
-            let own = (marks[child.id] ?? []).filter { !$0.isHomework }
-            guard !own.isEmpty else { return visit.tr("no marks") }
-            let shown = (own.count > 6 ? "… " : "") + own.suffix(6).map(\.value).joined(separator: ", ")
-            return Average(own, by: lesson.rules).text(visit.language).map { visit.tr("marks %@; average %@", shown, $0) }
+            guard let own = summaries[child.id], !own.values.isEmpty else { return visit.tr("no marks") }
+            let shown = (own.values.count > 6 ? "… " : "") + own.values.suffix(6).joined(separator: ", ")
+            return own.average.text(visit.language).map { visit.tr("marks %@; average %@", shown, $0) }
                 ?? visit.tr("marks %@", shown)
         }
     }

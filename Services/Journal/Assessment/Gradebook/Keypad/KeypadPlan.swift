@@ -19,8 +19,9 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
     let carried: [String]
     let task: LessonTaskPanel
 
-    init(_ lesson: KeypadLesson, _ offer: PlanOffer, _ load: HomeworkLoad, carried: [String], _ classes: OtherClasses, _ visit: Visit) {
-        self.carried = carried
+    init(_ lesson: KeypadLesson, _ planning: LessonPlanning, _ visit: Visit) {
+        carried = planning.carried
+        let load = planning.load
         let inputs = GradebookForm.inputs
         let form = FormRenderer(for: visit, typed: nil)
         let learners = lesson.learners
@@ -29,13 +30,13 @@ struct KeypadPlan: Encodable, Sendable, Equatable {
         let label = load.due.map { visit.tr("Homework for %@", visit.format.date($0)) }
         address = learners.address(key.day, slot.number)
         subject = slot.subject
-        task = LessonTaskPanel(classes, mayWrite: lesson.lock.mayWrite, form)
+        task = LessonTaskPanel(planning.classes, mayWrite: lesson.lock.mayWrite, form)
         fields = [form.field(inputs.topic, lesson.written?.topic), form.field(inputs.homework, lesson.written?.homework, label: label)]
         before = fields.map { KeypadPage.Hidden(name: inputs.cells.was($0.name).name, value: $0.value) }
         let minutes = form.field(inputs.minutes, lesson.written?.minutes)
         time = HomeworkTime(
             minutes, was: (inputs.cells.was(minutes.name).name, minutes.value), load, homework: lesson.written?.homework, visit)
-        self.offer = offer.shown(
+        offer = planning.offer.shown(
             lesson.written, hasWork: lesson.works[LessonWork.first]?.title != nil, mayWrite: lesson.lock.mayWrite,
             isSubstitute: learners.only != nil, visit)
         saved = visit.isAsked(.saved) ? visit.tr("Saved") : nil

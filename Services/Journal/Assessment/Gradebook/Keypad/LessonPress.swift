@@ -50,17 +50,19 @@ package struct LessonPress: Sendable {
 
     /// A teacher's presses in a lesson, the oldest first.
     static func of(_ lesson: UUID, by teacher: UUID, in tx: borrowing Transaction) throws -> [LessonPress] {
-        try tx.records(
-            """
-            select step, id, token, person_id, place, was, became, undone, pressed_at from lesson_press
-            where lesson_id = \(lesson) and pressed_by = \(teacher) order by step, person_id
-            """
-        ) { row in
+        try tx.records(query(lesson, by: teacher)) { row in
             try LessonPress(
                 step: row["step"], id: row["id"], token: row["token"], pupil: row["person_id"], place: row["place"],
                 was: row["was", as: JSON<StoredCell>.self].value.entry, became: row["became", as: JSON<StoredCell>.self].value.entry,
                 isUndone: row["undone"], at: row["pressed_at"])
         }
+    }
+
+    static func query(_ lesson: UUID, by teacher: UUID) -> SQL {
+        """
+        select step, id, token, person_id, place, was, became, undone, pressed_at from lesson_press
+        where lesson_id = \(lesson) and pressed_by = \(teacher) order by step, person_id
+        """
     }
 
     /// Records the effects that have a name, each as a step of its own. The caller holds the lesson's lock.

@@ -32,7 +32,12 @@ package struct LessonLock: Sendable {
 
     /// Creates the lock of a gradebook. Periods are closed for classes, so a club's meeting closes only while it is a pupil's subject.
     package init(_ visit: Visit, _ learners: Learners, _ day: Day, in tx: borrowing Transaction) throws {
-        if let home = learners.home, learners.journal?.ownSubjects.contains(where: { $0.holds(on: day) }) ?? true {
+        if let home = learners.home, learners.journal == nil {
+            let period: StudyPeriods.Period = StudyPeriods(learners.timetable.calendar, grade: learners.grade, today: visit.today)
+                .period(on: day)
+            let locks: SchoolLocks = try SchoolLocks(of: home.schoolID, years: [period.year], today: visit.today, in: tx)
+            self.init(visit, home, day, in: period, locks, learners.rules) { learners.may.about(home.id).isHead }
+        } else if let home = learners.home, learners.journal?.ownSubjects.contains(where: { $0.holds(on: day) }) == true {
             try self.init(visit, home, learners.timetable.calendar, day, in: tx)
         } else {
             self.init(openFor: visit)

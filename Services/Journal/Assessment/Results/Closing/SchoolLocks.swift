@@ -25,16 +25,7 @@ struct SchoolLocks: Sendable {
     init(of school: UUID, years: [Int], today: Day, in transaction: borrowing Transaction) throws {
         var closings = [Key: (by: String, at: Date)]()
         var openings = [Key: [Opening]]()
-        _ = try transaction.records(
-            """
-            select year, part, grade, closed_by_name, closed_at as done_at, null::uuid as class_id, null::date as until_on,
-                false as takes_back
-            from closed_period where school_id = \(school) and year = any(\(years))
-            union all
-            select year, part, grade, null, opened_at, class_id, until_on, takes_back
-            from period_opening where school_id = \(school) and year = any(\(years)) and not ended and (until_on >= \(today) or takes_back)
-            """
-        ) { row in
+        _ = try transaction.records(Self.query(of: school, years: years, today: today)) { row in
             let key = try Key(year: row["year"], part: row["part"], grade: row["grade"])
             let at = try row["done_at", as: Date.self]
             if let name = try row["closed_by_name", as: String?.self] {
@@ -46,6 +37,17 @@ struct SchoolLocks: Sendable {
         }
         self.closings = closings
         self.openings = openings
+    }
+
+    static func query(of school: UUID, years: [Int], today: Day) -> SQL {
+        """
+        select year, part, grade, closed_by_name, closed_at as done_at, null::uuid as class_id, null::date as until_on,
+            false as takes_back
+        from closed_period where school_id = \(school) and year = any(\(years))
+        union all
+        select year, part, grade, null, opened_at, class_id, until_on, takes_back
+        from period_opening where school_id = \(school) and year = any(\(years)) and not ended and (until_on >= \(today) or takes_back)
+        """
     }
 
     func lock(_ schoolClass: ClassRecord, year: Int, _ part: ResultPart) -> PeriodLock {

@@ -115,13 +115,15 @@ extension AbsenceNote: Record {
     /// The pupils' notes that hold on some of these days, each with only the days that hold, the confirmed ones first.
     static func standing(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws -> [AbsenceNote] {
         guard !people.isEmpty else { return [] }
-        return try rows(
-            """
-            person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) and not ended
-                and (lapses_after is null or lapses_after >= \(from))
-            order by confirmed_by is null, written_at, id
-            """, in: transaction
-        ).compactMap(\.held)
+        return try transaction.records(standingQuery(of: people, from: from, to: to), as: AbsenceNote.self).compactMap(\.held)
+    }
+
+    static func standingQuery(of people: [UUID], from: Day, to: Day) -> SQL {
+        """
+        \(columns) where person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) and not ended
+            and (lapses_after is null or lapses_after >= \(from))
+        order by confirmed_by is null, written_at, id
+        """
     }
 }
 

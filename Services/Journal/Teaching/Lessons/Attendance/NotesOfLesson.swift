@@ -11,14 +11,23 @@ struct NotesOfLesson: Sendable {
 
     /// - Parameter pupils: the pupils of the lesson.
     init(_ key: LessonKey, _ pupils: [ChildRecord], _ timetable: SchoolTimetable, in tx: borrowing Transaction) throws {
-        // A programme's teacher does not read what parents write to another school.
-        let pupils: [ChildRecord] = pupils.filter { !key.isMeeting || $0.schoolID == timetable.school }
-        let notes: [AbsenceNote] = try AbsenceNote.standing(of: pupils.map(\.id), from: key.day, to: key.day, in: tx)
+        let pupils: [UUID] = Self.asked(key, pupils, timetable)
+        let notes: [AbsenceNote] = try AbsenceNote.standing(of: pupils, from: key.day, to: key.day, in: tx)
             .filter { $0.term.takesIn(key.number, on: key.day) }
-        let trips: [AbsenceNote] = try TripPlace.of(pupils.map(\.id), from: key.day, to: key.day, in: tx)
+        let trips: [AbsenceNote] = try TripPlace.of(pupils, from: key.day, to: key.day, in: tx)
             .compactMap { $0.note(forLesson: key.number, of: key.classID, on: key.day, timetable) }
         let all: [AbsenceNote] = notes.filter { $0.state == .confirmed } + trips + notes
         byPupil = Dictionary(all.map { ($0.personID, $0) }, uniquingKeysWith: { first, _ in first })
+    }
+
+    static func queries(_ key: LessonKey, _ pupils: [ChildRecord], _ timetable: SchoolTimetable) -> [SQL] {
+        let ids: [UUID] = asked(key, pupils, timetable)
+        return [AbsenceNote.standingQuery(of: ids, from: key.day, to: key.day), TripPlace.query(of: ids, from: key.day, to: key.day)]
+    }
+
+    /// A programme's teacher does not read what parents write to another school.
+    private static func asked(_ key: LessonKey, _ pupils: [ChildRecord], _ timetable: SchoolTimetable) -> [UUID] {
+        pupils.filter { !key.isMeeting || $0.schoolID == timetable.school }.map(\.id)
     }
 
     /// Returns the cells, with the reason from a confirmed note added to each absence that has none.

@@ -27,12 +27,16 @@ package struct Releases: Sendable {
     init(all: [Release]) { self.all = all }
 
     package init(of people: [UUID], from: Day, to: Day, in transaction: borrowing Transaction) throws {
-        all = try transaction.records(
-            """
-            select id, person_id, subject, from_on, until_on from lesson_release
-            where person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) order by until_on, subject, id
-            """
-        ) { try Release(id: $0["id"], personID: $0["person_id"], subject: $0["subject"], from: $0["from_on"], until: $0["until_on"]) }
+        all = try transaction.records(Self.query(of: people, from: from, to: to)) {
+            try Release(id: $0["id"], personID: $0["person_id"], subject: $0["subject"], from: $0["from_on"], until: $0["until_on"])
+        }
+    }
+
+    static func query(of people: [UUID], from: Day, to: Day) -> SQL {
+        """
+        select id, person_id, subject, from_on, until_on from lesson_release
+        where person_id = any(\(people)) and from_on <= \(to) and until_on >= \(from) order by until_on, subject, id
+        """
     }
 
     /// Returns the release that exempts a pupil from a subject on a day.

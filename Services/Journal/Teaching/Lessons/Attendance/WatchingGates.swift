@@ -29,10 +29,30 @@ struct WatchingGates: Sendable {
     init() {}
 
     init(of schools: [UUID], over pupils: [UUID], on day: Day, in transaction: borrowing Transaction) throws {
+        let rows: [Row] = try transaction.records(Self.query(of: schools, over: pupils, on: day)) { row in
+            try Row(
+                school: row["school_id"], id: row["id"], completeUntil: row["complete_until"], expiresAt: row["expires_at"],
+                isHeard: row["is_heard"])
+        }
+        for row in rows {
+            if let school = row.school {
+                guard let record = try self.schools[school] ?? Directory.school(school, in: transaction) else { continue }
+                self.schools[school] = record
+                if let building = row.id, let until = row.completeUntil, let expiry = row.expiresAt {
+                    coverages[building] = GateCoverage(completeUntil: until, expiresAt: expiry, zone: record.zone)
+                } else {
+                    buildings.insert(record.buildingID(named: row.id))
+                }
+            } else if let pupil = row.id {
+                holders[pupil] = row.isHeard
+            }
+        }
+    }
+
+    static func query(of schools: [UUID], over pupils: [UUID], on day: Day) -> SQL {
         let silent: SQL = "array(select device_id from gate_silence where school_id = any(\(schools)) and not ended)"
         // During an upgrade everybody has a card until the first one arrives. After that, a passage shows that a pupil has one.
-        let rows: [Row] = try transaction.records(
-            """
+        return """
             with working as materialized (
                 select distinct school_id, building_id from gate_passage
                 where school_id = any(\(schools)) and day = \(day) and not ended and not is_by_hand
@@ -52,24 +72,6 @@ struct WatchingGates: Sendable {
                     not exists (select from gate_card)
                         or exists (select from gate_passage where person_id = pupil and not ended and not is_by_hand offset 0))
             """
-        ) { row in
-            try Row(
-                school: row["school_id"], id: row["id"], completeUntil: row["complete_until"], expiresAt: row["expires_at"],
-                isHeard: row["is_heard"])
-        }
-        for row in rows {
-            if let school = row.school {
-                guard let record = try self.schools[school] ?? Directory.school(school, in: transaction) else { continue }
-                self.schools[school] = record
-                if let building = row.id, let until = row.completeUntil, let expiry = row.expiresAt {
-                    coverages[building] = GateCoverage(completeUntil: until, expiresAt: expiry, zone: record.zone)
-                } else {
-                    buildings.insert(record.buildingID(named: row.id))
-                }
-            } else if let pupil = row.id {
-                holders[pupil] = row.isHeard
-            }
-        }
     }
 
     func hasCard(_ pupil: UUID) -> Bool { holders[pupil] != nil }

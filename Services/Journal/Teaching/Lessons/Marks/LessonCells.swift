@@ -75,10 +75,18 @@ struct LessonCells: Sendable, Equatable {
     static func of(_ lessons: [UUID], only pupil: UUID? = nil, in transaction: borrowing Transaction) throws -> [UUID: [UUID: LessonCells]]
     {
         guard !lessons.isEmpty else { return [:] }
-        let isOwn: SQL = pupil.map { "and person_id = \($0)" } ?? ""
         var cells: [UUID: [UUID: LessonCells]] = [:]
-        _ = try transaction.records(
-            """
+        _ = try transaction.records(query(lessons, only: pupil)) { row in
+            let lesson = try row["lesson_id", as: UUID.self]
+            let person = try row["person_id", as: UUID.self]
+            try cells[lesson, default: [:]][person, default: LessonCells()].add(row)
+        }
+        return cells
+    }
+
+    static func query(_ lessons: [UUID], only pupil: UUID? = nil) -> SQL {
+        let isOwn: SQL = pupil.map { "and person_id = \($0)" } ?? ""
+        return """
             select lesson_id, person_id, place, part, attempt, value, shown, comment, previous, previous_shown,
                 null::date as due_on, null as homework, null as state, null::integer as late_minutes, null as reason
             from mark where lesson_id = any(\(lessons)) \(isOwn) and not ended
@@ -90,12 +98,6 @@ struct LessonCells: Sendable, Equatable {
             from attendance where lesson_id = any(\(lessons)) \(isOwn)
             order by part, attempt
             """
-        ) { row in
-            let lesson = try row["lesson_id", as: UUID.self]
-            let person = try row["person_id", as: UUID.self]
-            try cells[lesson, default: [:]][person, default: LessonCells()].add(row)
-        }
-        return cells
     }
 
     /// Adds a mark, an attendance or an owed mark: whichever the row has.

@@ -67,15 +67,22 @@ package struct TripPlace: Sendable, Equatable {
     /// Returns the trips that these pupils go on within some days, the earliest first.
     static func of(_ pupils: [UUID], from: Day, to: Day, in tx: borrowing Transaction) throws -> [TripPlace] {
         guard !pupils.isEmpty else { return [] }
-        return try going(where: "person_id = any(\(pupils)) and until_on >= \(from) and from_on <= \(to)", in: tx)
+        return try tx.records(query(of: pupils, from: from, to: to), as: TripPlace.self)
+    }
+
+    static func query(of pupils: [UUID], from: Day, to: Day) -> SQL {
+        query(where: "person_id = any(\(pupils)) and until_on >= \(from) and from_on <= \(to)")
     }
 
     static func going(where condition: SQL, in tx: borrowing Transaction) throws -> [TripPlace] {
-        try tx.records(
-            """
-            select id, person_id, school_id, title, destination, from_on, until_on, leaves_at, returns_at, agreed_at
-            from trip_place where \(condition) and not ended order by from_on, leaves_at, id
-            """, as: TripPlace.self)
+        try tx.records(query(where: condition), as: TripPlace.self)
+    }
+
+    private static func query(where condition: SQL) -> SQL {
+        """
+        select id, person_id, school_id, title, destination, from_on, until_on, leaves_at, returns_at, agreed_at
+        from trip_place where \(condition) and not ended order by from_on, leaves_at, id
+        """
     }
 }
 
