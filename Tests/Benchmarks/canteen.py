@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import secrets
 import statistics
 import subprocess
 import time
@@ -12,11 +11,12 @@ import uuid
 from concurrent.futures import ThreadPoolExecutor
 from typing import NamedTuple
 
-from context import Context
+from context import Context, scaled
+from installations import SavedSchool
 from system import System
 from table import Row
 
-CLASSES = [f"{grade}{letter}" for grade in range(1, 11) for letter in "АБВГ"]
+CLASSES = [f"{grade}{letter}" for grade in range(1, 11) for letter in "АБВГ"][:scaled(40)]
 PUPILS = 30
 SCHOOL = "Большая школа"
 #: Each round eats another meal of the day: nobody pays one twice.
@@ -32,7 +32,7 @@ class Tutor(NamedTuple):
 
 def class_meals(context: Context) -> list[Row]:
     """40 tutors of a school of 1,200 open their classes' requests at the same moment, say who has eaten, and read that each has paid."""
-    system = System.running(context)
+    system = SavedSchool.running(context)
     tutors = _large_school(system)
     whole, slowest = [], []
     for meal in list(MEALS)[:context.rounds]:
@@ -118,6 +118,9 @@ def _large_school(system: System) -> list[Tutor]:
     demo.run("identity", "import-roster", *(folder / f"{name}.csv" for name in lists), "--wait")
     menu = [f"все,,{demo.today},{title},Каша,200,{60 + 10 * place}" for place, title in enumerate(MEALS.values())]
     (folder / "menu.csv").write_text("\n".join(["ration,shift,date,meal,dish,yield_g,price_rub", *menu]) + "\n")
+    # The day of the saved school is a public holiday.
+    (folder / "calendar.csv").write_text(f"date,works_as,name\n{demo.today},fri,Учебный день\n")
+    demo.run("journal", "import-calendar", folder / "calendar.csv", "--school", SCHOOL)
     demo.run("canteen", "import-menu", folder / "menu.csv", "--school", SCHOOL)
 
     accountant, kitchen = _enter(system, "LA"), _enter(system, "LK")
@@ -138,14 +141,7 @@ def _large_school(system: System) -> list[Tutor]:
 
 def _enter(system: System, number: str) -> urllib.request.OpenerDirector:
     """A browser in which somebody of the lists has signed in."""
-    password, login = secrets.token_hex(12) + "Aa1", f"bench-{number.lower()}"
-    system.demo.run("identity", "set-password", "--number", number, "--login", login, "--password-stdin", given=password + "\n")
-    opener = system.demo.opener()
-    status, text = system.demo.request(
-        opener, "/identity/sign-in", form={"login": login, "password": password}, headers={"Accept": "text/html"})
-    if status >= 400:
-        raise RuntimeError(f"{number} could not sign in: {status} {text[:200]}")
-    return opener
+    return system.demo.sign_in(system.give_login(number), system.password)
 
 
 def _wait(system: System, sql: str, wanted: int):

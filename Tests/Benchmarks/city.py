@@ -6,10 +6,11 @@ import sys
 import time
 
 from context import Context
+from installations import DemoSchool
 from system import ROOT, SERVICES, System
 from table import Row
 
-sys.path += [str(ROOT / "Tests" / "Cost"), str(ROOT / "deploy")]
+sys.path.append(str(ROOT / "Tests" / "Cost"))
 
 import budgets  # noqa: E402
 from meter import Bill, Cost, Meter, psql, total  # noqa: E402
@@ -25,7 +26,7 @@ REST_SECONDS = 60
 
 def city(context: Context) -> list[Row]:
     """The demo school alone, and among nine copies of itself."""
-    system = System.running(context)
+    system = DemoSchool.running(context)
     demo = system.demo
     pages = Walk(demo).pages()
     psql(demo, "vacuum analyze")

@@ -7,12 +7,12 @@ import statistics
 import subprocess
 from collections.abc import Callable
 
-from context import Context
+from context import Context, scaled
 from made_up_week import GRADES, week
 from table import Row
 
 PRODUCTS = ["Benchmarks"]
-SECONDS, MOST_WINDOWS, LEAST_LIGHT_DAYS = 60, 5, 24
+SECONDS, MOST_WINDOWS, LEAST_LIGHT_DAYS = scaled(60, 5), 5, 24
 #: The grades of the second shift in each school.
 SCHOOLS = {"one shift": (), "two shifts": (2, 3, 6, 7)}
 

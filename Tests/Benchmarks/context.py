@@ -14,6 +14,12 @@ from pathlib import Path
 from typing import Callable
 
 POSTGRES_PROGRAMS = Path("/usr/lib/postgresql/15/bin")
+#: Multiplies the sizes of the data and of the loads.
+SCALE = float(os.environ.get("ZVONOK_BENCH_SCALE", "1"))
+
+
+def scaled(size: int, least: int = 1) -> int:
+    return max(least, round(size * SCALE))
 
 
 @dataclass(frozen=True)
@@ -32,8 +38,6 @@ class Context:
     management: str
     """The address of the broker's management interface, with user and password."""
     rounds: int
-    names: tuple[str, ...]
-    """The benchmarks of this run."""
 
     DATABASE = "benchmarks"
 

@@ -1,160 +1,126 @@
-"""What a page costs: the processor time of its services and of their sessions of PostgreSQL, on the running system.
-
-`ZVONOK_BENCH_BEFORE` names a folder with the programs of an earlier version. The school is then made and measured with those,
-upgraded, and measured again.
-"""
+"""What Journal's most used pages cost, and a teacher's column of marks."""
 
 from __future__ import annotations
 
-import contextlib
-import json
-import statistics
-import subprocess
+import re
 import time
 import urllib.parse
-from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
-from context import Context
-from earlier_system import COMMIT, Comparison
-from system import ROOT, SERVICES, System
-from table import Row
+from browser import DESK, browser
+from comparison import Comparison, Figure, Figures
+from context import scaled
+from installations import SavedSchool
+from processor import Meter, Time, idle_second, median
 
-RATE, SECONDS, WARMING = 10, 6, 30
-#: How often a browser loads home in one round.
-LOADS = 10
-#: The part of the earlier version's time that a page of Journal may take.
-GOAL = 0.65
-HOME = "home in a browser"
+RATE, SECONDS, WARMING = 10, scaled(5), scaled(40)
+#: The first lesson of the saved day in the class of the demo family's younger child.
+SUBJECT = "Математика"
+STATEMENT = re.compile(r" journal LOG:  (?:statement|execute [^:]*): +(?!begin|commit|rollback|set )\S", re.IGNORECASE)
 
 
 class Page(NamedTuple):
     name: str
     who: str
     address: str
+    has_goal: bool = False
+
+    def path(self, system: SavedSchool) -> str:
+        return self.address.format_map(
+            {"child": system.child, "class": system.school_class, "day": system.demo.today, "subject": urllib.parse.quote(SUBJECT)})
 
 
-class Time(NamedTuple):
-    """Milliseconds of processor time."""
-
-    services: float
-    database: float
-
-
+GRADEBOOK = Page("a gradebook", "class-teacher", "/journal/classes/{class}/gradebook?subject={subject}&day={day}", has_goal=True)
+DIARY = Page("a diary", "guardian", "/journal/children/{child}/diary")
+REPORT_CARD = Page("a report card", "guardian", "/journal/children/{child}/results")
 PAGES = [
-    Page("a diary", "guardian", "/journal/children/{child}/diary"),
-    Page("a gradebook", "deputyHead", "/journal/classes/{class}/gradebook?subject={subject}"),
+    GRADEBOOK, Page("a keypad", "class-teacher", "/journal/classes/{class}/lessons/{day}/1/keypad", has_goal=True), DIARY, REPORT_CARD,
     Page("a register", "deputyHead", "/journal/classes/{class}/register?subject={subject}"),
-    Page("a report card", "guardian", "/journal/children/{child}/results"),
     Page("a class report", "deputyHead", "/journal/classes/{class}/report?part=1"),
 ]
+QUICK_COLUMN, SLOW_COLUMN = "a column, three marks a second", "a column, one mark a second"
 
 
-def used(pids: list[int]) -> dict[int, float]:
-    """The processor time so far of each process that still runs, in milliseconds, with its threads that have ended."""
-    found = {}
-    for pid in pids:
-        with contextlib.suppress(OSError):
-            # The number that clock_getcpuclockid(3) gives.
-            found[pid] = time.clock_gettime_ns(~pid << 3 | 2) / 1e6
-    return found
-
-
-def spent(system: System, services: list[str], work: Callable[[], object]) -> Time:
-    """What some services and their sessions use while the work lasts."""
-    def processes() -> list[dict[int, float]]:
-        sessions = system.demo.ask(f"select pid from pg_stat_activity where usename = any('{{{','.join(services)}}}')")
-        return [used([system.pid(name) for name in services]), used([int(line[0]) for line in sessions])]
-
-    before = processes()
-    work()
-    after = zip(before, processes(), strict=True)
-    return Time(*(sum(total - was.get(pid, 0) for pid, total in now.items()) for was, now in after))
-
-
-def address_of(system: System, page: Page) -> str:
-    child, school_class, subject = system.demo.ask(
-        "select p.id, p.class_id,"
-        " (select mode() within group (order by subject) from journal.lesson where class_id = p.class_id)"
-        f" from journal.directory_pupil p where p.roster_number = '{system.demo.facts['family'][0]}'")[0]
-    return page.address.format_map({"child": child, "class": school_class, "subject": urllib.parse.quote(subject)})
-
-
-def times_of(system: System, page: Page, rounds: int) -> list[Time]:
+@Comparison
+def drawing(system: SavedSchool, rounds: int) -> Figures:
     """Somebody opens one address again and again, slower than the machine could answer."""
-    # A token holds for minutes, and a page with an old one is a way through Identity.
-    request = (address_of(system, page), system.cookies(system.demo.signed_in(page.who)), None)
-
-    def visit(seconds: int, warm: int) -> None:
-        visits = system.visit(RATE, seconds, lambda _: request, warm=warm)
-        if wrong := [one for one in visits if one.status != 200]:
-            raise RuntimeError(f"{len(wrong)} pages of {request[0]} failed, the first: {wrong[0]}")
-
-    visit(1, WARMING)
-    runs = [spent(system, ["journal"], lambda: visit(SECONDS, 0)) for _ in range(rounds)]
-    return [Time(*(part / (RATE * SECONDS) for part in run)) for run in runs]
-
-
-def times_of_home(system: System, rounds: int) -> tuple[list[Time], int]:
-    """What all services use for one load, less what they use at rest in as long a time; and the requests of a load."""
-    command = [ROOT / ".run-tools" / "tests" / "bin" / "python", Path(__file__).with_name("loading.py")]
-    found, requests = [], []
-    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as browser:
-        order = {"address": system.demo.facts["address"] + "/notifier/home"}
-
-        def load(count: int) -> None:
-            assert browser.stdin and browser.stdout
-            print(json.dumps(order | {"times": count}), file=browser.stdin, flush=True)
-            requests.append(int(browser.stdout.readline()))
-
-        for _ in range(rounds):
-            order["cookies"] = system.cookies(system.demo.signed_in("guardian"))
-            load(6)
-            began = time.monotonic()
-            busy = spent(system, SERVICES, lambda: load(LOADS))
-            idle = spent(system, SERVICES, lambda: time.sleep(time.monotonic() - began))  # noqa: B023
-            found.append(Time(*((whole - rest) / LOADS for whole, rest in zip(busy, idle, strict=True))))
-    return found, requests[-1]
+    figures, idle = {}, _idle(system)
+    for page in PAGES:
+        request = (page.path(system), system.cookies(system.demo.signed_in(page.who)), None)
+        _open(system, request, 4 * RATE, WARMING)
+        times = []
+        for _ in range(rounds * SECONDS):
+            meter = Meter(system, ["journal"])
+            _open(system, request, RATE, RATE)
+            times.append(meter.spent(idle).per(RATE))
+        figures[page.name] = Figure.of(median(times), 0.6 if page.has_goal else None)
+        if page.has_goal:
+            figures[f"statements of {page.name}"] = Figure(_statements(system, request), "", most=8)
+    return figures
 
 
-def settle(system: System) -> None:
-    """Waits for the messages and rounds that follow a load or an upgrade, five minutes at most for the rounds."""
-    system.quiet()
-    for _ in range(60):
-        if sum(spent(system, SERVICES, lambda: time.sleep(5))) < 400:
-            break
-    system.demo.ask("vacuum analyze")
+def _idle(system: SavedSchool) -> Time:
+    return median(idle_second(system, ["journal"], 1) for _ in range(3))
 
 
-def times(system: System, rounds: int) -> tuple[dict[str, Time], int]:
-    """The medians by the page's name, and the requests of home."""
-    settle(system)
-    runs = {page.name: times_of(system, page, rounds) for page in PAGES}
-    runs[HOME], requests = times_of_home(system, rounds)
-    return {name: Time(*map(statistics.median, zip(*own, strict=True))) for name, own in runs.items()}, requests
+def _open(system: SavedSchool, request: tuple[str, str, None], rate: int, count: int) -> None:
+    visits = system.visit(rate, count / rate, lambda _: request, SUBJECT, warm=0)
+    if wrong := [one for one in visits if one.status != 200 or not one.told]:
+        raise RuntimeError(f"{len(wrong)} pages of {request[0]} failed, the first: {wrong[0]}")
 
 
-COMPARISON = Comparison("drawing", times)
+def _statements(system: SavedSchool, request: tuple[str, str, None]) -> int:
+    """The fewest of five requests, because scheduled jobs write to the same log."""
+    counts = []
+    system.ask("alter system set log_statement = 'all'")
+    try:
+        system.ask("select pg_reload_conf(), pg_sleep(0.5)")
+        with open(Path(system.demo.facts["folders"]["logs"]) / "postgres.log", errors="replace") as log:
+            for _ in range(5):
+                log.read()
+                _open(system, request, 1000, 1)
+                counts.append(len(STATEMENT.findall(log.read())))
+    finally:
+        system.ask("alter system reset log_statement")
+        system.ask("select pg_reload_conf()")
+    if not min(counts):
+        raise RuntimeError("PostgreSQL logged no statement")
+    return min(counts)
 
 
-def drawing(context: Context) -> list[Row]:
-    """The pages that are opened most."""
-    subprocess.run([ROOT / "deploy" / "install", "tests"], check=True)
-    earlier, (after, requests) = COMPARISON.before_and_after(context)
-    before, earlier_requests = earlier or ({}, 0)
-    rows = []
-    for name, now in after.items():
-        was = before.get(name)
-        note = f"{now.database:.1f} ms of it the database" + (f", before {was.database:.1f}" if was else "")
-        if name == HOME:
-            note += f"; {requests} requests" + (f", before {earlier_requests}" if was else "")
-        met = sum(now) <= GOAL * sum(was) if was and name != HOME else None
-        goal = "" if met is None else f"at most {GOAL} times"
-        rows.append(Row(f"{name}, processor time", "ms", sum(now), goal, met, COMMIT, sum(was) if was else None, note))
-    return rows
+@Comparison
+def column(system: SavedSchool, rounds: int) -> Figures:
+    """Journal and its database sessions, from the first mark of an empty column until the page says that all are saved."""
+    stored = (
+        "select count(*) from journal.mark m join journal.lesson l on l.id = m.lesson_id"
+        f" where l.class_id = '{system.school_class}' and l.day = '{system.demo.today}' and l.subject = '{SUBJECT}' and not m.ended")
+    figures, idle = {}, _idle(system)
+    with browser(system, DESK) as tab:
+        def fill(pause: float) -> tuple[Time, str]:
+            tab("set_cookies", system.cookies(system.demo.signed_in(GRADEBOOK.who)))
+            tab("open", GRADEBOOK.path(system))
+            marks = ("543" * 20)[:tab("clear_column")]
+            if system.number(stored) or not marks:
+                raise RuntimeError("the column was not emptied")
+            time.sleep(1.2)
+            meter = Meter(system, ["journal"])
+            requests = tab("type_column", marks, pause)
+            # The marks' events are published and then deleted from the outbox.
+            time.sleep(1.2)
+            spent = meter.spent(idle)
+            if (count := system.number(stored)) != len(marks):
+                raise RuntimeError(f"{count} of {len(marks)} marks are stored")
+            return spent, f"{len(marks)} marks in {len(requests)} requests"
+
+        fill(0.05)
+        for name, pause, count, goal in [(QUICK_COLUMN, 1 / 3, scaled(3), 2), (SLOW_COLUMN, 1, 1, None)]:
+            times, notes = zip(*(fill(pause) for _ in range(rounds * count)), strict=True)
+            figure = Figure.of(median(times), goal)
+            figures[name] = figure._replace(note=f"{notes[-1]}; {figure.note}")
+    return figures
 
 
 def benchmarks() -> dict:
     """By name."""
-    return {"drawing": drawing}
+    return {"drawing": drawing, "column": column}

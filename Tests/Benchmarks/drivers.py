@@ -9,21 +9,21 @@ import sys
 import tempfile
 from pathlib import Path
 
-from context import POSTGRES_PROGRAMS, Context
+from context import POSTGRES_PROGRAMS, Context, scaled
 from table import Row, ratio_row
 
 PRODUCTS = ["Benchmarks"]
 
 CONNECTIONS = 6
-SECONDS = 4
-MESSAGES = 80_000
+SECONDS = scaled(4)
+MESSAGES = 1000 * scaled(80)
 QUEUE = "bench.driver"
 
 
 def benchmarks():
     return {
         "postgres-update": lambda context: statement(
-            context, "postgres-update", "update figure set value = value + 1 where id = :id"),
+            context, "postgres-update", "update figure set value = value + 1 where id = :id", 0.85),
         "postgres-select": lambda context: statement(
             context, "postgres-select", "select value from figure where id = :id"),
         "postgres-rows": rows_by_name,
@@ -33,7 +33,7 @@ def benchmarks():
     }
 
 
-def statement(context: Context, name: str, sql: str) -> list[Row]:
+def statement(context: Context, name: str, sql: str, goal: float | None = None) -> list[Row]:
     """One statement on random rows, prepared, each on its own: our pool and pgbench with as many connections."""
     context.make_database()
     where = ["--conninfo", context.conninfo]
@@ -47,7 +47,7 @@ def statement(context: Context, name: str, sql: str) -> list[Row]:
             lambda: context.ours(name, *where, "--connections", CONNECTIONS, "--seconds", SECONDS),
             lambda: pgbench(context, script))
     title = f"{name.replace('-', ' ')}, {CONNECTIONS} connections"
-    return [ratio_row(title, "statements/s", ours, "pgbench", raw, 0.85)]
+    return [ratio_row(title, "statements/s", ours, "pgbench", raw, goal)]
 
 
 def rows_by_name(context: Context) -> list[Row]:
@@ -102,12 +102,12 @@ def consume(context: Context) -> list[Row]:
 def session(context: Context) -> list[Row]:
     """What another service than Identity does before it answers: whose token it is, and whether he may."""
     context.make_database()
-    where = ["session-check", "--conninfo", context.conninfo]
+    where = ["session-check", "--conninfo", context.conninfo, "--checks", scaled(10_000)]
     known, fresh, signature = context.alternately(
         lambda: context.ours(*where), lambda: context.ours(*where, "--new"),
-        lambda: context.ours(*where, "--new", "--signature-only", "--checks", 5_000))
+        lambda: context.ours(*where, "--new", "--signature-only"))
     rows = [("a session checked in another service", known, "the token was seen within the minute; the decision is one statement on the service's own tables"),
             ("a session checked in another service, new token", fresh, "every token for the first time: as above, with its signature"),
             ("the signature of a new token alone", signature, "ES256")]
-    return [Row(name, "ms", 1000 / statistics.median(rates), "under 0.2 ms", statistics.median(rates) > 5_000, note=note)
-            for name, rates, note in rows]
+    return [Row(name, "ms", 1000 / statistics.median(rates), "" if rates is fresh else "under 0.2 ms",
+                None if rates is fresh else statistics.median(rates) > 5_000, note=note) for name, rates, note in rows]

@@ -3,21 +3,19 @@
 from __future__ import annotations
 
 import datetime
-import os
 import random
 import re
-import secrets
 import statistics
 import subprocess
 import time
 import urllib.parse
 import urllib.request
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import NamedTuple
 
-from context import Context
-from empty_system import EmptySystem
+from context import Context, scaled
+from installations import EmptySystem
 from navigator import NOTHING
 from system import System, percentile
 from table import Row
@@ -26,9 +24,9 @@ from large_school import word  # isort: skip  (navigator has made it known)
 from school import write  # isort: skip
 from stack.servers import wait_until  # isort: skip
 
-#: Of 30 pupils each. Fewer make a quick trial of the benchmark itself, whose figures mean nothing.
-CLASSES = int(os.environ.get("ZVONOK_BENCH_CLASSES", "40"))
-RATE, SECONDS, WARM = CLASSES * 5 // 2, 15, CLASSES * 4
+#: Of 30 pupils each.
+CLASSES = scaled(40)
+RATE, SECONDS, WARM = CLASSES * 5 // 2, scaled(15, 4), CLASSES * 4
 #: How many times as long as psql's plain average the slowest report may take.
 REPORT_GOALS = {"a quarter": 1.5, "a year": 2.5}
 #: Pages a second that leave the cores room: where the full rate queues up, this shows what a page itself takes.
@@ -68,11 +66,13 @@ class School(NamedTuple):
     quarter: Quarter
 
 
-def journal(context: Context) -> list[Row]:
-    with EmptySystem(context) as system:
-        school = prepare(system)
-        pages = [_pages(system, school, context.rounds, rate) for rate in (RATE, CALM_RATE)]
-        return pages + _reports(system, school, context.rounds)
+def journal(context: Context) -> Iterator[Row]:
+    system = EmptySystem.running(context)
+    school = prepare(system)
+    yield _pages(system, school, context.rounds, CALM_RATE)
+    yield from _reports(system, school, context.rounds)
+    # This rate may be more than the machine can answer.
+    yield _pages(system, school, context.rounds, RATE)
 
 
 def _pages(system: System, school: School, rounds: int, rate: int) -> Row:
@@ -84,7 +84,7 @@ def _pages(system: System, school: School, rounds: int, rate: int) -> Row:
         cookies = {who: _cookies(system, school, who) for one in school.classes for who in (one.teacher, one.mother)}
         asked = [_page(school, place, chance) for place in range(WARM + rate * SECONDS)]
         sides = {"pages": ([(address, cookies[who], None) for _, who, address in asked], 200)}
-        sides["nothing"] = ([(NOTHING, sent, None) for _, sent, _ in sides["pages"][0]], 404)
+        sides["nothing"] = ([(NOTHING, sent, None) for _, sent, _ in sides["pages"][0][:WARM + rate * SECONDS // 3]], 404)
         for name in [*sides][number % 2:] + [*sides][:number % 2]:
             waits[name].append(_waits(system, *sides[name], rate, WARM))
         for (page, _, _), wait in zip(asked[WARM:], waits["pages"][-1], strict=True):
@@ -189,14 +189,7 @@ def prepare(system: System) -> School:
     subprocess.run(
         ["psql", demo.facts["postgres"], "-Xq", "-v", "ON_ERROR_STOP=1", "-f", Path(__file__).with_suffix(".sql")], check=True,
         stdout=subprocess.DEVNULL)
-    password = f"Zv{secrets.token_hex(8)}7"
-
-    def login(number: str) -> str:
-        name = f"trial-{number.lower()}"
-        demo.run("identity", "set-password", "--number", number, "--login", name, "--password-stdin", given=password + "\n")
-        return name
-
-    classes = []
+    classes, login = [], system.give_login
     for place in range(CLASSES):
         children = demo.ask(
             "select p.id, c.id, c.grade from journal.directory_pupil p join journal.directory_class c on c.id = p.class_id"
@@ -205,20 +198,19 @@ def prepare(system: System) -> School:
         classes.append(SchoolClass(school_class, int(grade), login(f"K{place}"), login(f"R{place}"), [line[0] for line in children]))
     head = login("Z0")
     _wait_for_sums(system)
-    system.quiet()
+    system.settle()
     quarter = [one for one in quarters if one.number % 2 == 0 and one.ends < datetime.date.today()][-1]
-    return School(system.ask("select school_id from journal.term"), classes, head, password, quarter)
+    return School(system.ask("select school_id from journal.term"), classes, head, system.password, quarter)
 
 
 def _wait_for_sums(system: System) -> None:
-    """Journal adds up the loaded marks in the background; version 0.6.0 keeps no sums."""
+    """Journal adds up the loaded marks in the background."""
     def is_done() -> bool:
         time.sleep(1)
         return system.number("select count(*) from journal.stale_mark_sum") == 0
 
-    if system.ask("select to_regclass('journal.stale_mark_sum')"):
-        wait_until("Journal has summed the marks", 300, is_done)
-        system.ask("vacuum analyze journal.mark_sum, journal.stale_mark_sum")
+    wait_until("Journal has summed the marks", 300, is_done)
+    system.ask("vacuum analyze journal.mark_sum, journal.stale_mark_sum")
 
 
 def _quarters(today: datetime.date) -> list[Quarter]:
@@ -273,5 +265,5 @@ def _roster() -> dict[str, tuple[str, list[list]]]:
     }
 
 
-def benchmarks() -> dict[str, Callable[[Context], list[Row]]]:
+def benchmarks() -> dict[str, Callable[[Context], Iterator[Row]]]:
     return {"journal": journal}

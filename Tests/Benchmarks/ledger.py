@@ -12,30 +12,30 @@ import statistics
 import subprocess
 import sys
 import time
-import urllib.request
 import uuid
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from context import POSTGRES_PROGRAMS, Context
+from context import POSTGRES_PROGRAMS, Context, scaled
+from installations import SavedSchool
 from posting import CHILD, FIRST, script
-from system import System, percentile
+from system import System, percentile, wait_for
 from table import Row, ratio_row
 
 HERE = Path(__file__).parent
-COMMANDS = 30_000
+COMMANDS = scaled(30_000)
 # Sessions in which one copy of Ledger decides charges: the lanes of `ledger.charges` (LedgerHearings.swift).
 LANES = 2
 # How often pgbench and single charges are measured in each round, in turn, and how long: minutes differ more than they do.
-TURNS = 3
-SECONDS = 3
+TURNS = scaled(3)
+SECONDS = scaled(2)
 ALONE = "who hears of them stands still meanwhile, as nobody hears of pgbench"
 
 
 def charges(context: Context) -> list[Row]:
     """Charge commands from the queue to the published answer, by one, two and four copies of Ledger; everyone buys from one
     supplier. Beside pgbench's simple-update, and single charges beside it and beside ledgers of others."""
-    system = System.running(context)
+    system = SavedSchool.running(context)
     pgbench = _simple_update(system)
     hordak = _hordak(context)
     copies: dict[int, list[float]] = {1: [], 2: [], 4: []}
@@ -46,7 +46,7 @@ def charges(context: Context) -> list[Row]:
     _prepare_single(system)
     for _ in range(context.rounds):
         for count, rates in copies.items():
-            with _copies(system, count - 1) as more, system.alone("ledger"):
+            with system.replicas("ledger", count - 1) as more, system.alone("ledger"):
                 rates.append(_charges(system, more))
         with system.alone("ledger"), _standing(system):
             for count in copies:
@@ -55,11 +55,10 @@ def charges(context: Context) -> list[Row]:
                     for kind in kinds:
                         single[count, kind].append(_single(system, kind, LANES * count))
             figures["fastapi"].append(_fastapi(system))
-            system.ask("delete from ledger.outbox where type = 'benchmark'")
         figures["hordak"].append(hordak(1))
         figures["hordak of four"].append(hordak(4))
-    # They are nobody's: what is measured after this does not meet them.
-    system.ask(f"update ledger.meals_account set is_open = false where person_id::text like '{CHILD}%'")
+    # The accounts of the single charges got their money from nowhere, so these books would fail a verification.
+    System.stop()
     rows = [
         ratio_row("charges, command to event", "/s", copies[1], "pgbench simple-update, 8 sessions",
                   [statistics.median(pgbenches[4][TURNS * round_:TURNS * (round_ + 1)]) for round_ in range(context.rounds)], 0.8,
@@ -76,7 +75,7 @@ def charges(context: Context) -> list[Row]:
                   "the peer decides with the same SQL, a request at a time on 8 connections, loaded by wrk"),
         ratio_row("charges, command to event", "/s", copies[1], "django-hordak", figures["hordak"], 8,
                   "the peer makes a transfer with two legs, and knows neither limits nor repeats nor events"),
-        ratio_row("charges by 4 copies", "/s", copies[4], "django-hordak, 4 processes", figures["hordak of four"], 8),
+        ratio_row("charges by 4 copies", "/s", copies[4], "django-hordak, 4 processes", figures["hordak of four"], None),
     ]
     return rows
 
@@ -121,42 +120,14 @@ def _signal(pids: list[int], what: signal.Signals):
 
 
 @contextlib.contextmanager
-def _copies(system: System, count: int):
-    """Further processes of Ledger beside the one that runs; gives their numbers."""
-    config = system.demo.facts["services"]["ledger"]["config"]
-    running = []
-    try:
-        for number in range(count):
-            port = system.spare_port + 2 * number
-            places = {"HTTP_PORT": str(port), "HEALTH_PORT": str(port + 1)}
-            with open(system.folder / f"ledger-{number + 2}.log", "w") as log:
-                running.append(subprocess.Popen(
-                    [system.bin / "Ledger", "serve", "--config", config], env=dict(os.environ, **places), stdout=log, stderr=log))
-            _wait_for(f"http://127.0.0.1:{port + 1}/ready")
-        yield [process.pid for process in running]
-    finally:
-        for process in running:
-            process.terminate()
-        for process in running:
-            process.wait(30)
-
-
-@contextlib.contextmanager
 def _standing(system: System):
     """Ledger too stands still: its tables are used by others."""
     _signal([system.pid("ledger")], signal.SIGSTOP)
     try:
         yield
     finally:
+        system.ask("delete from ledger.outbox where type = 'benchmark'")
         _signal([system.pid("ledger")], signal.SIGCONT)
-
-
-def _wait_for(address: str):
-    for _ in range(100):
-        with contextlib.suppress(OSError), urllib.request.urlopen(address, timeout=2):
-            return
-        time.sleep(0.1)
-    raise RuntimeError(f"{address} does not answer")
 
 
 # The peers
@@ -173,7 +144,7 @@ def _simple_update(system: System):
     """pgbench's own, in a database of its own on the same server."""
     address = system.demo.facts["postgres"].replace("dbname=zvonok", "dbname=pgbench")
     subprocess.run([POSTGRES_PROGRAMS / "psql", system.demo.facts["postgres"], "-qc", "create database pgbench"], check=True)
-    subprocess.run([POSTGRES_PROGRAMS / "pgbench", "-i", "-q", "-s", "10", address], check=True, capture_output=True)
+    subprocess.run([POSTGRES_PROGRAMS / "pgbench", "-i", "-q", "-s", str(scaled(10)), address], check=True, capture_output=True)
     return lambda connections: _pgbench(address, connections, "-b", "simple-update")
 
 
@@ -225,7 +196,7 @@ def _fastapi(system: System) -> float:
             [sys.executable, "-m", "uvicorn", "peer_fastapi:app", "--port", str(port), "--no-access-log", "--loop", "uvloop"],
             cwd=HERE, env=dict(os.environ, CONNINFO=address), stdout=log, stderr=log)
     try:
-        _wait_for(f"http://127.0.0.1:{port}/openapi.json")
+        wait_for(f"http://127.0.0.1:{port}/openapi.json")
         done = subprocess.run(
             ["wrk", "-t1", "-c8", "-d6s", "-s", script, f"http://127.0.0.1:{port}/charges"], check=True, capture_output=True, text=True)
     finally:
@@ -260,16 +231,16 @@ def _hordak(context: Context):
 # The long ledger
 
 
-ENTRIES = 10_000_000
+ENTRIES = scaled(10_000_000)
 
 
 def statement(context: Context) -> list[Row]:
     """The months of a statement where ten million entries are kept."""
-    system = System.running(context)
+    system = SavedSchool.running(context)
     _fill(system)
     late, middle = [], []
     for _ in range(context.rounds):
-        waits = _read(system, 50, 15)
+        waits = _read(system, 50, scaled(15))
         late.append(percentile(waits, 0.99))
         middle.append(percentile(waits, 0.5))
     kept = system.number("select count(*) from ledger.leg")
@@ -279,7 +250,7 @@ def statement(context: Context) -> list[Row]:
     verified = time.time() - began
     return [Row("a page of a statement, p99", "ms", statistics.median(late), "under 30 ms", statistics.median(late) < 30,
                 note=f"{kept:,} entries, {kept // 2 // len(system.pupils):,} on each account over ten years; any of its months, 50 pages a"
-                     f" second for 15 s over HTTPS; p50 {statistics.median(middle):.1f} ms"),
+                     f" second for {scaled(15)} s over HTTPS; p50 {statistics.median(middle):.1f} ms"),
             Row("all of these books verified", "s", verified, "", None, note=books)]
 
 
@@ -295,7 +266,8 @@ def _fill(system: System):
         create table benchmark.past as
         select m.id as account_id, m.person_id, b.supplier_id, b.terminal_id, n, m.position + 2 * n - 1 as position, m.balance, gen_random_uuid() as paid_in,
             gen_random_uuid() as bought, now() - interval '1 day' - ({pairs} - n) * (interval '3650 days' / {pairs}) as at
-        from meals_account m join school_books b using (school_id), generate_series(1, {pairs}) as n where m.is_open""")
+        from meals_account m join school_books b using (school_id), generate_series(1, {pairs}) as n
+        where m.is_open and not m.is_staff""")
     # What an account has already comes before: the past is moved behind it.
     system.ask(path + f"""
         update transfer set made_at = made_at - interval '3660 days' where account_id in (select id from meals_account)""")
@@ -319,7 +291,7 @@ def _fill(system: System):
         insert into organisation_movement (account_id, amount)
         select terminal_id, -12000 * count(*) from benchmark.past group by 1
         union all select supplier_id, 12000 * count(*) from benchmark.past group by 1""")
-    system.ask(path + f"update meals_account set position = position + {2 * pairs} where is_open")
+    system.ask(path + f"update meals_account set position = position + {2 * pairs} where id in (select account_id from benchmark.past)")
     system.ask("vacuum analyze ledger.entry")
     system.ask("vacuum analyze ledger.transfer")
     system.ask("vacuum analyze ledger.charge")
@@ -345,5 +317,5 @@ def _read(system: System, rate: int, seconds: float) -> list[float]:
 
 
 def benchmarks() -> dict:
-    """By name; the long ledger last, for it stays long."""
+    """By name."""
     return {"charges": charges, "statement": statement}

@@ -6,13 +6,13 @@ import subprocess
 import sys
 from pathlib import Path
 
-from context import Context
+from context import Context, scaled
 from table import Row, ratio_row
 
 PRODUCTS = ["Benchmarks"]
 
-MESSAGES = 60_000
-FOR_PEER = 6_000
+MESSAGES = 1000 * scaled(60)
+FOR_PEER = 1000 * scaled(6)
 QUEUE = "bench.canteen.ledger"
 HERE = Path(__file__).parent
 

@@ -10,8 +10,8 @@ import urllib.parse
 from collections.abc import Callable
 from pathlib import Path
 
-from context import Context
-from empty_system import EmptySystem
+from context import Context, scaled
+from installations import EmptySystem
 from system import ROOT, System, percentile
 from table import Row
 
@@ -20,7 +20,7 @@ sys.path.append(str(ROOT / "Tests" / "Gates"))
 import entrance  # noqa: E402, F401  (it makes the modules of deploy known to large_school)
 from large_school import LargeSchool  # noqa: E402
 
-RATE, SECONDS, WARM, GOAL = 50, 15, 50, 100
+RATE, SECONDS, WARM, GOAL = scaled(50, 5), scaled(15), scaled(50), 100
 #: Other forms of the catalogue's words, names of organisations, a word of every programme, and one of none.
 WORDS = [
     "танцы", "танец", "кружки", "шахматы", "роботы", "плаванием", "рисунки", "английский", "театр", "футбол", "гитара", "игрушек", "коньки",
@@ -35,8 +35,7 @@ NOTHING = "/journal/nothing"
 
 
 def navigator(context: Context) -> list[Row]:
-    with EmptySystem(context) as system:
-        return measure(system, context.rounds)
+    return measure(EmptySystem.running(context), context.rounds)
 
 
 def measure(system: System, rounds: int) -> list[Row]:
@@ -72,6 +71,7 @@ def _prepare(system: System) -> str:
         found = demo.send(mother, "/journal/programmes?" + urllib.parse.urlencode({"q": words}))["programmes"]
         if not any(title in row["title"] and row["distance"] for row in found):
             raise RuntimeError(f"«{words}» finds no «{title}» with its distance")
+    system.settle()
     return school.mother
 
 

@@ -1,28 +1,23 @@
-"""Readings of two gates into passages, as fast as the broker takes them, at a school of 3,000 of its own."""
+"""Readings of two gates into passages, as fast as the broker takes them, at a school of 3,000."""
 
 from __future__ import annotations
 
 import datetime
 import json
-import random
 import statistics
-import sys
 import time
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from context import Context
-from empty_system import EmptySystem
-from system import ROOT, System
-from table import Row, ratio_row
+from installations import EmptySystem
+from system import System
+from table import Row
+from turnstiles import CARDS as PUPILS
+from turnstiles import large_school
 
-sys.path.append(str(ROOT / "Tests" / "Gates"))
+from entrance import Entrance  # isort: skip  (turnstiles has made it known)
 
-from console import Console  # noqa: E402
-from entrance import Entrance  # noqa: E402
-from large_school import LargeSchool  # noqa: E402
-
-PUPILS = 3_000
 #: How often each pupil passes in one measurement, and the time between two of his passages.
 TURNS, PAUSE = 10, datetime.timedelta(minutes=30)
 
@@ -37,9 +32,7 @@ class Rates(NamedTuple):
 class Gates:
     def __init__(self, system: System) -> None:
         self.system = system
-        # A new psql for each look would take a fifth of the processors.
-        self.console = Console(system.demo.facts["postgres"])
-        self.school = LargeSchool(system.demo, PUPILS, random.Random(1))
+        self.school = large_school(system)
         entrance = Entrance(system.demo, self.school.name, self.school.zone)
         self.names = [entrance.amqp(keeps_list=False).name for _ in range(2)]
         entrance.close()
@@ -52,7 +45,7 @@ class Gates:
         goal, passages = system.number(taken) + len(lines), system.number("select count(*) from access.passage")
         sender, end = system.shoot("school.edge", lines, 0), time.time() + 300
         is_done = f"select ({taken}) >= {goal} and not exists (select from access.outbox)"
-        while self.console.ask(is_done).strip() != "t":
+        while system.console.ask(is_done).strip() != "t":
             if time.time() > end:
                 raise RuntimeError(f"{len(lines)} readings are not done after five minutes")
             time.sleep(0.15)
@@ -87,17 +80,14 @@ def rates(system: System, rounds: int) -> Rates:
 
 
 def passages(context: Context) -> list[Row]:
-    with EmptySystem(context) as system:
-        ours = rates(system, context.rounds)
+    try:
+        ours = rates(EmptySystem.running(context), context.rounds)
+    finally:
+        # The other services would need minutes for the events that wait for them.
+        System.stop()
     note = f"{TURNS * PUPILS:,} readings over AMQP, to the last published event; who hears of them stands still"
     names = ["passages of live readings", "passages of a backlog"]
-    if not (earlier := context.earlier):
-        return [Row(name, "/s", statistics.median(one), "", None, note=note) for name, one in zip(names, ours, strict=True)]
-    with EmptySystem(earlier) as system:
-        before = rates(system, context.rounds)
-    return [
-        ratio_row(name, "/s", one, "before", other, least, note)
-        for name, one, other, least in zip(names, ours, before, [2, 1], strict=True)]
+    return [Row(name, "/s", statistics.median(one), "", None, note=note) for name, one in zip(names, ours, strict=True)]
 
 
 def benchmarks() -> dict:

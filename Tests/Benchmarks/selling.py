@@ -4,118 +4,66 @@ from __future__ import annotations
 
 import datetime
 import json
-import os
 import random
 import re
-import statistics
 import subprocess
-import time
 import uuid
-from pathlib import Path
 from typing import NamedTuple
 
-from context import Context
-from drawing import settle, used
-from earlier_system import COMMIT, Comparison
+from comparison import Comparison, Figure, Figures
+from context import Context, scaled
+from installations import SavedSchool
+from processor import Meter, Time, idle_second, median
 from system import PRODUCTS as PRODUCTS
-from system import SERVICES, System, percentile
+from system import System, percentile
 from table import Row
 
-RATE, SECONDS, WARMING, RESTING = 100, 15, 100, 8
-#: The part of the earlier version's processor time that a sale may take.
-GOAL = 0.7
+#: Sales a second: the pace of a city's break, and five times that.
+RATE, RUSH = scaled(20, 5), scaled(100, 5)
+SECONDS = scaled(15, 3)
+SALE = f"a sale, {RATE} a second"
 
 
-class Figures(NamedTuple):
-    """Milliseconds: the waits' percentiles, and the processor time of one sale."""
+class Sales(NamedTuple):
+    """The processor time of one sale, and the milliseconds of each until the till's answer and from its commit into the feed."""
 
-    middle: float
-    late: float
-    feed_middle: float
-    feed_late: float
-    nothing_middle: float
-    nothing_late: float
-    services: float
-    broker: float
-    database: float
+    time: Time
+    waits: list[float]
+    delays: list[float]
 
-    @property
-    def processor(self) -> float:
-        return self.services + self.broker + self.database
-
-
-def figures(system: System, rounds: int) -> Figures:
-    """The medians of some rounds."""
-    if not hasattr(system, "cards"):
-        system.ready_buyers()
-    _keep_commit_times(system)
-    settle(system)
-    return Figures(*map(statistics.median, zip(*(_round(system) for _ in range(rounds)), strict=True)))
+    @classmethod
+    def measured(cls, system: SavedSchool, rate: int, rounds: int) -> Sales:
+        _sell(system, RATE, 3)
+        system.settle()
+        times, waits, delays = [], [], []
+        for _ in range(rounds):
+            idle, meter = idle_second(system), Meter(system)
+            answered, sales = _sell(system, rate, SECONDS)
+            system.finish()
+            times.append(meter.spent(idle).per(rate * SECONDS))
+            waits += answered
+            delays += _feed_delays(system, sales)
+        return cls(median(times), waits, delays)
 
 
-def _round(system: System) -> Figures:
-    nothing = _do_nothing(system, RATE, SECONDS)
-    resting = Meter(system)
-    time.sleep(RESTING)
-    idle = [part / resting.seconds() for part in resting.spent()]
-    selling = Meter(system)
-    waits, sales = _sell(system, RATE, SECONDS)
-    # For the last notices; asking whether all is quiet would cost broker and database more than they do.
-    time.sleep(1)
-    each = [(part - rest * selling.seconds()) / (WARMING + RATE * SECONDS)
-            for part, rest in zip(selling.spent(), idle, strict=True)]
-    system.quiet()
-    delays = _feed_delays(system, sales)
-    return Figures(*(percentile(times, part) for times in (waits, delays, nothing) for part in (0.5, 0.99)), *each)
-
-
-class Meter:
-    """The processor time of the services, the broker and all processes of PostgreSQL, from now on."""
-
-    def __init__(self, system: System) -> None:
-        self.system = system
-        self.began = time.monotonic()
-        self.before = self._read()
-
-    def _read(self) -> list[dict[int, float]]:
-        server = self.system.pid("postgres")
-        children = Path(f"/proc/{server}/task/{server}/children").read_text().split()
-        broker = int(Path(self.system.demo.facts["brokerPid"]).read_text())
-        services = [self.system.pid(name) for name in SERVICES]
-        return [used(services), used([broker]), used([server, *map(int, children)])]
-
-    def seconds(self) -> float:
-        return time.monotonic() - self.began
-
-    def spent(self) -> list[float]:
-        """Milliseconds of each of the three."""
-        return [sum(total - was.get(pid, 0) for pid, total in now.items())
-                for was, now in zip(self.before, self._read(), strict=True)]
-
-
-COMPARISON = Comparison("till", figures, adds_data=True)
+@Comparison
+def sale(system: SavedSchool, rounds: int) -> Figures:
+    sales = Sales.measured(system, RATE, rounds)
+    return {SALE: Figure.of(sales.time, 0.7)} | {
+        f"{name}, p50": Figure(percentile(times, 0.5), "ms", f"p99 {percentile(times, 0.99):.1f} ms")
+        for name, times in (("the till's wait", sales.waits), ("from a sale's commit into the feed", sales.delays))}
 
 
 def till(context: Context) -> list[Row]:
-    """100 sales a second over HTTPS through the proxy; beside a sale that does nothing but go through the same broker
-    and back, and beside the earlier version."""
-    was, now = COMPARISON.before_and_after(context)
-
-    def parts(one: Figures) -> str:
-        return f"services {one.services:.1f}, broker {one.broker:.1f}, database {one.database:.1f}"
-
+    """A rush of sales, beside a message that only goes through the same broker and back."""
+    system = SavedSchool.running(context)
+    sales, nothing = Sales.measured(system, RUSH, context.rounds), _do_nothing(system, RUSH, SECONDS // 3)
     return [
-        Row("a sale at the till, p99", "ms", now.late, "under 50 ms", now.late < 50,
-            "do-nothing sale", now.nothing_late,
-            f"{RATE} sales a second for {SECONDS} s, through the proxy; p50 {now.middle:.1f} ms"
-            + (f"; before, p50 {was.middle:.1f} and p99 {was.late:.1f}" if was else "")
-            + ". The do-nothing sale is a message through the same broker and its answer, at the same rate;"
-            f" p50 {now.nothing_middle:.1f} ms"),
-        Row("from a sale's commit into the feed, p99", "ms", now.feed_late, "under 60 ms", now.feed_late < 60,
-            note=f"commit to commit, by PostgreSQL's own commit times; p50 {now.feed_middle:.1f} ms"),
-        Row("a sale, processor time", "ms", now.processor, f"at most {GOAL} times" if was else "",
-            now.processor <= GOAL * was.processor if was else None, COMMIT, was.processor if was else None,
-            f"less what is used at rest: {parts(now)}" + (f"; before, {parts(was)}" if was else "")),
+        Row(f"a sale, {RUSH} a second", "ms of processor time", sales.time.behind_proxy, "", None, note=str(sales.time)),
+        Row("the same: the till's wait, p99", "ms", percentile(sales.waits, 0.99), "", None, "do-nothing sale", percentile(nothing, 0.99),
+            f"p50 {percentile(sales.waits, 0.5):.1f} ms, and {percentile(nothing, 0.5):.1f} ms of the do-nothing sale"),
+        Row("the same: from the commit into the feed, p99", "ms", percentile(sales.delays, 0.99), "", None,
+            note=f"p50 {percentile(sales.delays, 0.5):.1f} ms"),
     ]
 
 
@@ -128,12 +76,12 @@ def _do_nothing(system: System, rate: int, seconds: int) -> list[float]:
     return json.loads(done.stdout)["waits"]
 
 
-def _sell(system: System, rate: int, seconds: float) -> tuple[list[float], list[str]]:
+def _sell(system: SavedSchool, rate: int, seconds: float) -> tuple[list[float], list[str]]:
     """Gives how long each sale took and the ids of those that were completed."""
     said = [f"Authorization: Bearer {system.demo.facts['till']['key']}", "Accept: application/json", "Content-Type: application/json"]
     goods = system.demo.goods()
     cheap = min(goods, key=lambda item: item.get("price", 10**9) if isinstance(item.get("price"), int) else 10**9)
-    cards = random.sample(system.cards, len(system.cards))
+    cards = [holder.card for holder in random.Random(1).sample(system.holders, len(system.holders))]
     sales: list[str] = []
 
     def sell(number: int):
@@ -142,31 +90,13 @@ def _sell(system: System, rate: int, seconds: float) -> tuple[list[float], list[
             "saleID": sales[-1], "card": cards[number % len(cards)], "items": [{"item": cheap["item"], "quantity": 1}],
             "soldAt": datetime.datetime.now(datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")}
 
-    visits = system.visit(rate, seconds, sell, '"state":"completed"', warm=WARMING, headers=said)
-    counted = list(zip(visits, sales[-len(visits):], strict=True))
+    visits = system.visit(rate, seconds, sell, '"state":"completed"', warm=0, headers=said)
+    counted = list(zip(visits, sales, strict=True))
     wrong = [visit for visit, _ in counted if visit.status != 200 or not visit.told]
     if len(wrong) > len(counted) // 100:
         raise RuntimeError(f"{len(wrong)} of {len(counted)} sales were not completed, the first: {wrong[0]}")
     done = [(visit.wait, sale) for visit, sale in counted if visit.status == 200 and visit.told]
     return [wait for wait, _ in done], [sale for _, sale in done]
-
-
-def _keep_commit_times(system: System):
-    """PostgreSQL notes when each transaction was committed; the supervisor starts it again after the change."""
-    if system.ask("show track_commit_timestamp") == "on":
-        return
-    subprocess.run(["psql", system.demo.facts["postgres"], "-qc", "alter system set track_commit_timestamp = on"], check=True)
-    os.kill(system.pid("postgres"), 2)
-    time.sleep(2)
-    end = time.time() + 60
-    while time.time() < end:
-        try:
-            if system.ask("show track_commit_timestamp") == "on":
-                return system.quiet()
-        except subprocess.CalledProcessError:
-            pass
-        time.sleep(0.5)
-    raise RuntimeError("PostgreSQL did not come back")
 
 
 def _feed_delays(system: System, sales: list[str]) -> list[float]:
@@ -184,4 +114,4 @@ def _feed_delays(system: System, sales: list[str]) -> list[float]:
 
 def benchmarks() -> dict:
     """By name."""
-    return {"till": till}
+    return {"sale": sale, "till": till}

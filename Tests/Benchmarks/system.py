@@ -1,83 +1,97 @@
-"""Benchmarks over the running services: a system of its own, started by deploy/up, with the demo school and its whole past in it."""
+"""A running installation, and the ways in which benchmarks load it."""
 
 from __future__ import annotations
 
-import asyncio
 import contextlib
-import datetime
-import html
 import json
 import os
-import random
 import re
+import secrets
 import signal
-import ssl
-import statistics
 import subprocess
 import sys
-import threading
 import time
-import uuid
+import urllib.request
+from collections.abc import Iterator
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
-from table import Row, ratio_row
+from context import Context
+from processor import idle_second
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "deploy" / "demo"))
+sys.path += [str(ROOT / folder) for folder in ("deploy/demo", "deploy", "Tests/Released")]
+
+from console import Console  # noqa: E402
+from school import Demo  # noqa: E402
 
 SERVICES = ["identity", "ledger", "canteen", "access", "journal", "notifier"]
 PRODUCTS = [*(name.capitalize() for name in SERVICES), "Benchmarks"]
+#: An installation is at rest when its services and their database sessions use fewer milliseconds than this in a second.
+RESTING = 60
 
 
 class System:
-    """One installation with the demo school, for all benchmarks of a run."""
+    """One installation runs at a time, and consecutive benchmarks that ask for the same kind share it (`installations.py`)."""
 
     _running: System | None = None
+    _failed: set[type] = set()
+    #: What may have disturbed the running benchmark; the report takes it from here.
+    warnings: list[str] = []
 
     @classmethod
-    def running(cls, context) -> System:
-        """Starts it with the first benchmark that asks."""
-        if cls._running is None:
-            cls._running = System(context)
-        return cls._running
+    def running(cls, context: Context) -> Self:
+        """Starts it unless it runs. A kind that did not start is not tried again."""
+        if cls in System._failed:
+            raise RuntimeError(f"{cls.__name__} did not start")
+        if type(System._running) is not cls:
+            System.stop()
+            began = time.monotonic()
+            System._running = system = cls(context)
+            System._failed.add(cls)
+            system._wipe()
+            system.start()
+            System._failed.remove(cls)
+            print(f"  {cls.__name__} started in {time.monotonic() - began:.0f} s", file=sys.stderr, flush=True)
+        return System._running
 
-    @classmethod
-    def stop(cls):
-        """Stops it and forgets its data."""
-        if cls._running is not None:
-            subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=cls._running.environment, stdout=subprocess.DEVNULL)
-            cls._running = None
+    @staticmethod
+    def stop():
+        """Stops the running one and forgets its data."""
+        if System._running is not None:
+            System._running._wipe()
+            System._running = None
 
-    def __init__(self, context):
-        self.folder = context.raw.parent / "system"
-        self.environment = dict(
-            os.environ, ZVONOK_RUN=str(self.folder), ZVONOK_PORTS=str(context.ports + 100), ZVONOK_BIN=str(context.bin),
-            ZVONOK_DEMO=str(self.folder / "demo.json"))
-        os.environ["ZVONOK_DEMO"] = self.environment["ZVONOK_DEMO"]
-        subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=self.environment, stdout=subprocess.DEVNULL)
-        subprocess.run([ROOT / "deploy" / "up", "--detach", "--whole-past"], env=self.environment, check=True, stdout=sys.stderr)
-        from school import Demo
-
-        self.demo = Demo()
-        self.raw = context.raw
-        self.bin = context.bin
+    def __init__(self, context: Context):
+        self.folder, self.raw, self.bin = context.raw.parent / "system", context.raw, context.bin.resolve()
+        #: The checkout whose scripts start it.
+        self.sources = ROOT
+        self.first_port = context.ports + 100
         #: The first of fifteen ports that the system leaves free.
         self.spare_port = context.ports + 185
-        self.ready_buyers()
+        self.password = f"Zv{secrets.token_hex(8)}7"
+        os.environ["ZVONOK_DEMO"] = str(self.folder / "demo.json")
+        self.environment = dict(os.environ, ZVONOK_RUN=str(self.folder), ZVONOK_PORTS=str(self.first_port), ZVONOK_BIN=str(self.bin))
 
-    def ready_buyers(self) -> None:
-        """Finds the pupils and their cards, and gives them money."""
-        from school import LISTS, rows
+    def start(self) -> None:
+        raise NotImplementedError
 
-        cards = {line["person_number"]: line["number"] for line in rows(LISTS / "cards.csv")}
-        held = self.demo.ask("select distinct p.roster_number from access.directory_person p join access.card c on c.person_id = p.id"
-                             " where p.is_pupil and c.status = 'active' and c.kind <> 'temporary' order by 1")
-        #: Card numbers as they are printed, one for each pupil.
-        self.cards = [cards[line[0]] for line in held if line[0] in cards]
-        self.pupils = [line[0] for line in self.demo.ask("select id from ledger.directory_pupil where not ended order by id")]
-        self.give_money()
-        self.quiet()
+    def up(self, *options: str) -> None:
+        # An earlier deploy/up would install its own versions of the tools over today's.
+        subprocess.run(
+            ["/usr/bin/python3", "-m", "stack.up", "--detach", *options], cwd=self.sources / "deploy", env=self.environment, check=True,
+            stdout=subprocess.DEVNULL)
+        self.demo = Demo()
+        self.console = Console(self.demo.facts["postgres"])
+
+    def _wipe(self) -> None:
+        subprocess.run([ROOT / "deploy" / "down", "--wipe"], env=self.environment, stdout=subprocess.DEVNULL)
+
+    def give_login(self, number: str) -> str:
+        """Returns the login with which the person of a roster number signs in, by `password`."""
+        login = f"bench-{number.lower()}"
+        self.demo.run("identity", "set-password", "--number", number, "--login", login, "--password-stdin", given=self.password + "\n")
+        return login
 
     def ask(self, sql: str) -> str:
         """The first field of the first row."""
@@ -85,23 +99,8 @@ class System:
         return lines[0][0] if lines else ""
 
     def number(self, sql: str) -> int:
-        return int(self.ask(sql) or 0)
-
-    def give_money(self):
-        """Enough for every benchmark, through the cash desk."""
-        from concurrent.futures import ThreadPoolExecutor
-
-        opener = self.demo.signed_in("accountant")
-
-        def put(numbered):
-            number, child = numbered
-            form = {"id": str(uuid.uuid4()), "amount": "10000", "receipt": f"B-{number}"}
-            return self.demo.request(opener, f"/ledger/children/{child}/top-ups", form=form)[0]
-
-        with ThreadPoolExecutor(4) as pool:
-            refused = [status for status in pool.map(put, enumerate(self.pupils)) if status >= 400]
-        if refused:
-            raise RuntimeError(f"{len(refused)} top-ups were refused: {refused[0]}")
+        """Asked over one lasting connection: to start psql for each look would take a fifth of the processors."""
+        return int(self.console.ask(sql).strip() or 0)
 
     def waiting(self) -> int:
         """Messages that some service has written and not yet handed to the broker."""
@@ -113,6 +112,41 @@ class System:
         while time.time() < end and calm < 3:
             calm = calm + 1 if self.waiting() == 0 and self.demo.queued()[0] == 0 else 0
             time.sleep(1.5)
+
+    def finish(self, seconds: float = 180) -> None:
+        """Waits until the services have rested for two seconds. Unlike `quiet`, it costs the installation nothing."""
+        end, calm = time.monotonic() + seconds, 0
+        while calm < 2:
+            if time.monotonic() > end:
+                raise TimeoutError(f"the services are still busy after {seconds:.0f} s")
+            calm = calm + 1 if sum(idle_second(self, SERVICES, 1)) < RESTING else 0
+
+    def settle(self) -> None:
+        """Waits for the messages and the scheduled jobs that follow a start or a load."""
+        self.quiet()
+        try:
+            self.finish(90)
+        except TimeoutError as busy:
+            System.warnings.append(str(busy))
+
+    @contextlib.contextmanager
+    def replicas(self, service: str, count: int, **variables: str) -> Iterator[list[int]]:
+        """Further processes of a service, which listen from `spare_port` on; gives their numbers."""
+        known, running = self.demo.facts["services"][service], []
+        try:
+            for number in range(count):
+                port = self.spare_port + 2 * number
+                environment = dict(os.environ, HTTP_PORT=str(port), HEALTH_PORT=str(port + 1), **variables)
+                with open(self.folder / "logs" / f"{service}-{number + 2}.log", "w") as log:
+                    running.append(subprocess.Popen(
+                        [known["binary"], "serve", "--config", known["config"]], env=environment, stdout=log, stderr=log))
+                wait_for(f"http://127.0.0.1:{port + 1}/ready")
+            yield [process.pid for process in running]
+        finally:
+            for process in running:
+                process.terminate()
+            for process in running:
+                process.wait(60)
 
     def pid(self, service: str) -> int:
         return int((Path(self.demo.facts["folders"]["pids"]) / service).read_text().split()[0])
@@ -141,7 +175,9 @@ class System:
             [self.raw / "shoot", host, port, user, password, exchange, str(rate), content_type],
             stdin=open(file), stdout=subprocess.PIPE, text=True)
 
-    def visit(self, rate: int, seconds: float, request, expected: str = "", warm: int = 100, headers: list[str] | None = None) -> list[Visit]:
+    def visit(
+        self, rate: int, seconds: float, request, expected: str = "", warm: int = 100, headers: list[str] | None = None,
+    ) -> list[Visit]:
         """Asks at a steady rate, whether earlier requests have been answered or not, as people do.
 
         A program in C does it: one in Python takes a third of a processor for it, which those it measures would miss, and
@@ -149,7 +185,7 @@ class System:
         first `warm` ones are made slowly and not counted: what is opened by the first request of all is not what is met at noon.
         """
         lines = []
-        for number in range(warm + int(rate * seconds)):
+        for number in range(warm + round(rate * seconds)):
             path, cookies, body = request(number)
             lines.append("\t".join([self.demo.facts["address"] + path, cookies or "-", json.dumps(body) if body is not None else "-"]))
         said = ["Origin: " + self.demo.facts["address"], *(headers or ["Accept: text/html"])]
@@ -177,206 +213,9 @@ def percentile(values: list[float], part: float) -> float:
     return ordered[min(len(ordered) - 1, int(len(ordered) * part))]
 
 
-# Pages
-
-
-def _connector(system: System):
-    import aiohttp
-
-    return aiohttp.TCPConnector(ssl=ssl.create_default_context(cafile=system.demo.facts["authority"]), limit=64)
-
-
-def pages(context) -> list[Row]:
-    """A mother looks around in the cabinet: 200 pages a second."""
-    system = System.running(context)
-    late, middle = [], []
-    for _ in range(context.rounds):
-        waits = _look(system, 200, 15)
-        late.append(percentile(waits, 0.99))
-        middle.append(percentile(waits, 0.5))
-    return [Row("a page of the cabinet, p99", "ms", statistics.median(late), "under 50 ms", statistics.median(late) < 50,
-                note=f"200 pages a second for 15 s over HTTPS: home, diary, money, meals, attendance; p50 {statistics.median(middle):.1f} ms")]
-
-
-def _look(system: System, rate: int, seconds: float) -> list[float]:
-    guests = []
-    for who in ("guardian", "guardian-of-one"):
-        opener = system.demo.signed_in(who)
-        _, home = system.demo.request(opener, "/", headers={"Accept": "text/html"})
-        links = sorted(set(re.findall(r'href="(/(?:journal/diary|ledger/money|canteen/purchases|access/attendance|notifier/letters)[^"#]*)"', home)))
-        guests.append((system.cookies(opener), ["/"] + [html.unescape(link) for link in links]))
-
-    def look(number: int):
-        cookies, places = guests[number % len(guests)]
-        return places[number // len(guests) % len(places)], cookies, None
-
-    visits = system.visit(rate, seconds, look)
-    wrong = [visit for visit in visits if visit.status != 200]
-    if wrong:
-        raise RuntimeError(f"{len(wrong)} pages failed, the first: {wrong[0]}")
-    return [visit.wait for visit in visits]
-
-
-# Signing in
-
-
-def signins(context) -> list[Row]:
-    """Sign-ins by login and password over HTTPS, beside a loop in C that does nothing but hash with the same parameters."""
-    system = System.running(context)
-    ours, bare, memory = [], [], []
-    count = 60
-    for _ in range(context.rounds):
-        watch = _Memory(system.pid("identity"))
-        ours.append(asyncio.run(_sign_in(system, count * 2)))
-        memory.append(watch.most())
-        done = subprocess.run([context.raw / "argon2", str(count), "2"], check=True, capture_output=True, text=True)
-        bare.append(json.loads(done.stdout)["rate"])
-    most = statistics.median(memory)
-    return [
-        ratio_row("sign-ins by login and password", "/s", ours, "libargon2 in C, 2 threads", bare, 0.6,
-                  "Argon2id, 19 MiB, 2 passes, 1 lane; 16 people at once over HTTPS, each with a session, its cookies and a line in the log;"
-                  " at most two hashes at once by design, and client, proxy and database are on the same two cores"),
-        Row("identity while everybody signs in: memory", "MB", most, "under 120 MB", most < 120,
-            note="the largest of many looks: two hashes of 19 MiB at once, whoever else comes waits"),
-    ]
-
-
-class _Memory:
-    """Looks at a process's resident memory again and again."""
-
-    def __init__(self, pid: int):
-        self._file, self._most, self._stop = Path(f"/proc/{pid}/status"), 0.0, threading.Event()
-        self._thread = threading.Thread(target=self._watch)
-        self._thread.start()
-
-    def _watch(self):
-        while not self._stop.wait(0.005):
-            self._most = max(self._most, int(re.search(r"VmRSS:\s+(\d+)", self._file.read_text()).group(1)) / 1024)
-
-    def most(self) -> float:
-        """Ends looking; gives the largest figure in MB."""
-        self._stop.set()
-        self._thread.join()
-        return self._most
-
-
-async def _sign_in(system: System, count: int) -> float:
-    """Gives the sign-ins a second of sixteen people who come at once, each again as soon as he is in."""
-    import aiohttp
-
-    address, people = system.demo.facts["address"], system.demo.facts["signIns"]
-    numbers = iter(range(count))
-    async with aiohttp.ClientSession(connector=_connector(system), headers={"Accept": "text/html", "Origin": address},
-                                     cookie_jar=aiohttp.DummyCookieJar()) as session:
-
-        async def come():
-            for number in numbers:
-                person = people[number % len(people)]
-                form = {"login": person["login"], "password": person["password"]}
-                async with session.post(f"{address}/identity/sign-in", data=form, allow_redirects=False) as answer:
-                    await answer.read()
-                    if answer.status != 303 or "sign-in" in answer.headers["Location"]:
-                        raise RuntimeError(f"{person['who']} could not sign in: {answer.status}")
-
-        began = time.perf_counter()
-        await asyncio.gather(*(come() for _ in range(16)))
-        return count / (time.perf_counter() - began)
-
-
-# Letters
-
-
-def sending(system: System, port: int, later: int = 0) -> list[str]:
-    """The command that sends every letter of today to a sink.
-
-    :param port: of the sink.
-    :param later: so many seconds after half past eleven at night, when every letter of the day is due.
-    """
-    notifier = system.demo.facts["services"]["notifier"]
-    own = system.folder / "letters.yaml"
-    config = Path(notifier["config"]).read_text()
-    own.write_text(re.sub(r'(?m)^(\s*)url: "smtp://[^"]*"', rf'\1url: "smtp://127.0.0.1:{port}"', config))
-    own.chmod(0o600)
-    night = datetime.datetime.combine(system.demo.today, datetime.time(23, 30), system.demo.zone) + datetime.timedelta(seconds=later)
-    moment = night.astimezone(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%S.000Z")
-    return [notifier["binary"], "send-digests", "--now", moment, "--config", str(own)]
-
-
-def digests(context) -> list[Row]:
-    """Letters built and sent to a sink, beside a bare libcurl loop that sends one of them again and again to the same sink."""
-    system = System.running(context)
-    port, families = context.ports + 95, 10
-    _more_guardians(system, families)
-    body = system.folder / "letter.eml"
-
-    def send() -> int:
-        system.demo.ask("delete from notifier.digest; delete from notifier.letter")
-        done = subprocess.run(sending(system, port), capture_output=True, text=True)
-        if done.returncode:
-            raise RuntimeError(done.stderr)
-        return int(done.stdout.split()[0])
-
-    # Nobody listens yet: the letters wait, with their words, and one of them is the peer's.
-    send()
-    words = system.ask("select replace(encode(convert_to(body_html || body_text, 'UTF8'), 'base64'), E'\\n', '')"
-                       " from notifier.letter where kind = 'digest' and body_html <> '' order by length(body_html) limit 1")
-    body.write_text("Subject: digest\r\n\r\n" + "\r\n".join(re.findall(".{1,76}", words)) + "\r\n")
-    sink = subprocess.Popen(["/usr/sbin/smtp-sink", "-u", "nobody", f"127.0.0.1:{port}", "512"], stderr=subprocess.DEVNULL)
-    ours, bare, letters = [], [], 0
-    try:
-        # The running service sends nothing meanwhile: its letters of today are all gone or not due.
-        for _ in range(context.rounds):
-            began = time.time()
-            letters = send()
-            ours.append(letters / (time.time() - began))
-            found = subprocess.run([context.raw / "letters", f"smtp://127.0.0.1:{port}", str(max(2000, letters)), "4", body],
-                                   check=True, capture_output=True, text=True)
-            bare.append(json.loads(found.stdout)["rate"])
-    finally:
-        sink.terminate()
-    rate = statistics.median(ours)
-    return [Row("letters built and sent", "/s", rate, "at least 1,000 a second", rate >= 1000, "bare libcurl loop, 4 connections",
-                statistics.median(bare), f"{letters:,} letters, with the start of the process")]
-
-
-def _more_guardians(system: System, times: int):
-    """Gives every child more guardians, so that there is something to send; Notifier's own tables only."""
-    # psql runs one -c as one transaction.
-    system.demo.ask(f"""
-        create temporary table more as
-            select gen_random_uuid() as id, g.guardian_id as like_id from (select distinct guardian_id from notifier.directory_guardianship) g
-            cross join generate_series(1, {times});
-        insert into notifier.directory_guardianship (guardian_id, child_id, topics, is_primary, until_on)
-            select more.id, child_id, topics, is_primary, until_on from more join notifier.directory_guardianship g on g.guardian_id = like_id;
-        insert into notifier.contact (person_id, email, email_confirmed, language, version)
-            select id, 'parent@school.test', true, 'ru', 1 from more""")
-
-
-# At rest
-
-
-def rest(context) -> list[Row]:
-    """Resident memory and processor time of each service with nothing to do."""
-    system = System.running(context)
-    system.quiet()
-    ticks = os.sysconf("SC_CLK_TCK")
-
-    def used(pid: int) -> int:
-        fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
-        return int(fields[11]) + int(fields[12])
-
-    pids = {name: system.pid(name) for name in SERVICES}
-    before, seconds = {name: used(pid) for name, pid in pids.items()}, 30
-    time.sleep(seconds)
-    rows = []
-    for name, pid in pids.items():
-        memory = int(re.search(r"VmRSS:\s+(\d+)", Path(f"/proc/{pid}/status").read_text()).group(1)) / 1024
-        share = (used(pid) - before[name]) / ticks / seconds * 100
-        rows.append(Row(f"{name} at rest: memory", "MB", memory, "under 80 MB", memory < 80))
-        rows.append(Row(f"{name} at rest: processor", "%", share, "under 1 %", share < 1))
-    return rows
-
-
-def benchmarks() -> dict:
-    """By name, in the order in which they run: rest first, for memory grows with what was done."""
-    return {"rest": rest, "signins": signins, "digests": digests, "pages": pages}
+def wait_for(address: str):
+    for _ in range(600):
+        with contextlib.suppress(OSError), urllib.request.urlopen(address, timeout=2):
+            return
+        time.sleep(0.1)
+    raise RuntimeError(f"{address} does not answer")

@@ -25,21 +25,20 @@ class Row:
 
     @property
     def ratio(self) -> float | None:
-        """Ours by the peer's: above one we are the quicker."""
+        """Ours divided by the peer's."""
         return self.ours / self.beside if self.beside else None
 
 
-def ratio_row(name: str, unit: str, ours: list[float], peer: str, beside: list[float], least: float, note: str = "") -> Row:
-    """A row whose goal is a ratio: the median of the runs' own ratios decides, not the ratio of two medians."""
+def ratio_row(name: str, unit: str, ours: list[float], peer: str, beside: list[float], least: float | None, note: str = "") -> Row:
+    """A row with a ratio, whose goal is `least`: the median of the runs' own ratios decides, not the ratio of two medians."""
     middle = statistics.median(o / b for o, b in zip(ours, beside, strict=True))
-    return Row(
-        name, unit, statistics.median(ours), f"at least {least:g} times", middle >= least, peer,
-        statistics.median(ours) / middle, note)
+    goal, met = ("", None) if least is None else (f"at least {least:g} times", middle >= least)
+    return Row(name, unit, statistics.median(ours), goal, met, peer, statistics.median(ours) / middle, note)
 
 
 def number(value: float) -> str:
     """A figure with as many digits as one reads."""
-    return f"{value:,.0f}" if abs(value) >= 100 else f"{value:,.1f}" if abs(value) >= 10 else f"{value:,.2f}"
+    return f"{value:,.0f}" if abs(value) >= 100 or isinstance(value, int) else f"{value:,.1f}" if abs(value) >= 10 else f"{value:,.2f}"
 
 
 def text(rows: list[Row]) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import multiprocessing
 import random
 import re
@@ -14,8 +15,8 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 
 import pika
-from context import Context
-from empty_system import EmptySystem
+from context import Context, scaled
+from installations import EmptySystem
 from system import ROOT, percentile
 from table import Row
 
@@ -28,19 +29,26 @@ from simulators.gate import Gate, each  # noqa: E402
 from simulators.own import OwnGate  # noqa: E402
 from verdict import wait_until_settled  # noqa: E402
 
-CARDS = 3_000
+CARDS = scaled(3_000, 2)
 BLOCKS_IN_A_ROUND = 3
 #: Questions a second, how many are asked in a round, and how many of them come first and are not counted.
-RATE, QUESTIONS, WARM = 100, 550, 50
+RATE, QUESTIONS, WARM = 100, scaled(550, 2), scaled(50)
+
+
+@functools.cache
+def large_school(system: EmptySystem) -> LargeSchool:
+    """One for an installation."""
+    school = LargeSchool(system.demo, CARDS, random.Random(1))
+    system.settle()
+    return school
 
 
 def gates(context: Context) -> list[Row]:
-    with EmptySystem(context) as system:
-        return measure(system.demo, CARDS, context.rounds)
+    system = EmptySystem.running(context)
+    return measure(system.demo, large_school(system), context.rounds)
 
 
-def measure(demo: Demo, cards: int, rounds: int) -> list[Row]:
-    school = LargeSchool(demo, cards, random.Random())
+def measure(demo: Demo, school: LargeSchool, rounds: int) -> list[Row]:
     entrance, bridge = Entrance(demo, school.name, school.zone), LoneBridge(demo, school.name, school.zone)
     beside = bridge.entrance
     try:

@@ -91,7 +91,7 @@ int main(int count, char **words) {
         sent++;
         if (sent % CHUNK == 0) while (listen_for(0)) {}
         while (sent - confirmed >= WINDOW) listen_for(10);
-        if (rate > 0 && sent % CHUNK == 0)
+        if (rate > 0)
             for (double wait; (wait = first + sent / rate - now()) > 0.0005;) listen_for(wait < 0.01 ? wait : 0.01);
     }
     double end = now() + 60;

@@ -124,7 +124,7 @@ int main(int count, char **words) {
         }
         double wait = begun < number ? due - now() : 1;
         // Rounded up, so that nobody spins; a request begins at most a millisecond late, and its time with it.
-        if (wait > 0) curl_multi_poll(all, NULL, 0, (int)(wait * 1000) + 1, NULL);
+        if (wait > 0 && done < number) curl_multi_poll(all, NULL, 0, (int)(wait * 1000) + 1, NULL);
     }
     for (size_t i = warm; i < number; i++)
         printf("%.3f %ld %d\n", (requests[i].ended - requests[i].began) * 1000, requests[i].status, requests[i].expected);

@@ -1,0 +1,61 @@
+"""Measures the same work with the release's programs and with today's."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import NamedTuple
+
+from context import Context
+from installations import RELEASE, EarlierSchool, SavedSchool
+from processor import Time
+from table import Row
+
+
+class Figure(NamedTuple):
+    """One version's result. Its goal is `most`, or `most_times` the release's result."""
+
+    value: float
+    unit: str
+    note: str = ""
+    most: float | None = None
+    most_times: float | None = None
+    #: The parts of a value that is processor time.
+    time: Time | None = None
+
+    @classmethod
+    def of(cls, time: Time, most_times: float | None = None) -> Figure:
+        return cls(time.behind_proxy, "ms of processor time", str(time), most_times=most_times, time=time)
+
+
+Figures = dict[str, Figure]
+
+
+class Comparison:
+    """Makes a benchmark of a measurement. The runner calls `earlier` of all comparisons first, so that they share an installation."""
+
+    def __init__(self, measure: Callable[[SavedSchool, int], Figures]) -> None:
+        self.measure = measure
+        self.before: Figures = {}
+        self.after: Figures = {}
+
+    def earlier(self, context: Context) -> list[Row]:
+        self.before = self.measure(EarlierSchool.running(context), context.rounds)
+        return [Row(f"{name} ({RELEASE})", one.unit, one.value, "", None, note=one.note) for name, one in self.before.items()]
+
+    def figures(self, context: Context) -> Figures:
+        """Today's, measured once in a run."""
+        self.after = self.after or self.measure(SavedSchool.running(context), context.rounds)
+        return self.after
+
+    def __call__(self, context: Context) -> list[Row]:
+        return [_row(name, now, self.before.get(name)) for name, now in self.figures(context).items()]
+
+
+def _row(name: str, now: Figure, was: Figure | None) -> Row:
+    goal, met = "", None
+    if now.most is not None:
+        goal, met = f"at most {now.most:g}", now.value <= now.most
+    elif now.most_times is not None and was:
+        goal, met = f"at most {now.most_times:g} times", now.value <= now.most_times * was.value
+    note = now.note + (f" ({RELEASE}: {was.note})" if was and was.note != now.note else "")
+    return Row(name, now.unit, now.value, goal, met, RELEASE, was.value if was else None, note)
