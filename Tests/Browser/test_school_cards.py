@@ -28,11 +28,15 @@ def test_whoever_forgot_his_card_gets_one_for_the_day(visitor, demo, guardian, g
 
     home = visitor(size=PHONE)
     sign_in(home.page, mother.login, PASSWORD)
+    left_open = home.context.new_page()
+    left_open.goto("/")
+    warning = left_open.locator("main article > .remark", has_text="Карта заблокирована")
     family = home.go("/access/security")
     expect(family.get_by_role("listitem").filter(has_text=lent)).to_contain_text("временная карта")
     with family.expect_navigation():
         family.get_by_role("listitem").filter(has_text=own).get_by_role("button").click()
     expect(family.get_by_role("status").filter(has_text="Карта заблокирована")).to_be_visible()
+    expect(warning).to_contain_text("действует другая")
 
     page.reload()
     with page.expect_navigation():
@@ -41,3 +45,4 @@ def test_whoever_forgot_his_card_gets_one_for_the_day(visitor, demo, guardian, g
     with family.expect_navigation():
         family.get_by_role("listitem").filter(has_text=own).get_by_role("button", name=re.compile("Разблокировать")).click()
     expect(family.get_by_role("status").filter(has_text="снова действует")).to_be_visible()
+    expect(warning).to_have_count(0)

@@ -3,7 +3,6 @@
 import base64
 import hashlib
 import ssl
-import time
 from urllib.parse import urlsplit
 
 import pytest
@@ -38,6 +37,8 @@ class Wire:
         tools.on("Network.requestWillBeSent", lambda said: self.asked.update({said["requestId"]: said}))
         tools.on("Network.loadingFinished", lambda said: self.sizes.update({said["requestId"]: said["encodedDataLength"]}))
         tools.on("Network.loadingFailed", lambda said: self.sizes.update({said["requestId"]: 0}))
+        self.news = []
+        tools.on("Network.eventSourceMessageReceived", lambda said: self.news.append(said["eventName"]))
         tools.send("Network.enable")
 
     def load(self, path):
@@ -54,6 +55,11 @@ class Wire:
             self.page.wait_for_timeout(400)
         return [(self.asked[one]["request"]["url"], size) for one, size in self.sizes.items() if size and one in seen]
 
+    def dynamic(self):
+        """The paths of all requests that a service had to compute an answer for, in their order."""
+        kinds = ("Document", "EventSource", "Fetch", "XHR")
+        return [urlsplit(said["request"]["url"]).path for said in self.asked.values() if said.get("type") in kinds]
+
     def _streams(self):
         return {one for one, said in self.asked.items() if said.get("type") == "EventSource"}
 
@@ -62,15 +68,21 @@ class Wire:
 def test_a_page_is_light_at_first_and_lighter_again(demo, caching, visitor, who, path):
     if path is None:
         path = visitor(who).go("/journal/gradebook").locator("main a[href*='/gradebook']").first.get_attribute("href")
-    wire = Wire(demo, caching, who)
-    first = wire.load(path)
-    # A child of whom there has just been news is drawn again, with his fragments; the next visit checks that nothing comes twice.
-    assert sum(size for _, size in first) <= FIRST_BYTES and len(dict(first)) <= FIRST_REQUESTS, first
+    # News of a child, which earlier tests may have left in a queue, rightly loads his fragments again.
+    for _ in range(10):
+        wire = Wire(demo, caching, who)
+        first, again = wire.load(path), wire.load(path)
+        if not wire.news:
+            break
+        wire.visitor.context.close()
+    assert not wire.news, "the stream repeats what the page shows"
+    assert sum(size for _, size in first) <= FIRST_BYTES and len(dict(first)) == len(first) <= FIRST_REQUESTS, first
     assert any(address.endswith(".woff2") for address, _ in first)
-    end = time.time() + 40
-    again = wire.load(path)
-    while len(dict(again)) < len(again) and time.time() < end:
-        again = wire.load(path)
+    if path == "/":
+        # Three requests: the page, one stream, and a child's homework. The next day's meals and absence notes come only when there are any.
+        asked = wire.dynamic()
+        assert [one for one in asked if not one.endswith("-in-short")] == ["/", "/notifier/home/live"], asked
+        assert len(asked) == 2 + wire.page.locator("[data-fragment*='-in-short']").count(), asked
     assert len(dict(again)) == len(again) <= REPEATED_REQUESTS, again
     assert sum(size for _, size in again) <= REPEATED_BYTES, again
     print(who, len(first), sum(size for _, size in first), len(again), sum(size for _, size in again))
