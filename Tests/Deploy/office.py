@@ -10,10 +10,10 @@ from collections.abc import Callable
 from zoneinfo import ZoneInfo
 
 from playwright.sync_api import Page, expect
-from story import ADDRESS, Story
+from story import ADDRESS, Story, wait_for
 
 # isort: split
-from conftest import PASSWORD, submit, wait_for
+from conftest import PASSWORD, submit
 
 MOTHER = "family@example.org"
 #: Playwright's own requests would leave from the test's network, which does not reach the machine.

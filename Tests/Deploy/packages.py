@@ -14,14 +14,13 @@ from collections.abc import Callable, Iterator
 
 import pytest
 from playwright.sync_api import Page
-from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, todays_packages
+from story import ADDRESS, LINES, ROOT, Story, browser_beside, on_bare_debian, todays_packages, wait_for
 
 # isort: split
 import office
 import restore_steps
 import upgrade_steps
 import watch_steps
-from conftest import wait_for
 from empty_school import Hour, School, follow, need, register
 from stack.layout import SERVICES
 

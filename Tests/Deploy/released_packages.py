@@ -13,12 +13,12 @@ from pathlib import Path
 
 import pytest
 from playwright.sync_api import Page
-from story import Story, browser_beside, on_bare_debian, todays_packages
+from story import Story, browser_beside, on_bare_debian, todays_packages, wait_for
 
 # isort: split
 import office
 from clustering import release
-from conftest import PASSWORD, sign_in, wait_for
+from conftest import PASSWORD, sign_in
 from stack.layout import SERVICES
 
 PUPILS = [("P1", "Агеев", "Иван"), ("P2", "Белов", "Олег"), ("P3", "Власов", "Пётр")]

@@ -12,8 +12,10 @@ import shlex
 import shutil
 import subprocess
 import sys
+import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from typing import Any
 
 import another_clock
 import pytest
@@ -24,7 +26,7 @@ ROOT = Path(__file__).resolve().parents[2]
 sys.path[:0] = [str(ROOT / "Tests" / "Browser"), str(ROOT / "Tests" / "Operations"), str(ROOT / "deploy")]
 
 import manual  # noqa: E402
-from conftest import DESK, PASSWORD, press, wait_for  # noqa: E402
+from conftest import DESK, PASSWORD, press  # noqa: E402
 from test_access import code_by_the_clock  # noqa: E402
 
 ADDRESS = "https://cabinet.school"
@@ -32,6 +34,15 @@ LINES = manual.for_packages()
 (DKIM,) = [block for block in manual.blocks(manual.DEPLOY / "manual" / "mail.md", "sh") if "genrsa" in block]
 MAKE_KEY, PRINT_RECORD = DKIM.splitlines()
 (MAIL_SETTINGS,) = manual.blocks(manual.OF_A_MACHINE[0], "yaml")
+
+
+def wait_for(find: Callable[[], Any], what: str, seconds: float = 90) -> Any:
+    """Asks once a second, because most questions start programs, which slow down what is awaited."""
+    deadline = time.monotonic() + seconds
+    while not (found := find()):
+        assert time.monotonic() < deadline, f"{what}: not within {seconds} s"
+        time.sleep(1)
+    return found
 
 
 class Story:

@@ -9,11 +9,10 @@ import shutil
 import subprocess
 from pathlib import Path
 
-from story import ADDRESS, Story
+from story import ADDRESS, Story, wait_for
 
 # isort: split
 import office
-from conftest import wait_for
 
 ASK = """
 import base64, ssl, sys, urllib.request

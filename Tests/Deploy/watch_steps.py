@@ -6,11 +6,10 @@ from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from story import Story
+from story import Story, wait_for
 
 # isort: split
 import office
-from conftest import wait_for
 
 #: Pebble is Let's Encrypt's test authority. It runs on the machine, and fetches the challenge from the proxy's port 80.
 PEBBLE = {"listenAddress": "127.0.0.1:14000", "certificate": "/srv/pebble.pem", "privateKey": "/srv/pebble.key", "httpPort": 80}
