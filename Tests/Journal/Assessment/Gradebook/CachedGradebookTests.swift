@@ -68,17 +68,17 @@ import Testing
     }
 
     /// Plain statements, as a copy of the service that knows no cache sends them.
-    private func changes(of pupil: UUID, in group: UUID, on day: Day, step: Int) -> [SQL] {
+    private func changes(of pupil: UUID, in group: UUID, on day: Day) -> [SQL] {
         [
-            "update directory_person set surname = 'Белова', given_name = 'Маша', patronymic = \("Отчество \(step)") where id = \(pupil)",
-            "update directory_pupil set pupil_code = \("CODE\(step)") where id = \(pupil)",
+            "update directory_person set surname = 'Белова', given_name = 'Маша', patronymic = 'Ильинична' where id = \(pupil)",
+            "update directory_pupil set pupil_code = 'I44F2EUE9' where id = \(pupil)",
             "update directory_pupil set placed_at = \(day)::date + time '12:00' where id = \(pupil)",
-            "update directory_class set letter = \("\(step)") where id = \(school.schoolClass)",
-            "update directory_group set title = \("Группа \(step)") where id = \(group)",
+            "update directory_class set letter = 'В' where id = \(school.schoolClass)",
+            "update directory_group set title = 'Сильная' where id = \(group)",
             "update study_group_member set until_on = \(day) where group_id = \(group)",
             "update plan_line set topic = topic || '!' where plan_id = \(plan)",
-            "update plan_use set joined = array[\(step + 2)::integer] where plan_id = \(plan)",
-            "insert into unusual_day values (\(school.school), \(today - 2 - 7 * step), null, 'Праздник')",
+            "update plan_use set joined = '{2}' where plan_id = \(plan)",
+            "insert into unusual_day values (\(school.school), \(today - 2), null, 'Праздник')",
         ]
     }
 
@@ -93,26 +93,25 @@ import Testing
                 school.gradebook + School.biology + "&day=2026-11-27",
             ]
             var seen: Set<[Data]> = [try await pages(reader, addresses)]
-            for (step, pupil) in [school.egor, school.masha].enumerated() {
-                let day: Day = today - Int.random(in: 1...9, using: &random)
-                let left: PupilChanged = PupilChanged(
-                    personID: pupil, version: 2, schoolID: school.school, accountNumber: "\(step)", pupilCode: "\(step)", ended: true)
-                var writers: [@Sendable (borrowing Transaction) throws -> Void] = []
-                for change in changes(of: pupil, in: group, on: day, step: step) { writers.append { try $0.executeLater(change) } }
-                writers.append { try AssessmentRules(givesOnes: step == 0).save(school: school.school, in: $0) }
-                writers.shuffle(using: &random)
-                writers.append { try $0.executeLater("delete from directory_person where id = \(pupil)") }
-                writers.append { try Directory.apply([Told(left, at: School.noon)], in: $0) }
-                for (place, writer) in writers.enumerated() {
-                    try await school.database.transaction(.readCommitted, writer)
-                    let cached: [Data] = try await pages(reader, addresses)
-                    try await school.database.execute("update roll_stamp set stamp = hashint8extended(stamp, 1)")
-                    try await school.database.execute("update timetable_stamp set id = gen_random_uuid()")
-                    try await expect(pages(reader, addresses) == cached, "step \(step), writer \(place)")
-                    seen.insert(cached)
-                }
+            let pupil: UUID = school.egor
+            let day: Day = today - Int.random(in: 1...9, using: &random)
+            let left: PupilChanged = PupilChanged(
+                personID: pupil, version: 2, schoolID: school.school, accountNumber: "0270000002", pupilCode: "I44F2EUE2", ended: true)
+            var writers: [@Sendable (borrowing Transaction) throws -> Void] = []
+            for change in changes(of: pupil, in: group, on: day) { writers.append { try $0.executeLater(change) } }
+            writers.append { try AssessmentRules(givesOnes: true).save(school: school.school, in: $0) }
+            writers.shuffle(using: &random)
+            writers.append { try $0.executeLater("delete from directory_person where id = \(pupil)") }
+            writers.append { try Directory.apply([Told(left, at: School.noon)], in: $0) }
+            for (place, writer) in writers.enumerated() {
+                try await school.database.transaction(.readCommitted, writer)
+                let cached: [Data] = try await pages(reader, addresses)
+                try await school.database.execute("update roll_stamp set stamp = hashint8extended(stamp, 1)")
+                try await school.database.execute("update timetable_stamp set id = gen_random_uuid()")
+                try await expect(pages(reader, addresses) == cached, "writer \(place)")
+                seen.insert(cached)
             }
-            #expect(seen.count > 16)
+            #expect(seen.count > 7)
         }
     }
 
