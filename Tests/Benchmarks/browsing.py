@@ -63,7 +63,7 @@ class Tab:
         """Leaves the page after so many milliseconds, and returns its requests."""
         self.stay(after)
         self.page.goto("about:blank")
-        return self._requests()
+        return [urlsplit(one.url).path for one in self._requests()]
 
     def clear_column(self) -> int:
         """Empties the open lesson by the gradebook's form, and returns the number of its cells."""
@@ -71,8 +71,8 @@ class Tab:
             self.page.locator(CELLS).evaluate_all("cells => { cells.forEach(cell => cell.value = ''); cells[0].form.submit(); }")
         return self.page.locator(CELLS).count()
 
-    def type_column(self, marks: str, pause: float) -> list[str]:
-        """Enters a mark for each pupil, and returns the requests once all are saved. Release 1.0.0 saves only by its button."""
+    def type_column(self, marks: str, pause: float) -> list[tuple[float, float]]:
+        """Enters a mark for each pupil, and returns when each request began and ended. Release 1.0.0 saves only by its button."""
         self.asked.clear()
         cells, state = self.page.locator(CELLS), self.page.locator(".grid-state")
         if state.count():
@@ -87,10 +87,11 @@ class Tab:
             cells.evaluate_all("(cells, marks) => cells.forEach((cell, place) => cell.value = marks[place])", marks)
             with self.page.expect_navigation():
                 self.page.locator("[data-save]").click()
-        return self._requests()
+        timings = [one.timing for one in self._requests()]
+        return [(one["startTime"] / 1000, (one["startTime"] + max(one["responseStart"], one["responseEnd"])) / 1000) for one in timings]
 
-    def _requests(self) -> list[str]:
-        return [urlsplit(one.url).path for one in self.asked if one.resource_type in ("document", "fetch", "eventsource")]
+    def _requests(self) -> list[Request]:
+        return [one for one in self.asked if one.resource_type in ("document", "fetch", "eventsource")]
 
     def _arrival(self, answer: Any) -> dict[str, Any]:
         if answer.status != 200 or "/identity/" in self.page.url:

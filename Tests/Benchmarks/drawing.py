@@ -12,7 +12,7 @@ from browser import DESK, browser
 from comparison import Comparison, Figure, Figures
 from context import scaled
 from installations import SavedSchool
-from processor import Meter, Time, idle_second, median
+from processor import Meter, Time, around_requests, idle_second, median
 
 RATE, SECONDS, WARMING = 10, scaled(5), scaled(40)
 #: The first lesson of the saved day in the class of the demo family's younger child.
@@ -45,7 +45,7 @@ QUICK_COLUMN, SLOW_COLUMN = "a column, three marks a second", "a column, one mar
 @Comparison
 def drawing(system: SavedSchool, rounds: int) -> Figures:
     """Somebody opens one address again and again, slower than the machine could answer."""
-    figures, idle = {}, _idle(system)
+    figures, idle = {}, median(idle_second(system, ["journal"], 1) for _ in range(3))
     for page in PAGES:
         request = (page.path(system), system.cookies(system.demo.signed_in(page.who)), None)
         _open(system, request, 4 * RATE, WARMING)
@@ -58,10 +58,6 @@ def drawing(system: SavedSchool, rounds: int) -> Figures:
         if page.has_goal:
             figures[f"statements of {page.name}"] = Figure(_statements(system, request), "", most=8)
     return figures
-
-
-def _idle(system: SavedSchool) -> Time:
-    return median(idle_second(system, ["journal"], 1) for _ in range(3))
 
 
 def _open(system: SavedSchool, request: tuple[str, str, None], rate: int, count: int) -> None:
@@ -91,11 +87,11 @@ def _statements(system: SavedSchool, request: tuple[str, str, None]) -> int:
 
 @Comparison
 def column(system: SavedSchool, rounds: int) -> Figures:
-    """Journal and its database sessions, from the first mark of an empty column until the page says that all are saved."""
+    """The requests that save a whole column of new marks, with the consumers of their events."""
     stored = (
         "select count(*) from journal.mark m join journal.lesson l on l.id = m.lesson_id"
         f" where l.class_id = '{system.school_class}' and l.day = '{system.demo.today}' and l.subject = '{SUBJECT}' and not m.ended")
-    figures, idle = {}, _idle(system)
+    figures, idle = {}, median(idle_second(system, seconds=1) for _ in range(5))
     with browser(system, DESK) as tab:
         def fill(pause: float) -> tuple[Time, str]:
             tab("set_cookies", system.cookies(system.demo.signed_in(GRADEBOOK.who)))
@@ -104,14 +100,10 @@ def column(system: SavedSchool, rounds: int) -> Figures:
             if system.number(stored) or not marks:
                 raise RuntimeError("the column was not emptied")
             time.sleep(1.2)
-            meter = Meter(system, ["journal"])
-            requests = tab("type_column", marks, pause)
-            # The marks' events are published and then deleted from the outbox.
-            time.sleep(1.2)
-            spent = meter.spent(idle)
+            spent, requests = around_requests(system, idle, lambda: tab("type_column", marks, pause))
             if (count := system.number(stored)) != len(marks):
                 raise RuntimeError(f"{count} of {len(marks)} marks are stored")
-            return spent, f"{len(marks)} marks in {len(requests)} requests"
+            return spent, f"{len(marks)} marks in {requests} requests"
 
         fill(0.05)
         for name, pause, count, goal in [(QUICK_COLUMN, 1 / 3, scaled(3), 2), (SLOW_COLUMN, 1, 1, None)]:

@@ -3,14 +3,19 @@
 from __future__ import annotations
 
 import contextlib
+import itertools
 import statistics
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
 if TYPE_CHECKING:
     from system import System
+
+#: Seconds after a response within which its events are consumed and deleted from the outbox.
+AFTERMATH = 1.2
 
 
 class Time(NamedTuple):
@@ -64,6 +69,32 @@ def idle_second(system: System, services: list[str] | None = None, seconds: floa
     meter = Meter(system, services)
     time.sleep(seconds)
     return meter.spent().per(seconds)
+
+
+def around_requests(system: System, idle: Time, work: Callable[[], list[tuple[float, float]]]) -> tuple[Time, int]:
+    """What a few requests in a long stretch of time cost, and their number. `work` returns when each began and ended.
+
+    The pauses between them are left out, because the scheduled jobs of half a minute can cost more than the requests.
+    """
+    def sample() -> None:
+        samples.append((time.time(), meter.spent(idle)))
+        time.sleep(0.05)
+
+    meter, samples = Meter(system), []
+    sample()
+    with ThreadPoolExecutor(1) as pool:
+        working = pool.submit(work)
+        while not working.done():
+            sample()
+    spans = [(began, ended + AFTERMATH) for began, ended in working.result()]
+    if not spans or not all(samples[0][0] < began < time.time() for began, _ in spans):
+        raise RuntimeError(f"the requests are not within the measurement: {spans}")
+    while samples[-1][0] < max(ended for _, ended in spans):
+        sample()
+    steps = [
+        [now - was for was, now in zip(before, after, strict=True)] for (start, before), (end, after) in itertools.pairwise(samples)
+        if any(began < end and start < ended for began, ended in spans)]
+    return Time(*map(sum, zip(*steps, strict=True))), len(spans)
 
 
 def _family(pid: int) -> list[int]:
