@@ -153,7 +153,7 @@ enum NotifierHearings {
         FeedBacklog.shared.note(eventOf: received.first?.time)
         // An open page shows today: earlier days that are filled in change nothing on it.
         let yesterday = SchoolZone.moscow.day(of: Date()) - 1
-        LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(\.childID), in: tx)
+        LiveFeed.touch(notices.filter { !$0.isOld || $0.day >= yesterday }.map(LiveFeed.key), in: tx)
     }
 
     static func tell(marks: [Received<MarkChanged>], in tx: borrowing Transaction) throws {

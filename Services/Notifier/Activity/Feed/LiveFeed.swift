@@ -13,4 +13,12 @@ enum LiveFeed {
 
     /// Returns the identifier under which a change of a reader's rights is told.
     static func rights(of reader: UUID) -> UUID { .derived(from: reader, "rights") }
+
+    /// Returns the identifier under which remarks are told. They have their own, or a redrawn page would betray them to the pupil (JR-15).
+    static func remarks(about child: UUID) -> UUID { .derived(from: child, "remarks") }
+
+    /// Returns the identifiers whose changes redraw a child's article for a reader.
+    static func keys(of child: UUID, for reader: UUID) -> [UUID] {
+        [child, rights(of: reader)] + (reader == child ? [] : [remarks(about: child)])
+    }
 }

@@ -209,3 +209,8 @@ struct Notice: Sendable, Equatable {
             """, in: transaction)
     }
 }
+
+extension LiveFeed {
+    /// Returns the identifier under which a notice is told.
+    static func key(of notice: Notice) -> UUID { notice.kind == .remark ? remarks(about: notice.childID) : notice.childID }
+}

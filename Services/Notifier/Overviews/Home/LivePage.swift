@@ -58,9 +58,8 @@ struct LivePage: Sendable {
 
     private func events(of children: Set<UUID>, since version: String?, template: String, for visit: Visit) -> AsyncStream<ServerEvent> {
         let (stream, continuation) = AsyncStream.makeStream(of: ServerEvent.self)
-        let rights: UUID = LiveFeed.rights(of: visit.viewer.personID)
         let tasks: [Task<Void, Never>] = children.map { child in
-            let changes: AsyncStream<Void> = feed.changes(ofAny: [child, rights], since: version)
+            let changes: AsyncStream<Void> = feed.changes(ofAny: LiveFeed.keys(of: child, for: visit.viewer.personID), since: version)
             return Task {
                 for await _ in changes {
                     guard let event = try? await event(about: child, template: template, for: visit) else { break }

@@ -68,6 +68,15 @@ struct FamilyStreamTests {
         #expect(narrowed != nil && reload != nil)
     }
 
+    @Test("JR-15: a remark wakes the mother's page and not the pupil's") func remarkWakesAdults() {
+        let remark: RemarkChanged = RemarkChanged(
+            remarkID: .v7(), version: 1, personID: school.masha, day: SchoolZone.moscow.day(of: now), text: "тайное", by: "А. М. Ветрова",
+            at: now)
+        let key: UUID = LiveFeed.key(of: WhenSomethingHappens.notice(of: remark, version: 1))
+        #expect(LiveFeed.keys(of: school.masha, for: school.mother).contains(key))
+        #expect(!LiveFeed.keys(of: school.masha, for: school.masha).contains(key))
+    }
+
     @Test("JR-15: only changed children come, never a stranger's, and a remark only to whom it is open now", arguments: Seeds.of(1...8))
     func generated(seed: Int) async throws {
         try await school.open()
