@@ -27,6 +27,8 @@ Browser = urllib.request.OpenerDirector
 PAGE = {"Accept": "text/html", "Accept-Language": "ru"}
 NO_ENTRY = "не было входа в школу"
 NO_DATA = "нет данных турникетов с"
+MENU = json.loads((ROOT / "Shared" / "Web" / "Views" / "menu.json").read_text())
+SHORTCUTS = {entry["childRoute"]: entry["address"] for entry in MENU["family"] if "childRoute" in entry}
 
 
 @pytest.fixture(scope="module")
@@ -64,7 +66,9 @@ def words(demo: Demo, browser: Browser, address: str) -> str:
 
 
 def sections(main: str) -> set[str]:
-    return {html.unescape(address) for address in re.findall(r'<li[^>]*><a href="([^"]+)"', main)}
+    """The listed addresses, with the section's own in place of a menu's shortcut to one child's page."""
+    found = map(html.unescape, re.findall(r'<li[^>]*><a href="([^"]+)"', main))
+    return {SHORTCUTS.get(re.sub(r"[0-9a-f-]{36}", "{child}", address), address) for address in found}
 
 
 def work(demo: Demo, browsers: dict[str, Browser], without: str) -> list[tuple[str, int]]:
