@@ -13,6 +13,7 @@ from comparison import Comparison, Figure, Figures
 from context import scaled
 from installations import SavedSchool
 from processor import Meter, Time, around_requests, idle_second, median
+from system import SERVICES
 
 RATE, SECONDS, WARMING = 10, scaled(5), scaled(40)
 #: The first lesson of the saved day in the class of the demo family's younger child.
@@ -91,7 +92,7 @@ def column(system: SavedSchool, rounds: int) -> Figures:
     stored = (
         "select count(*) from journal.mark m join journal.lesson l on l.id = m.lesson_id"
         f" where l.class_id = '{system.school_class}' and l.day = '{system.demo.today}' and l.subject = '{SUBJECT}' and not m.ended")
-    figures, idle = {}, median(idle_second(system, seconds=1) for _ in range(5))
+    figures, idle = {}, median(idle_second(system, SERVICES, 1) for _ in range(5))
     with browser(system, DESK) as tab:
         def fill(pause: float) -> tuple[Time, str]:
             tab("set_cookies", system.cookies(system.demo.signed_in(GRADEBOOK.who)))
@@ -105,8 +106,9 @@ def column(system: SavedSchool, rounds: int) -> Figures:
                 raise RuntimeError(f"{count} of {len(marks)} marks are stored")
             return spent, f"{len(marks)} marks in {requests} requests"
 
-        fill(0.05)
-        for name, pause, count, goal in [(QUICK_COLUMN, 1 / 3, scaled(3), 2), (SLOW_COLUMN, 1, 1, None)]:
+        for _ in range(scaled(3)):
+            fill(0.05)
+        for name, pause, count, goal in [(QUICK_COLUMN, 1 / 3, scaled(5), 2), (SLOW_COLUMN, 1, 1, None)]:
             times, notes = zip(*(fill(pause) for _ in range(rounds * count)), strict=True)
             figure = Figure.of(median(times), goal)
             figures[name] = figure._replace(note=f"{notes[-1]}; {figure.note}")

@@ -96,7 +96,7 @@ class EarlierSchool(SavedSchool):
     def start(self) -> None:
         shutil.rmtree(self.sources, ignore_errors=True)
         self.sources.mkdir(parents=True)
-        archive = subprocess.check_output(["git", "archive", COMMIT, "deploy"], cwd=ROOT)
+        archive = subprocess.check_output(["git", "archive", COMMIT, "deploy", "Package.swift"], cwd=ROOT)
         subprocess.run(["tar", "-xm", "-C", self.sources], input=archive, check=True, stdout=sys.stderr)
         (self.sources / ".run-tools").symlink_to(ROOT / ".run-tools")
         super().start()

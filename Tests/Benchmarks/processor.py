@@ -74,13 +74,14 @@ def idle_second(system: System, services: list[str] | None = None, seconds: floa
 def around_requests(system: System, idle: Time, work: Callable[[], list[tuple[float, float]]]) -> tuple[Time, int]:
     """What a few requests in a long stretch of time cost, and their number. `work` returns when each began and ended.
 
-    The pauses between them are left out, because the scheduled jobs of half a minute can cost more than the requests.
+    The pauses between them are left out, because the scheduled jobs of half a minute can cost more than the requests. So is the
+    broker, whose use at rest varies by more than it spends on them.
     """
     def sample() -> None:
         samples.append((time.time(), meter.spent(idle)))
         time.sleep(0.05)
 
-    meter, samples = Meter(system), []
+    meter, samples = Meter(system, list(system.demo.facts["services"])), []
     sample()
     with ThreadPoolExecutor(1) as pool:
         working = pool.submit(work)
