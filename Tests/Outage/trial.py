@@ -147,13 +147,14 @@ def test_readings_that_wait_make_nobody_absent(demo: Demo, tmp_path: Path) -> No
         awaited("Journal's round", lambda: re.search(ended, urllib.request.urlopen(metrics, timeout=30).read()))
 
     school.enter(0)
-    eventually("the passages are confirmed", lambda: re.search(r"до [\d:]+ входа в школу не было", words(demo, mother, "/")))
+    eventually("the passages are confirmed", lambda: re.search(r"до [\d:]+ вход в школу не отмечен", words(demo, mother, "/")))
     with stopped(demo, "access"):
         for pupil in (1, 2, 3):
             school.enter(pupil)
         for browser, address in ((teacher, today), (teacher, meal), (mother, "/")):
             eventually(f"{address} misses the data", lambda one=(browser, address): NO_DATA in words(demo, *one))
-            assert not re.search("отсутствуют|поставить им|не входил|входа в школу", words(demo, browser, address)), address
+            said = words(demo, browser, address)
+            assert not re.search("отсутствуют|поставить им|не входил|входа в школу|школу не отмеч", said), address
         run_journals_round()
         # The hour after which parents are alerted is over.
         demo.ask(f"update journal.discrepancy set found_at = now() - interval '1 hour' where id in (select id from {suspected})")
@@ -163,5 +164,5 @@ def test_readings_that_wait_make_nobody_absent(demo: Demo, tmp_path: Path) -> No
     assert settled(demo)
     assert demo.ask(f"select child_id from notifier.notice where school_id = '{school.id}' and kind = 'absence'") == [[school.pupils[4]]]
     assert NO_ENTRY not in school.letters(1).lower()
-    assert "в школе с" in words(demo, mother, "/") and "входа в школу не было" in words(demo, truants_mother, "/")
+    assert "в школе с" in words(demo, mother, "/") and "вход в школу не отмечен" in words(demo, truants_mother, "/")
     assert words(demo, teacher, meal).count("не входил") == 1 and NO_DATA not in words(demo, teacher, today)

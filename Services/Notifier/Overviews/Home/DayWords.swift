@@ -53,7 +53,7 @@ extension Words {
         guard let until = day.horizon?.completeUntil, zone.day(of: until) == day.day, day.awaitsEntry, !day.wasSeenAtSchool,
             !day.isExcused, !day.lessons.isEmpty, !day.areLessonsOver
         else { return nil }
-        return tr("no entry before %@", format.time(until))
+        return tr("no entry recorded before %@", format.time(until))
     }
 
     /// What the school has planned: no gate sees a child on a trip.
