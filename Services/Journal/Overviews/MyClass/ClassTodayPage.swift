@@ -27,6 +27,8 @@ struct ClassTodayPage: Page {
         /// The address of the pupil's absence notes, or of his results in the list of pupils at risk.
         /// Empty for a user who may open neither.
         let address: String
+        /// The address that records him as at school without a card; only while his entry is awaited.
+        var sighting: String?
     }
 
     /// A discrepancy between gate, register and notes in a pupil's day, with the button that resolves it (BY-08).
@@ -127,7 +129,9 @@ extension ClassTodayPage {
                     detail: sight == .presence && [.excused, .atHome].contains(pupil.place)
                         ? "" : Self.detail(pupil.day, pupil.place, at: time, visit),
                     address: sight == .presence || names[pupil.child.id] == nil
-                        ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id))
+                        ? "" : Routes.address("/journal/children/{child}/absence", pupil.child.id),
+                    sighting: mayReason && pupil.day.awaitsEntry(at: time)
+                        ? Routes.address("/journal/classes/{class}/pupils/{pupil}/sighting", schoolClass, pupil.child.id) : nil)
             }
             return pupils.isEmpty ? nil : Part(id: id, title: title, count: pupils.count, pupils: pupils, isOpen: isOpen)
         }

@@ -168,6 +168,12 @@ import Testing
         try await pass(school.egor, at: -20, heard: -20)
         let base: String = "/journal/classes/\(school.schoolClass.text)"
         let address: String = "\(base)/pupils/\(school.masha.text)/sighting"
+        for moment in [at(-10), at(5)] {
+            try await school.serve(at: moment) { client in
+                let page: String = try await school.reader(school.classTeacher, client).get(base + "/today").body
+                #expect(page.contains(address + "\"") && !page.contains("\(school.egor.text)/sighting"))
+            }
+        }
         try await school.serve(at: at(15)) { client in
             let teacher: Browser = try await school.reader(school.classTeacher, client)
             let biologist: Browser = try await school.reader(school.biologist, client)

@@ -20,6 +20,12 @@ extension PupilDay {
         return isGateInUse && latest <= time && arePassagesComplete(until: latest) && gateDataMissingSince(at: time) == nil
     }
 
+    /// Whether working gates expect him, and neither they, a teacher nor a note has said where he is.
+    package func awaitsEntry(at time: TimeOfDay) -> Bool {
+        guard isGateInUse, isExpected, !lessons.isEmpty, gateDataMissingSince(at: time) == nil else { return false }
+        return [.missing, .unknown].contains(place(at: time)) && lessons.allSatisfy { $0.state == nil }
+    }
+
     /// Returns the discrepancy that he has if the data still to come hold no passage of his.
     func suspicion(at time: TimeOfDay) -> Discrepancy? {
         var assumed: PupilDay = self
