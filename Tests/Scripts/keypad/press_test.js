@@ -9,7 +9,7 @@ const [five] = afterKey([], "5", form, "first");
 Deno.test("a mark carries its own token, and what the teacher saw of that pupil alone", () => {
   assert.deepEqual(five, {
     token: "first",
-    body: "key=5&press=first&undone=recorded&ahead=&pupil=anna&was-anna=4&work=oral",
+    body: "key=5&press=first&undone=recorded&ahead=&pupil=anna&was-anna=4&work=oral&alone=1",
     same: "5,anna,oral,",
     pupils: ["anna"],
     sign: "5",
@@ -17,8 +17,13 @@ Deno.test("a mark carries its own token, and what the teacher saw of that pupil 
   });
 });
 
+Deno.test("a press is alone unless one that waits may change its pupil's cell", () => {
+  const bodies = [["boris"], ["anna"], []].map((pupils) => afterKey([{ ...five, pupils }], "4", form, "second")[1].body);
+  assert.deepEqual(bodies.map((body) => body.includes("alone=1")), [true, false, false]);
+});
+
 Deno.test("a comment is sent with its own key", () => {
-  assert.match(afterKey([], "comment", form, "first")[0].body, /&comment=good$/);
+  assert.match(afterKey([], "comment", form, "first")[0].body, /&comment=good&/);
 });
 
 Deno.test("a key for the class ignores the chosen pupil", () => {

@@ -130,6 +130,19 @@ import Web
         }
     }
 
+    @Test("a key asks before it replaces what its teacher wrote on another device") func ownOtherDevice() async throws {
+        try await school.story { client in
+            let teacher: Browser = try await school.reader(school.biologist, client)
+            try await type("2", by: teacher)
+            try await press("5", by: teacher, ["alone": "1"])
+            try await expectEqual(cells(), ["2"])
+            try await press("5", by: teacher, ["alone": "1", "was-\(school.masha.text)": "2"])
+            try await expectEqual(cells(), ["5"])
+            try await press("4", by: teacher)
+            try await expectEqual(cells(), ["4"], "it was queued behind her 5")
+        }
+    }
+
     @Test("a typed cell counts once, is read like the form's, and replaces only what its teacher saw or queued")
     func typedCells() async throws {
         try await school.story { client in

@@ -49,6 +49,8 @@ struct KeypadInputs: Inputs {
     let seen = Input.text("seen", maximumLength: 500).optional
     /// The tokens of the presses that were still waiting for a typed cell.
     let after = Input.identifier("after").many
+    /// Whether no press for the pupil was waiting when a key was pressed, so that the device showed all it had written.
+    let isAlone: Input<Bool> = Input.yesWhenSent("alone", value: "1")
     /// Whether a typed cell goes on with the teacher's last press, as «-» does after «5».
     let completes = Input.yesWhenSent("completes", value: "1")
     let ahead = EarlyMarks.inputs.ahead

@@ -136,11 +136,11 @@ struct PressKey {
     /// Throws a refusal that asks before overwriting what somebody else wrote since the teacher last saw the cell.
     ///
     /// Presses queued offline all carry the cell as it was before the first, so what the teacher's own last press left
-    /// there counts as seen.
+    /// there counts as seen, unless this press followed none: then she wrote it in another tab or on another device.
     private func checkSeen(_ now: CellEntry, of pupil: UUID, place: Int, wanted: CellEntry) throws {
         let was = inputs.cells.was(inputs.cells.cell(pupil, place: place).name)
         let own = lesson.presses.filter { $0.pupil == pupil && $0.place == place }
-        guard now != .empty, now.text != reader[was], own.last?.left != now else { return }
+        guard now != .empty, now.text != reader[was], reader[inputs.isAlone] == true || own.last?.left != now else { return }
         throw Refusal(
             text: visit.tr("This lesson was changed meanwhile: %@ has «%@» now.", lesson.name(of: pupil), now.text),
             again: (wanted == .empty ? visit.tr("Erase") : visit.tr("Write «%@»", wanted.text), [was.name: now.text]), isConflict: true)

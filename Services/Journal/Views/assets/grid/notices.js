@@ -71,7 +71,7 @@ function showQuestions() {
       asked.set(key, question);
       question.stops.push(stop);
       const cell = stop.press && cellOfPress(queue, stop.press);
-      const one = `${cell ? labelOf(cell) : queue.title}: «${stop.press?.text || stop.press?.sign}».`;
+      const one = `${cell ? labelOf(cell) : stop.press?.label ?? queue.title}: «${stop.press?.text || stop.press?.sign}».`;
       question.element.dataset.subject = question.stops.length > 1 ? `${queue.title}. ${phrases.unsaved} ${question.stops.length}.` : one;
     }
   }

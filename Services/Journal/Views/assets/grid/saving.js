@@ -2,7 +2,7 @@
 
 import { find, wordsOf } from "../../../../../Shared/Web/Assets/elements.js";
 import { PressQueue } from "../keypad/queue.js";
-import { book, cells, drawCell, fillField, form, rows, takeRecorded, words } from "./table.js";
+import { book, cells, drawCell, fillField, form, labelOf, rows, takeRecorded, words } from "./table.js";
 
 /** @import { Press } from "../keypad/press.js" */
 /** @import { Lesson, RecordedCell, Stop } from "../keypad/queue.js" */
@@ -123,7 +123,7 @@ function enqueue(cell, text, fields) {
     for (const earlier of waiting.filter((press) => press.cell === cell.key)) {
       body.append("after", new URLSearchParams(earlier.body).get("undone") ?? earlier.token);
     }
-    const shown = { pupils: [cell.pupil], sign: text.split(" ")[0] || "×", cell: cell.key, text };
+    const shown = { pupils: [cell.pupil], sign: text.split(" ")[0] || "×", cell: cell.key, text, label: labelOf(cell) };
     return [...waiting, { ...shown, token, body: String(body), same: token, isFinal: fields.key === "undo" }];
   });
   return token;

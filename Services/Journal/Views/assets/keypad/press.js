@@ -11,6 +11,7 @@
  * @property {boolean} [mayHaveArrived]
  * @property {string} [cell] The cell of the gradebook's table whose whole text it sets. Such a press holds up no other if it is refused.
  * @property {string} [text] What it leaves in that cell.
+ * @property {string} [label] Names that cell on a page that lacks it, as after the pupil's move.
  */
 
 /** @type {Record<string, string | undefined>} */
@@ -47,6 +48,9 @@ export function afterKey(waiting, key, form, token) {
   for (const [name, value] of form) {
     if (isSent(name, key, pupil)) body.append(name, name === "undone" && newest ? newest.token : String(value));
   }
+  // An undo of a recorded press names no pupil, and may concern this one.
+  const follows = waiting.some(({ pupils }) => !pupils.length || pupils.includes(pupil));
+  if (needsPupil(key) && !follows) body.set("alone", "1");
   const same = [key, body.get("pupil"), body.get("work"), body.get("comment")].join();
   // The same press again comes from a finger that bounced.
   if (newest?.same === same) return waiting;
