@@ -29,7 +29,7 @@ struct NotifierRoutes {
         book.page("/notifier/children/{child}/day", .seeFeed, about: .child(parameter: "child")) {
             try await KidPage(for: $0, database, pages.catalogue)
         }
-        book.live("/notifier/home/live", .seeHome, about: .oneself, inputs: LivePage.Shown()) {
+        book.live("/notifier/live", .seeHome, about: .oneself, inputs: LivePage.Shown()) {
             try await LivePage(database: database, pages: pages).events(ofFamily: $0)
         }
         book.live(

@@ -81,7 +81,7 @@ def test_a_page_is_light_at_first_and_lighter_again(demo, caching, visitor, who,
     if path == "/":
         # Three requests: the page, one stream, and a child's homework. The next day's meals and absence notes come only when there are any.
         asked = wire.dynamic()
-        assert [one for one in asked if not one.endswith("-in-short")] == ["/", "/notifier/home/live"], asked
+        assert [one for one in asked if not one.endswith("-in-short")] == ["/", "/notifier/live"], asked
         assert len(asked) == 2 + wire.page.locator("[data-fragment*='-in-short']").count(), asked
     assert len(dict(again)) == len(again) <= REPEATED_REQUESTS, again
     assert sum(size for _, size in again) <= REPEATED_BYTES, again

@@ -26,7 +26,7 @@ struct LivePage: Sendable {
     /// Returns the address of the stream for a page with these articles; nil if none of them shows today.
     static func address(of kids: [KidView], version: String) -> String? {
         let children: String = kids.filter(\.brief.isLive).map(\.id).joined(separator: ",")
-        return children.isEmpty ? nil : Routes.address("/notifier/home/live", query: ["children": children, "version": version])
+        return children.isEmpty ? nil : Routes.address("/notifier/live", query: ["children": children, "version": version])
     }
 
     /// Returns the stream of one child, which begins with his article.

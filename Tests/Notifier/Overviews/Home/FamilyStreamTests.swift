@@ -25,7 +25,7 @@ struct FamilyStreamTests {
         let viewer: Viewer = Viewer(personID: reader, sessionID: .v7(), rightsNumber: 1, name: "", isPupil: reader == school.masha)
         let visit: Visit = Visit(
             viewer: viewer, isSignedIn: true, sections: [], closed: [], schools: [], language: .russian, now: now, zone: .moscow,
-            method: .get, path: "/notifier/home/live", head: [:], subject: .oneself, wantsJSON: false, address: "", device: nil,
+            method: .get, path: "/notifier/live", head: [:], subject: .oneself, wantsJSON: false, address: "", device: nil,
             parameters: [:], queryItems: Form(encoded: query), body: Data(), catalogue: pages.catalogue)
         return try await LivePage(database: school.database, pages: pages, feed: feed).events(ofFamily: visit)
     }
