@@ -21,8 +21,7 @@ LESSONS = {
 
 def teach(demo: Demo) -> str:
     """Everything by the pages that people use, once. His other subjects stay with the class."""
-    # The programs of an earlier version, with which `deploy/bench drawing` loads the school, know no curricula.
-    if demo.facts.get("taughtAtHome") or demo.ask("select to_regclass('journal.own_subject') is not null") != [["t"]]:
+    if demo.facts.get("taughtAtHome"):
         return "the pupil at home: as before"
     child, school, name = demo.ask(
         "select p.id, p.school_id, c.grade || c.letter from journal.directory_pupil p join journal.directory_class c on c.id = p.class_id"

@@ -23,9 +23,6 @@ def found(demo: Demo) -> str:
     """By the operator's commands and the pages of its staff; repeated it changes nothing."""
     if demo.facts.get("municipality"):
         return f"the municipality: {NAME}, as before"
-    # `deploy/bench drawing` also loads the school with the programs of an earlier version.
-    if "found-municipality" not in demo.run("identity", "--help"):
-        return "the municipality: these programs know none"
     demo.run("identity", "found-municipality", "--code", CODE, "--name", NAME, "--zone", demo.facts["zone"], "--head", KEEPER)
     demo.run("identity", "place-school", "--school", "demo", "--school", "palace", "--municipality", CODE)
     place = demo.ask(f"select id from identity.school where code = '{CODE}'")[0][0]

@@ -27,8 +27,7 @@ def issue_certificate(demo: Demo, curator: urllib.request.OpenerDirector, office
 
 def write(demo: Demo) -> str:
     """Everything by the pages that people use. Nobody of the lists changes his class: the day is played by those lists."""
-    # The programs of an earlier version, with which `deploy/bench drawing` loads the school, know no orders.
-    if demo.ask("select to_regclass('identity.pupil_order') is not null") != [["t"]] or demo.ask("select id from identity.pupil_order"):
+    if demo.ask("select id from identity.pupil_order"):
         return "orders: as before"
     today, curator, pupils = demo.today, demo.signed_in("curator"), rows(LISTS / "pupils.csv")
     first = min(datetime.date(today.year - (today.month < 9), 9, 1), today - datetime.timedelta(days=14))

@@ -9,8 +9,7 @@ WISHING = 5
 
 def prepare(demo: Demo) -> str:
     """Everything by the pages that people use, once."""
-    # The programs of an earlier version, with which `deploy/bench drawing` loads the school, have no curriculum.
-    if demo.facts.get("hasCurriculum") or demo.ask("select to_regclass('journal.curriculum_item') is not null") != [["t"]]:
+    if demo.facts.get("hasCurriculum"):
         return "the curriculum: as before"
     school = demo.ask("select id from journal.directory_school where not ended order by id limit 1")[0][0]
     deputy, root = demo.signed_in("deputyHead"), f"/journal/schools/{school}/planning"
