@@ -72,7 +72,9 @@ struct DecideAtGate: Sendable {
     }
 
     /// Counts a question in the metrics under its answer's reason, or the reason why it got none.
-    static func count(_ outcome: String) { Counter(label: "access_questions_total", dimensions: [("outcome", outcome)]).increment() }
+    static func count(_ outcome: String, by number: Int = 1) {
+        Counter(label: "access_questions_total", dimensions: [("outcome", outcome)]).increment(by: number)
+    }
 
     /// Whether the card's holder is inside the school.
     ///

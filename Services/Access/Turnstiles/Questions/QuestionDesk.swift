@@ -38,6 +38,8 @@ final class QuestionDesk: Sendable {
         self.logger = logger
         self.patience = patience
         self.send = send
+        // Prometheus sees the first failure as an increase only if the series was there before it.
+        for outcome in ["undecided", "unanswered"] { DecideAtGate.count(outcome, by: 0) }
     }
 
     func handle(_ delivery: Delivery, at now: Date) async {
