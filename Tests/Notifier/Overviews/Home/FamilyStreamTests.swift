@@ -55,7 +55,7 @@ struct FamilyStreamTests {
         try await school.open()
         try await grant([school.masha: Topic.allCases, school.egor: Topic.allCases], version: 2)
         let home: String = try await school.withClient(at: now) { try await school.get($0, "/notifier/home", school.aunt).1 }
-        let link: Substring = try #require(home.firstMatch(of: /data-live="\/notifier\/home\/live\?([^"]*)"/)).output.1
+        let link: Substring = try #require(home.firstMatch(of: /data-live="\/notifier\/live\?([^"]*)"/)).output.1
         try await remark("опоздал", about: school.egor)
         let stream: Stream = try await open(String(link).replacing("&amp;", with: "&"), by: school.aunt)
         let article: String = "\"brief-\(school.egor.text)\""
