@@ -103,8 +103,9 @@ def home(system: SavedSchool, rounds: int) -> Figures:
         for _ in range(scaled(10)):
             tab("open", "/")
             tab("leave", 200)
-        idle = median(idle_second(system, SERVICES, 1) for _ in range(5))
         for _ in range(rounds * LOADS):
+            # Each load has its own second at rest, so that a few busy seconds spoil only a few loads.
+            idle = idle_second(system, SERVICES, 1)
             meter = Meter(system, SERVICES)
             tab("open", "/")
             requests.append(tab("leave", STAY))
