@@ -2,7 +2,7 @@
 
   deploy/cluster                     kills, freezes and cuts off one machine after another
   deploy/cluster freeze-primary …    only these faults: kill-, freeze- or cut-, then broker, primary, standby or services
-  deploy/cluster upgrade             starts each of the last two releases and upgrades it to this checkout, in a random order of services
+  deploy/cluster upgrade             starts each of the last three releases and upgrades it to this checkout, in a random order of services
 
 It ends with 1 when something was lost or done twice, or did not recover; a missed goal is marked in the table. Logs and configurations
 stay in .run-cluster. ZVONOK_BIN names a folder of ready programs; without it they are built. ZVONOK_SEED repeats an order.
@@ -63,7 +63,7 @@ def prepare(arguments: argparse.Namespace, layout: Layout) -> int:
         raise Failed(f"ZVONOK_BIN: {layout.binary('ledger').parent} has no program Ledger")
     if not arguments.is_upgrade:
         return run_anew(layout, words)
-    folders = [arguments.old] if arguments.old else [release.build(commit) for commit in release.COMMITS]
+    folders = [arguments.old] if arguments.old else [release.build(commit) for commit in reversed(release.COMMITS)]
     # The first that fails keeps its logs.
     return next((code for folder in folders if (code := run_anew(layout, [*words, "--old", str(folder.resolve())]))), 0)
 
