@@ -188,6 +188,12 @@ import Testing
         try await expectEqual(told(after: 16, 76), [])
         try await school.serve(at: at(80)) { _ = try await school.reader(school.classTeacher, $0).post(address + "/removal") }
         try await expectEqual(told(after: 140), ["Masha absentWithoutReason"])
+        try await school.serve(at: at(150)) { client in
+            let teacher: Browser = try await school.reader(school.classTeacher, client)
+            for path in [address + "/removal", address, address] { try await expectEqual(teacher.post(path).status, .seeOther) }
+        }
+        let cancellations: [Date?] = try await school.database.rows("select cancelled_at from sighting order by seen_at", as: Date?.self)
+        #expect(cancellations == [at(80), nil])
     }
 
     /// Moves Masha, during the day, to a class whose only lesson is the second, before those of her own.

@@ -70,7 +70,7 @@ struct AwayHints: Sendable {
         select person_id from gate_passage
         where person_id = any(\(all.map(\.id))) and school_id = \(school) and day = \(day) and not ended and passed_at <= \(ends)
         union all
-        select person_id from sighting where school_id = \(school) and day = \(day)
+        select person_id from sighting where school_id = \(school) and day = \(day) and cancelled_at is null
         """
     }
 

@@ -30,7 +30,8 @@ struct DayRegister: Sendable {
             union all
             select 'lesson', id, null, null, all_present_at from lesson where id = any(\(lessons)) and called_at is not null
             union all
-            select 'sighting', school_id, person_id, null, seen_at from sighting where school_id = any(\(schools)) and day = \(day)
+            select 'sighting', school_id, person_id, null, seen_at from sighting
+            where school_id = any(\(schools)) and day = \(day) and cancelled_at is null
             """, as: String.self, UUID.self, UUID?.self, String?.self, Date?.self)
         for (kind, place, pupil, reason, moment) in rows {
             if kind == "sighting", let pupil {

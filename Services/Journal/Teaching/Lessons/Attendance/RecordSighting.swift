@@ -18,7 +18,11 @@ package enum RecordSighting {
                 on conflict do nothing
                 """)
         } else {
-            try tx.execute("delete from sighting where person_id = \(pupil) and day = \(day) and school_id = \(record.schoolID)")
+            try tx.execute(
+                """
+                update sighting set cancelled_at = \(now)
+                where person_id = \(pupil) and day = \(day) and school_id = \(record.schoolID) and cancelled_at is null
+                """)
         }
         try WatchDiscrepancies(classes: [record], zone: zone).run(at: now, in: tx, outbox: outbox)
     }
