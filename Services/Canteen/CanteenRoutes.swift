@@ -32,6 +32,9 @@ struct CanteenRoutes {
         book.get("/canteen/children/{child}/meals-in-short", .seeMeals, about: .child(parameter: "child"), inputs: CanteenInputs.day) {
             try await MealsOfToday.answer($0, on: $0.query(CanteenInputs.day) ?? $0.today, database, pages)
         }
+        book.get("/canteen/family-in-short", .representChild, about: .oneself, inputs: FamilyMealsInShort.query) {
+            try await FamilyMealsInShort.answer($0, database, pages)
+        }
         book.page("/canteen/children/{child}/purchases", .seePurchases, about: .child(parameter: "child")) {
             try await PurchasesPage(for: $0, database)
         }

@@ -33,6 +33,7 @@ struct JournalRoutes {
             try await DiaryPage(for: $0, database)
         }
         HomeworkInShort.add(to: &book, database, pages)
+        FamilyInShort.add(to: &book, database, pages)
         SubmissionRoutes.add(to: &book, database)
         let homework = TickHomework(database: database)
         book.post(

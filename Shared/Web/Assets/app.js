@@ -185,6 +185,33 @@ for (const place of document.querySelectorAll("[data-live]")) {
   follow(place, true);
 }
 
+// Returns the response's text, or null if it is refused. A redirection says that the token has run out: it is renewed once, and asked again.
+async function readFragment(address) {
+  const read = () => fetch(address, { headers: { accept: "text/html" }, redirect: "manual" });
+  let answer = await read();
+  if (answer.type === "opaqueredirect" && (await renew())) answer = await read();
+  return answer.ok ? answer.text() : null;
+}
+
+// <div data-fragment="…?day=1" data-batch="/path?child=2">: fragments with the same path that are filled at once share one request, which
+// has both queries of each and returns an array of their texts. Returns nothing for a fragment that has to be requested by itself.
+const batches = new Map();
+async function readInBatch(place) {
+  if (!place.dataset.batch) return null;
+  const [path, query] = place.dataset.batch.split("?");
+  if (!batches.has(path)) batches.set(path, { queries: [], texts: sendBatch(path).catch(() => null) });
+  const { queries, texts } = batches.get(path);
+  const index = queries.push(`${query}&${place.dataset.fragment.split("?")[1]}`) - 1;
+  return (await texts)?.[index];
+}
+async function sendBatch(path) {
+  // The other fragments join during this wait. A phone that keeps pages for offline use stores each fragment under its own address.
+  const keepsPages = await (navigator.serviceWorker?.controller && window.caches?.has("pocket").catch(() => false));
+  const { queries } = batches.get(path);
+  batches.delete(path);
+  return keepsPages || queries.length < 2 ? null : JSON.parse(await readFragment(`${path}?${queries.join("&")}`));
+}
+
 // <div data-fragment="/address">: filled by another service; the calm words inside stay if it is away. Drawn anew with what is around it, it
 // shows at once what it said before. Inside a <details data-lazy> it is asked for when that is unfolded.
 const fragments = new Map(), lastAsked = new WeakMap();
@@ -194,13 +221,10 @@ function fill(place) {
   const fold = place.closest("details[data-lazy]");
   if (fold) fold.ontoggle = () => { if (fold.open) fold.querySelectorAll("[data-fragment]").forEach(fill); };
   if (fold && !fold.open) return;
-  // A redirection says that the token has run out: it is renewed once, and asked again.
-  const read = () => fetch(address, { headers: { accept: "text/html" }, redirect: "manual" });
+  const read = readInBatch(place).then((text) => text ?? readFragment(address));
   place.setAttribute("aria-busy", "true");
   lastAsked.set(place, read);
-  read()
-    .then((answer) => (answer.type === "opaqueredirect" ? renew().then((done) => (done ? read() : answer)) : answer))
-    .then((answer) => (answer.ok ? answer.text() : null))
+  read
     .then((text) => {
       // A slow answer must not replace that of a later request.
       if (lastAsked.get(place) !== read) return;

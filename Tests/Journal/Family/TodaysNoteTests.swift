@@ -85,6 +85,45 @@ import Web
         }
     }
 
+    @Test("BY-10: a family's batch has what each fragment has, for the represented children and their open topics only")
+    func batch() async throws {
+        try await school.story { [self] client in
+            _ = try await send(school.reader(school.mother, client, kids: [school.masha]))
+            try await expectEqual(school.reader(school.biologist, client).post(school.lesson, ["homework": "§ 13"]).status, .seeOther)
+            let asked: [(part: String, child: UUID, day: Day)] = [
+                ("homework", school.masha, friday + 5), ("absence", school.masha, friday), ("homework", school.egor, friday + 5),
+                ("absence", school.egor, friday), ("homework", .v7(), friday + 5),
+            ]
+            let query: String = asked.map { "part=\($0.part)&child=\($0.child.text)&day=\($0.day.iso)&" }.joined()
+            let cases: [(grant: Guardianship, served: [Int])] = [
+                (Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true), [0, 1, 2, 3]),
+                (Guardianship(childID: school.masha, topics: [.diary], isPrimary: true), [0, 2, 3]),
+                (Guardianship(childID: school.masha, topics: [.attendance], isPrimary: true), [1, 2, 3]),
+                (Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: false), [2, 3]),
+                (Guardianship(childID: school.masha, topics: Topic.allCases, isPrimary: true, until: friday - 1), [2, 3]),
+                (Guardianship(childID: .v7(), topics: Topic.allCases, isPrimary: true), [2, 3]),
+            ]
+            for (grant, served) in cases {
+                let son: Guardianship = Guardianship(childID: school.egor, topics: Topic.allCases, isPrimary: true)
+                let rights: RightsChanged = RightsChanged(personID: .v7(), version: 1, roles: [], children: [grant, son])
+                try await school.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+                let parent: Browser = try await school.reader(rights.personID, client, kids: [school.masha, school.egor])
+                let body: String = try await parent.get("/journal/family-in-short?" + query).body
+                var expected: [String?] = asked.map { _ in nil }
+                for index in served {
+                    let (part, child, day): (String, UUID, Day) = asked[index]
+                    expected[index] = try await parent.get("/journal/children/\(child.text)/\(part)-in-short?day=\(day.iso)").body
+                }
+                try expectEqual(JSONDecoder().decode([String?].self, from: Data(body.utf8)), expected)
+                #expect(body.contains("§ 13") && body.contains("болеет") == served.contains(1))
+            }
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            for wrong in [query + "part=absence", query + "part=absence&child=1&day=2", String(repeating: query, count: 7)] {
+                try await expectEqual(mother.get("/journal/family-in-short?" + wrong).status, .badRequest)
+            }
+        }
+    }
+
     @Test("BY-06, BY-10: diary and fragment show it with its meals, to each reader within his topics and without its words") func shown()
         async throws
     {

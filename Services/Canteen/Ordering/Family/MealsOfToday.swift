@@ -36,7 +36,7 @@ struct MealsOfToday: Encodable, Sendable {
             guard !calendar.isDayOff(visit.today, for: child.classID), home?.cooking != .forNobody else { return [] }
             return eater.meals(of: served)
         }
-        return fragment(own.map { Meal($0, isUnordered: false, visit) }, of: id, on: visit.today, visit, pages)
+        return response(fragment(own.map { Meal($0, isUnordered: false, visit) }, of: id, on: visit.today, visit, pages))
     }
 
     /// A day's dishes, each meal with whether it is ordered.
@@ -46,21 +46,27 @@ struct MealsOfToday: Encodable, Sendable {
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             return try Places(of: child, on: day, in: tx).all
         }
-        let meals: [Meal] = own.map { place in
+        return response(html(of: own, child: id, on: day, visit, pages))
+    }
+
+    /// Returns the fragment for a child's places, which is empty without any.
+    static func html(of places: [Place], child: UUID, on day: Day, _ visit: Visit, _ pages: Pages) -> String {
+        let meals: [Meal] = places.map { place in
             let isUnordered: Bool = (!place.isOrdered || place.isKeptHome) && place.bill?.isPaid != true && place.atTill == nil
             var meal = Meal(place.served, isUnordered: isUnordered, visit)
             meal.isCancelled = place.absence?.cancelsForTrip == true || place.isKeptHome
             return meal
         }
-        return fragment(meals, of: id, on: day, visit, pages)
+        return fragment(meals, of: child, on: day, visit, pages)
     }
 
-    private static func fragment(_ meals: [Meal], of child: UUID, on day: Day, _ visit: Visit, _ pages: Pages) -> Answer {
+    private static func fragment(_ meals: [Meal], of child: UUID, on day: Day, _ visit: Visit, _ pages: Pages) -> String {
         let address: String = Routes.address("/canteen/children/{child}/menu", child, query: ["day": day])
         let today = MealsOfToday(meals: meals, address: address)
-        let text = meals.isEmpty ? nil : pages.render(today, template: "meals/today", language: visit.language)
-        return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
+        return meals.isEmpty ? "" : pages.render(today, template: "meals/today", language: visit.language) ?? ""
     }
+
+    private static func response(_ html: String) -> Answer { .bytes(Data(html.utf8), type: "text/html; charset=utf-8") }
 }
 
 extension MealsOfToday.Meal {

@@ -58,6 +58,11 @@ struct NotesInShort: Sendable {
         }
     }
 
+    /// Returns the fragment, which is empty without a note.
+    func html(_ days: ClosedRange<Day>, _ visit: Visit, _ pages: Pages) -> String {
+        pages.render(Fragment(absenceNotes: lines(days, visit)), template: "absence/short", language: visit.language) ?? ""
+    }
+
     static func answer(_ visit: Visit, _ database: Database, _ pages: Pages) async throws -> Answer {
         let id = try visit.uuid("child")
         let day = visit.query(query.day) ?? visit.today
@@ -67,7 +72,6 @@ struct NotesInShort: Sendable {
             guard let child = try Directory.child(id, in: tx) else { throw Problem.notFound }
             return try NotesInShort(of: child, days, powers, today: visit.today, in: tx)
         }
-        let text = pages.render(Fragment(absenceNotes: notes.lines(days, visit)), template: "absence/short", language: visit.language)
-        return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
+        return .bytes(Data(notes.html(days, visit, pages).utf8), type: "text/html; charset=utf-8")
     }
 }

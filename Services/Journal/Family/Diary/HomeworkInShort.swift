@@ -15,19 +15,27 @@ package struct HomeworkInShort: Encodable, Sendable {
 
     package static func add(to book: inout RouteBook, _ database: Database, _ pages: Pages) {
         book.get("/journal/children/{child}/homework-in-short", .seeDiary, about: .child(parameter: "child"), inputs: day) { visit in
-            let short = try await database.read(keepingPlans: true) { try HomeworkInShort(for: visit, in: $0) }
-            let text = short.tasks.isEmpty ? nil : pages.render(short, template: "diary/short", language: visit.language)
-            return .bytes(Data((text ?? "").utf8), type: "text/html; charset=utf-8")
+            let short = try await database.read(keepingPlans: true) { tx -> HomeworkInShort in
+                guard let child = try Directory.child(try visit.uuid("child"), in: tx) else { throw Problem.notFound }
+                return try HomeworkInShort(of: child, on: visit.query(day), for: visit, in: tx)
+            }
+            return .bytes(Data(short.html(visit, pages).utf8), type: "text/html; charset=utf-8")
         }
     }
 
-    private init(for visit: Visit, in tx: borrowing Transaction) throws {
-        guard let child = try Directory.child(try visit.uuid("child"), in: tx) else { throw Problem.notFound }
+    /// Returns the fragment, which is empty without homework.
+    func html(_ visit: Visit, _ pages: Pages) -> String {
+        tasks.isEmpty ? "" : pages.render(self, template: "diary/short", language: visit.language) ?? ""
+    }
+
+    /// Reads the homework of a day, or else of the next school day.
+    init(of child: ChildRecord, on asked: Day?, for visit: Visit, in tx: borrowing Transaction) throws {
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: child.schoolID, in: tx)
         let days: ChildDays = try ChildDays(of: child, snapshot.timetable(), in: tx)
         let stays: OwnStays = try OwnStays(of: child.id, in: tx)
-        let next: Day? = child.classID.flatMap { days.schoolDay(after: visit.today, in: $0, snapshot.timetable(only: $0), stays.groups) }
-        guard let day = visit.query(Self.day) ?? next, day >= visit.today, !child.hasLeft,
+        let wanted: Day? =
+            asked ?? child.classID.flatMap { days.schoolDay(after: visit.today, in: $0, snapshot.timetable(only: $0), stays.groups) }
+        guard let day = wanted, day >= visit.today, !child.hasLeft,
             let places = days.places, places.school(on: day) == child.schoolID
         else {
             // Earlier days are the diary's, and another school's homework is not his before he is there.

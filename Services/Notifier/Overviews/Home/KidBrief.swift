@@ -73,6 +73,8 @@ struct KidBrief: Encodable, Sendable {
     let spendingPath: String?
     /// The URL of the full statistics page, whose figures `KidView.statisticsPath` summarises.
     let statisticsPage: String?
+    /// Whether Journal and Canteen serve this child's fragments together with the family's others, as they do for a legal representative.
+    let batchesFragments: Bool
 }
 
 extension KidBrief {
@@ -89,6 +91,7 @@ extension KidBrief {
         let spends: Bool = day.isToday && day.sharing.isPupil && day.modules.has(.wallet)
         spendingPath = spends ? "/ledger/left-today" : nil
         isLive = day.isToday
+        batchesFragments = day.sharing.parentID != nil
         line = isEmpty ? nil : drawn.shortSVG(label: caption.isEmpty ? dayInWords : "\(caption). \(dayInWords)", caption: caption)
         nextLesson = (isEmpty ? day.next : nil).map { next in
             words.tr(

@@ -105,6 +105,38 @@ import Web
         }
     }
 
+    @Test("BY-10: a family's batch has what each fragment has, for the represented children whose meals are open only")
+    func batch() async throws {
+        try await serve()
+        try await Counter.story(canteen) { counter in
+            let (masha, timur, today): (UUID, UUID, Day) = (counter.canteen.masha, counter.canteen.timur, counter.canteen.today)
+            let asked: [(child: UUID, day: Day)] = [(masha, today), (timur, today), (timur, today + 30), (timur, today), (.v7(), today)]
+            let path: String = "/canteen/family-in-short?" + asked.map { "child=\($0.child.text)&day=\($0.day.iso)&" }.joined()
+            let cases: [(grant: Guardianship, isServed: Bool)] = [
+                (Guardianship(childID: masha, topics: [.meals], isPrimary: true), true),
+                (Guardianship(childID: masha, topics: [.diary], isPrimary: true), false),
+                (Guardianship(childID: masha, topics: [.meals], isPrimary: false), false),
+                (Guardianship(childID: masha, topics: [.meals], isPrimary: true, until: today - 1), false),
+                (Guardianship(childID: .v7(), topics: [.meals], isPrimary: true), false),
+            ]
+            for (grant, isServed) in cases {
+                let son: Guardianship = Guardianship(childID: timur, topics: Topic.allCases, isPrimary: true)
+                let rights: RightsChanged = RightsChanged(personID: .v7(), version: 1, roles: [], children: [grant, son])
+                try await counter.canteen.database.transaction { try Directory.apply([Told(rights)], in: $0) }
+                let parent: Browser = try await counter.reader(rights.personID)
+                let body: String = try await parent.get(path).body
+                var expected: [String?] = asked.map { _ in nil }
+                for index in (isServed ? 0 : 1)...3 {
+                    let (child, day): (UUID, Day) = asked[index]
+                    expected[index] = try await parent.get("/canteen/children/\(child.text)/meals-in-short?day=\(day.iso)").body
+                }
+                try expectEqual(JSONDecoder().decode([String?].self, from: Data(body.utf8)), expected)
+                #expect(body.contains("Борщ") && body.contains("Суп молочный") == isServed)
+            }
+            try await expectEqual(counter.mother().get(path + "day=" + today.iso).status, .badRequest)
+        }
+    }
+
     @Test("The class teacher says who eats otherwise; family and till follow at once")
     func choosing() async throws {
         try await serve()

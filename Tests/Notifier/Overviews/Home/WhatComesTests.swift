@@ -277,14 +277,15 @@ import Web
         let next: Substring = try #require(page.firstMatch(of: /(?s)home-next.*?<article/)).output
         let texts: [String] = [
             ">Понедельник</h2>", "Уроки с 8:00 до 10:45", "Отменён 2-й урок: История", "Замена на 3-м уроке: Труд → Музыка",
-            "контрольная: алгебра", "№ 231", "/meals-in-short?day=2026-11-23",
+            "контрольная: алгебра", "№ 231", "/meals-in-short?day=2026-11-23", "/canteen/family-in-short?child=\(school.masha.text)",
+            "/journal/family-in-short?part=homework&amp;child=\(school.masha.text)",
         ]
         for text in texts { #expect(next.contains(text), "\(text)") }
         #expect(page.contains("Вторник, 24 ноября — контрольная: алгебра") && !page.contains("left-today"))
         #expect(page.ranges(of: "id=\"set-\(school.masha.text)\"").count == 1 && !page.contains("home-lessons"))
         let own: String = try await home(school.masha, at: at(friday, 13))
         #expect(own.contains("<time>10:00–10:45</time> <span>Музыка</span> <small>кабинет 22</small>"))
-        #expect(own.contains("/ledger/left-today") && !own.contains("412,50"))
+        #expect(own.contains("/ledger/left-today") && !own.contains("412,50") && !own.contains("data-batch"))
         let aunt: String = try await home(school.aunt, at: at(friday + 2, 10))
         #expect(aunt.contains(">Завтра</h2>") && aunt.contains("Уроки с 8:00 до 10:45"))
         for text in ["№ 231", "Отменён", "контрольная", "meals-in-short"] { #expect(!aunt.contains(text), "\(text)") }
