@@ -32,6 +32,7 @@ package struct AnnounceClassDays {
         let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: transaction)
         let timetable = snapshot.timetable()
         let names = try TeacherNames(of: timetable, in: transaction).hidingFormer(from: today, in: transaction)
+            .tellingNamesakesApart(at: school, in: transaction)
         let (from, to) = (today - 6, today + Self.longestBreak)
         let stored = try transaction.records(
             """

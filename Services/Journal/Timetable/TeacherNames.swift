@@ -1,4 +1,5 @@
 import Directory
+import Events
 import Foundation
 import Kernel
 import Postgres
@@ -6,7 +7,7 @@ import Postgres
 /// The initials and surnames of the teachers whom a timetable names.
 /// Few pages show them, so they are read apart from it.
 struct TeacherNames: Sendable {
-    let byID: [UUID: String]
+    private(set) var byID: [UUID: String]
     /// Who has left, and the first day for whose lessons they are not named; nil where everybody is.
     private var hidden: (former: FormerTeachers, from: Day)?
 
@@ -20,6 +21,19 @@ struct TeacherNames: Sendable {
     func hidingFormer(from today: Day, in transaction: borrowing Transaction) throws -> TeacherNames {
         var names: TeacherNames = self
         names.hidden = (try FormerTeachers(among: Set(byID.keys), in: transaction), today)
+        return names
+    }
+
+    /// Returns the same names, but in full for those who share surname and initials with a colleague.
+    ///
+    /// Access finds a published lesson's teacher by this name, for the roll call.
+    func tellingNamesakesApart(at school: UUID, in transaction: borrowing Transaction) throws -> TeacherNames {
+        guard !byID.isEmpty else { return self }
+        let staff: [PersonRecord] = try Directory.staff(ofSchool: school, roles: Set(Role.ofSchools), in: transaction)
+        var names: TeacherNames = self
+        for namesakes in Dictionary(grouping: staff, by: \.name.initials).values where namesakes.count > 1 {
+            for person in namesakes where byID[person.id] != nil { names.byID[person.id] = person.name.full }
+        }
         return names
     }
 

@@ -68,12 +68,11 @@ struct ExpectedByLessons: Sendable {
         for pupil in pupils {
             days[school.buildingID(of: pupil), default: PupilsDay(lessons: [])].afternoon.meetings += afternoons[pupil.id]?.meetings ?? []
         }
+        let groups: Set<UUID> = Set(afternoons.values.flatMap(\.meetings).compactMap(\.groupID))
+        let leaders: [UUID: [GroupTeacher]] = try Directory.teachers(of: Array(groups), on: day, in: tx)
         for (building, held) in days {
             for teacher in staff where reason(for: teacher.id, in: building) != nil {
-                let key: UUID = PupilsDay.Lesson.key(ofTeacher: teacher.name.initials, at: school.id)
-                var taught: PupilsDay = PupilsDay(lessons: held.lessons.filter { $0.teachers?.contains(key) == true })
-                taught.afternoon.meetings = held.afternoon.meetings.filter { $0.teachers?.contains(key) == true }
-                let spans: [Range<Int>] = taught.minutesAtSchool()
+                let spans: [Range<Int>] = Self.part(of: held, taughtBy: teacher, leaders, at: school.id).minutesAtSchool()
                 if !spans.isEmpty { minutes[building, default: [:]][teacher.id] = spans }
             }
         }
@@ -92,6 +91,19 @@ struct ExpectedByLessons: Sendable {
                 if !hours.isEmpty { people[building, default: [:]][person] = Entry(reason: reason, hours: hours) }
             }
         }
+    }
+
+    /// Returns a teacher's lessons and meetings. A meeting names only a substitute; without one, its group's teachers hold it.
+    private static func part(
+        of held: PupilsDay, taughtBy teacher: PersonRecord, _ leaders: [UUID: [GroupTeacher]], at school: UUID
+    ) -> PupilsDay {
+        let keys: [UUID] = [teacher.name.initials, teacher.name.full].map { PupilsDay.Lesson.key(ofTeacher: $0, at: school) }
+        var taught: PupilsDay = PupilsDay(lessons: held.lessons.filter { $0.teachers?.contains(where: keys.contains) == true })
+        taught.afternoon.meetings = held.afternoon.meetings.filter { meeting in
+            if let substitutes = meeting.teachers { return substitutes.contains(where: keys.contains) }
+            return meeting.groupID.flatMap { leaders[$0] }?.contains { $0.personID == teacher.id } == true
+        }
+        return taught
     }
 
     /// Returns the buildings whose gates do not know who is inside.

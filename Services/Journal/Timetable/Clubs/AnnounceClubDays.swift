@@ -45,9 +45,10 @@ package struct AnnounceClubDays {
     }
 
     private static func slot(_ meeting: ClubTimetable.Meeting, in transaction: borrowing Transaction) throws -> LessonSlot {
-        let substitutes: [PersonRecord] =
-            meeting.change?.kind == .replaced ? Array(try Directory.people(meeting.teachers, in: transaction).values) : []
-        let teacher: String? = substitutes.isEmpty ? nil : substitutes.map(\.name.initials).sortedByName().joined(separator: ", ")
+        let substitutes: [UUID: PersonRecord] =
+            meeting.change?.kind == .replaced ? try Directory.people(meeting.teachers, in: transaction) : [:]
+        let names: TeacherNames = try TeacherNames(substitutes).tellingNamesakesApart(at: meeting.group.schoolID, in: transaction)
+        let teacher: String? = substitutes.isEmpty ? nil : Array(names.byID.values).sortedByName().joined(separator: ", ")
         return LessonSlot(
             lessonID: meeting.id, number: meeting.number, startsAt: meeting.time.starts, endsAt: meeting.time.ends,
             subject: meeting.group.title, room: meeting.room, teacher: teacher, isCancelled: meeting.isCancelled, isClub: true,

@@ -108,6 +108,28 @@ import Testing
         }
     }
 
+    @Test("without a gate, a group's teacher is expected at its meeting unless somebody else holds it, even a namesake")
+    func groupsTeacher() async throws {
+        try await school.open()
+        try await teach()
+        try await site.publish([2: []])
+        let group: GroupChanged = GroupChanged(
+            groupID: .v7(), schoolID: school.school, version: 1, kind: .club, title: "ГПД", subject: "ГПД", classIDs: [],
+            members: [GroupMember(personID: school.masha)], teachers: [GroupTeacher(personID: school.teacher, subject: "ГПД")])
+        try await site.database.transaction { try Directory.apply([Told(group)], in: $0) }
+        let cases: [(Int64, String?, Bool)] = [(1, nil, true), (2, "Ветрова Алла", false), (3, "Ветрова Анна", true)]
+        for (version, substitute, isExpected) in cases {
+            let meeting: LessonSlot = LessonSlot(
+                lessonID: .v7(), number: 15, startsAt: SchoolWithOnlineGate.time("15:00"), endsAt: SchoolWithOnlineGate.time("17:00"),
+                subject: "ГПД", teacher: substitute, isCancelled: false, isClub: true, groupID: group.groupID)
+            try await site.publish([version: [meeting]], of: group.groupID)
+            let expected: ExpectedByLessons? = try await site.database.read { tx in
+                try Directory.school(school.school, in: tx).map { try ExpectedByLessons(at: $0, site.at("16:00"), in: tx) }
+            }
+            #expect((expected?.people[school.school]?[school.teacher] != nil) == isExpected, "\(version)")
+        }
+    }
+
     @Test("each building has its own roll call, and one without a gate expects those who have lessons and are not absent")
     func withoutGate() async throws {
         try await school.story { [self] client in

@@ -17,8 +17,8 @@ struct PupilsDay: Sendable, Equatable {
         var id: UUID?
         var subject: String?
 
-        /// Returns the key of a teacher, whom Journal names only by initials and surname. No name is stored here.
-        static func key(ofTeacher initials: String, at school: UUID) -> UUID { .derived(from: school, initials.filter(\.isLetter)) }
+        /// Returns the key of a teacher, whom Journal names by initials and surname, or a namesake in full. No name is stored here.
+        static func key(ofTeacher name: String, at school: UUID) -> UUID { .derived(from: school, name.filter(\.isLetter)) }
     }
 
     /// The range of lessons that a parent's note says the pupil will miss; a nil end is open.
