@@ -56,6 +56,8 @@ struct GroupPage: Page {
     let newTeacher: String?
     /// The group's weekly hours; nil for a class and its subgroups, whose hours are in the timetable.
     let weekly: GroupHours?
+    /// What its teachers and pupils have elsewhere during those hours; empty for a reader who can change neither.
+    let overlaps: [String]
     /// Links that choose the class to add pupils from; nil if the user cannot add pupils to this group by hand.
     let homes: LinkRow?
     /// The class that was chosen.
@@ -111,6 +113,7 @@ extension GroupPage {
         weekly = read.hours.map { hours in
             GroupHours(hours, on: read.day, mayChange: read.mayChangeHours, form.ifSent(visit.path.hasSuffix("/hours")))
         }
+        overlaps = read.overlaps?.sentences(read.people, read.classes, visit) ?? []
         self.homes =
             read.mayManage && read.isListed
             ? LinkRow(
@@ -233,6 +236,7 @@ extension GroupPage {
         /// The group's weekly hours; nil for a class and its subgroups.
         let hours: [ClubTimetable.Hours]?
         let mayChangeHours: Bool
+        let overlaps: GroupOverlaps?
         /// Whether pupils are added and taken out by hand.
         let isListed: Bool
 
@@ -257,6 +261,8 @@ extension GroupPage {
                 try mayManage && Directory.decide(viewer, .administer, about: .school(record.schoolID), on: today, in: tx) == .allowed
             let isClub = ClubLessons.kinds.contains(record.kind)
             hours = try isClub ? ClubTimetable.of(school: record.schoolID, in: tx).hours[group] ?? [] : nil
+            let isChecked: Bool = powers.may(.manageGroups, group) && isClub
+            overlaps = try isChecked ? GroupOverlaps(of: record, members: members, from: day, in: tx) : nil
             mayChangeHours = try mayManage && ClubTimetable.hasOwnHours(record, in: tx)
             staff = try mayManage ? Directory.staff(ofSchool: record.schoolID, roles: StudyGroups.teacherRoles, in: tx) : []
             let isListed = !record.kind.takesWholeClasses && record.kind != .subgroup

@@ -191,6 +191,41 @@ import Web
         }
     }
 
+    @Test("A group's page warns while its pupils or a teacher, even one appointed later, have lessons at its hours")
+    func overlaps() async throws {
+        try await story { [self] client in
+            let director: Browser = try await school.reader(school.director, client)
+            let page: String = "/journal/groups/\(chess.text)"
+            func warnings(at times: String?) async throws -> [Bool] {
+                if let times {
+                    try await expectEqual(director.post("\(page)/hours", ["times": times, "from": "2026-11-23"]).status, .seeOther)
+                }
+                let body: String = try await director.get(page).body
+                return ["пересекается", "Ученики в это время", "ведёт занятие"].map { body.contains($0) }
+            }
+            try await expectEqual(warnings(at: "ср 10:00–11:00"), [true, true, false])
+            try await school.database.transaction { tx in
+                _ = try GroupPeople.appoint(school.biologist, chess, teaching: "Шахматы", from: nil, in: tx)
+                try GroupStates.changed([chess], in: tx)
+            }
+            try await expectEqual(warnings(at: nil), [true, true, true])
+            try await expectEqual(warnings(at: "ср 10:10–11:00"), [false, false, false])
+        }
+    }
+
+    @Test("Published lessons name a teacher in full if a colleague has her surname and initials") func namesakes() async throws {
+        try await school.open()
+        let namesake: PersonChanged = PersonChanged(
+            personID: school.stranger, version: 2, name: PersonName(surname: "Ветрова", given: "Алла", patronymic: "Павловна"),
+            gender: .female, accent: .sea, rosterNumber: "S3", schoolID: school.school, isPupil: false, ended: false)
+        let days: [JSON<[LessonSlot]>] = try await school.database.transaction { tx in
+            try Directory.apply([Told(namesake)], in: tx)
+            try AnnounceClassDays(school: school.school).run(at: School.noon, in: tx, outbox: school.outbox)
+            return try tx.rows("select lessons from class_day where class_id = \(school.schoolClass)", as: JSON<[LessonSlot]>.self)
+        }
+        #expect(Set(days.flatMap(\.value).compactMap(\.teacher)) == ["Ветрова Анна Петровна", "И.\u{A0}П.\u{A0}Громова"])
+    }
+
     @Test("An organiser without teachers is led to enter one, and can then name him") func organiser() async throws {
         try await palace.open()
         let organiser = UUID.v7()
