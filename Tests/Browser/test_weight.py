@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+import re
 import ssl
 from urllib.parse import urlsplit
 
@@ -9,6 +10,7 @@ import pytest
 from conftest import PHONE, Visitor, signed_in_state
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat
+from playwright.sync_api import expect
 
 FIRST_BYTES, FIRST_REQUESTS = 150_000, 24
 REPEATED_BYTES, REPEATED_REQUESTS = 30_000, 12
@@ -64,6 +66,13 @@ class Wire:
         return {one for one, said in self.asked.items() if said.get("type") == "EventSource"}
 
 
+def fragments(page):
+    """The contents of the home page's unfolded fragments by their addresses, once all have loaded."""
+    expect(page.locator("[data-fragment][aria-busy]")).to_have_count(0)
+    places = page.locator("[data-fragment*='-in-short']")
+    return dict(places.evaluate_all("places => places.map(place => [place.dataset.fragment, place.innerHTML])"))
+
+
 @pytest.mark.parametrize(("who", "path"), [("guardian", "/"), ("pupil", "/journal/diary"), ("subjectTeacher", None)])
 def test_a_page_is_light_at_first_and_lighter_again(demo, caching, visitor, who, path):
     if path is None:
@@ -79,13 +88,29 @@ def test_a_page_is_light_at_first_and_lighter_again(demo, caching, visitor, who,
     assert sum(size for _, size in first) <= FIRST_BYTES and len(dict(first)) == len(first) <= FIRST_REQUESTS, first
     assert any(address.endswith(".woff2") for address, _ in first)
     if path == "/":
-        # Three requests: the page, one stream, and a child's homework. The next day's meals and absence notes come only when there are any.
+        # The page, one stream, and one request to Journal. In the evening one to Canteen brings the next day's meals.
         asked = wire.dynamic()
         assert [one for one in asked if not one.endswith("-in-short")] == ["/", "/notifier/live"], asked
-        assert len(asked) == 2 + wire.page.locator("[data-fragment*='-in-short']").count(), asked
+        services = {address.split("/")[1] for address in fragments(wire.page)}
+        assert len(asked) == 2 + len(services) <= 4, asked
     assert len(dict(again)) == len(again) <= REPEATED_REQUESTS, again
     assert sum(size for _, size in again) <= REPEATED_BYTES, again
     print(who, len(first), sum(size for _, size in first), len(again), sum(size for _, size in again))
+
+
+@pytest.mark.parametrize(("status", "expected"), [(200, ["batch", "single"]), (404, ["single", "single"])])
+def test_a_fragment_that_its_batch_lacks_is_requested_by_itself(demo, caching, status, expected):
+    """An older service answers a batch with 404."""
+    page = Wire(demo, caching, "guardian").visitor.go("/")
+    page.route(re.compile(r"/batch\?child=1&day=1&child=2&day=2$"), lambda route: route.fulfill(status=status, json=["batch", None]))
+    page.route(re.compile(r"/single\?"), lambda route: route.fulfill(body="single"))
+    page.evaluate("""() => [1, 2].forEach(number => {
+        const place = document.body.appendChild(document.createElement('div'));
+        Object.assign(place.dataset, {fragment: `/single?day=${number}`, batch: `/batch?child=${number}`});
+        fill(place);
+    })""")
+    expect(page.locator("[data-batch^='/batch']")).to_have_text(expected)
+    page.context.close()
 
 
 def test_a_tatar_or_yakut_name_brings_the_whole_font(demo, caching):
