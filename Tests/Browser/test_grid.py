@@ -134,6 +134,8 @@ def test_another_lesson_is_typed_in_place_and_its_marks_change_only_by_enter(vis
 def test_two_editors_of_one_cell_choose_while_the_other_cells_are_saved(visitor: Any) -> None:
     page = open_book(visitor("class-teacher"), "Математика")
     other = visitor("director").go(page.url)
+    second_tab = page.context.new_page()
+    second_tab.goto(page.url)
     free = [[mark for mark in "345" if mark != value] for value in values(page)[20:23]]
     for editor, keys in ((other, free[0][0] + free[1][0]), (page, "".join(marks[1] for marks in free))):
         editor.locator(CELLS).nth(20).click()
@@ -142,11 +144,31 @@ def test_two_editors_of_one_cell_choose_while_the_other_cells_are_saved(visitor:
             settle(other)
     questions = page.get_by_role("alert").filter(has_text="Кто изменил")
     expect(questions).to_have_count(2)
+    expect(second_tab.get_by_role("alert").filter(has_text="Кто изменил")).to_have_count(2)
+    expect(second_tab.locator(".grid-state")).not_to_contain_text("Записываем")
     questions.first.get_by_role("button", name=f"Оставить «{free[0][0]}»").click()
     questions.get_by_role("button", name=f"Записать «{free[1][1]}»").click()
     settle(page)
+    settle(second_tab)
     other.reload()
     assert values(page)[20:23] == values(other)[20:23] == [free[0][0], free[1][1], free[2][1]]
+
+
+def test_a_mistyped_digit_is_refused_in_its_own_cell_and_the_column_goes_on(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    page.locator(CELLS).nth(2).click()
+    page.keyboard.type("54635")
+    assert values(page)[2:7] == list("54635")
+    refusal, ahead = page.get_by_role("alert").filter(has_text="«6»"), page.get_by_role("button", name="Да, сохранить за этот")
+    expect(refusal.or_(ahead).first).to_be_visible(timeout=60_000)
+    if ahead.count():
+        ahead.click()
+    expect(refusal).to_be_visible(timeout=60_000)
+    page.locator(CELLS).nth(4).click()
+    page.keyboard.type("5")
+    settle(page)
+    page.reload()
+    assert values(page)[2:7] == list("54535")
 
 
 def test_a_pasted_column_stands_beside_the_names_until_it_is_accepted(visitor: Any) -> None:

@@ -1,17 +1,27 @@
 import assert from "node:assert/strict";
-import { continued, copiedCells, isLabel, tidied, wholeEntry } from "../../../Services/Journal/Views/assets/grid/typing.js";
+import {
+  collectedEntries,
+  continued,
+  copiedCells,
+  isLabel,
+  tidied,
+  wholeEntry,
+} from "../../../Services/Journal/Views/assets/grid/typing.js";
 
 /**
  * Returns the cells of a column after some keys, separated by «|».
  * @param {string} keys
  */
 function column(keys) {
+  /** @type {string[]} */
   const cells = [];
   let text = "";
   for (const key of keys) {
     const longer = !text && cells.length ? continued(cells[cells.length - 1], key) : null;
     if (longer) cells.pop();
     text = longer ?? text + key;
+    cells.push(...collectedEntries(text) ?? [text]);
+    text = cells.pop() ?? "";
     const whole = wholeEntry(text, false);
     if (whole) cells.push(whole);
     if (whole) text = "";
@@ -33,6 +43,11 @@ Deno.test("keys fill a column alike in both layouts, and a sign goes back to its
     "517/20": "5|17/20",
     "20/25": "20/25",
     "=25/35": "25/35",
+    "54635": "5|4|6|3|5|",
+    "65-6y4": "6|5-|6|н|4|",
+    "51435": "5|1|4|3|5|",
+    "65/80": "65/80",
+    "100/120": "100/120",
     "н+-": "н|+-",
   };
   for (const [keys, cells] of Object.entries(expected)) assert.equal(column(keys), cells);

@@ -5,7 +5,7 @@ import "../keypad/backlog.js";
 import { advise, endPaste, focusQuestion, hasPasted, panel, phrases, showNotices } from "./notices.js";
 import { finishCell, isSending, isWaiting, keepHolding, prolongHolding, queues, release, save, startSaving, undo } from "./saving.js";
 import { book, cellOf, cells, enter, fillField, form, labelOf, rows, showOpenLesson, words } from "./table.js";
-import { continued, tidied, wholeEntry } from "./typing.js";
+import { collectedEntries, continued, tidied, wholeEntry } from "./typing.js";
 
 /** @import { Cell } from "./table.js" */
 
@@ -70,6 +70,22 @@ function moveOnIfWhole(cell) {
   passed = next && { cell, text };
 }
 
+/**
+ * Gives each entry that has collected in a cell to its own pupil, and returns the cell of the last one.
+ * @param {Cell} first
+ */
+function spreadDown(first) {
+  const entries = collectedEntries(first.field?.value ?? "") ?? [];
+  const targets = entries.map((_, step) => below(first, step));
+  if (targets.some((cell) => !cell || cell.isShut || needsEnter(cell))) return first;
+  // Leaving a cell saves it.
+  targets.forEach((cell, step) => {
+    if (step) enter(cell);
+    if (cell.field) cell.field.value = entries[step];
+  });
+  return targets.pop() ?? first;
+}
+
 book.addEventListener("input", (event) => {
   let cell = cellOf(event.target);
   if (!cell?.field) return;
@@ -86,7 +102,7 @@ book.addEventListener("input", (event) => {
   passed = undefined;
   cell.field?.classList.toggle("long", cell.field.value.length > 3);
   advise(needsEnter(cell) && isEdited(cell) ? phrases.needsEnter : "");
-  if (isKey) moveOnIfWhole(cell);
+  if (isKey) moveOnIfWhole(spreadDown(cell));
 });
 
 book.addEventListener("focusout", ({ target, relatedTarget }) => {

@@ -332,6 +332,6 @@ export function startSaving() {
     const before = JSON.parse(oldValue ?? "null")?.presses ?? [];
     const left = queue.read().map(({ token }) => token);
     const gone = before.filter(({ token }) => !left.includes(token));
-    if (gone.length) refresh(queue, gone.filter((press) => press.mayHaveArrived));
+    if (queue.adoptRefusals() || gone.length) refresh(queue, gone.filter((press) => press.mayHaveArrived));
   });
 }

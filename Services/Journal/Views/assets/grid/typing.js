@@ -30,6 +30,17 @@ export function continued(entry, key) {
 }
 
 /**
+ * Returns the entries of several pupils that have collected in one cell, or null while the text can still become points.
+ * A mistyped «6» holds the cursor, because it may belong to «26/30». Without the slash each key was one pupil's.
+ * @param {string} text
+ */
+export function collectedEntries(text) {
+  const isRun = /^(1\d|[02-9])\d[-+\d]$/.test(text) || (/^\d+.$/.test(text) && letters.has(text.slice(-1).toLowerCase()));
+  // A comma is «б» in the Latin layout, but also half a point.
+  return isRun && !text.endsWith(",") ? text.match(/.[-+]?/g) : null;
+}
+
+/**
  * Returns a field's text as it is saved. A leading «=» only keeps the cursor in the cell, as in «=25/30».
  * @param {string} text
  */

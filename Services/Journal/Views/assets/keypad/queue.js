@@ -174,13 +174,23 @@ export class PressQueue {
    */
   amend(press, changes) {
     this.refusals.delete(press.token);
-    this.edit((all) => all.map((one) => (one.token === press.token ? { ...one, ...changes } : one)));
+    this.edit((all) => all.map((one) => (one.token === press.token ? { ...one, refusal: undefined, ...changes } : one)));
   }
 
   /** Goes on after the teacher has amended or dropped a refused press. */
   resume() {
     this.stopped = null;
     return this.send();
+  }
+
+  /** Takes over the refusals that another tab has received or answered, and returns whether there were any. */
+  adoptRefusals() {
+    const changed = this.read().filter(({ token, refusal }) => Boolean(refusal) !== this.refusals.has(token));
+    for (const press of changed) {
+      if (press.refusal) this.refusals.set(press.token, { ...press.refusal, press });
+      else this.refusals.delete(press.token);
+    }
+    return changed.length > 0;
   }
 
   /** Returns the refusals that wait for the teacher. */
@@ -263,8 +273,9 @@ export class PressQueue {
    * @param {Stop} stop
    */
   setAside(stop) {
-    const { press } = stop;
+    const { press, ...refusal } = stop;
     if (press?.cell && this.read().some(({ token, body }) => token === press.token && body === press.body)) {
+      this.amend(press, { refusal });
       this.refusals.set(press.token, stop);
     }
   }
