@@ -16,7 +16,7 @@ import another_clock  # type: ignore[import-not-found]
 from stack.build import build_services
 from stack.supervisor import is_alive
 
-#: A Wednesday in the middle of the second quarter, after the lessons in Moscow. The first quarter has its results by then.
+#: A Wednesday in the middle of the second quarter, after the first shift in Moscow. The first quarter has its results by then.
 MOMENT = datetime.datetime(2026, 12, 2, 13, 5, tzinfo=datetime.UTC)
 #: Never ZVONOK_RUN, which may name an installation that somebody needs: this folder is wiped.
 FOLDER = ROOT / ".run-pictures"
