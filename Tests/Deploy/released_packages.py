@@ -1,6 +1,6 @@
-"""`deploy/test Packages`: a school that was set up from the last release's packages installs today's over them.
+"""`deploy/test Packages`: a school that was set up from a release's packages installs today's over them.
 
-The tests are one story, in their order.
+The tests are one story, in their order. It is played for each of the last two releases.
 """
 
 import json
@@ -8,7 +8,7 @@ import os
 import shutil
 import subprocess
 import uuid
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
@@ -25,24 +25,41 @@ PUPILS = [("P1", "Агеев", "Иван"), ("P2", "Белов", "Олег"), ("
 POST = """async ([address, form]) => (await fetch(address, {method: "POST", body: new URLSearchParams(form)})).status"""
 
 
-def released_packages() -> list[Path]:
+def released_packages(commit: str) -> list[Path]:
     """As that commit's own script packs them."""
-    commit = release.COMMITS[-1]
     sources = release.sources(commit)
     subprocess.run(["deploy/package"], cwd=sources, env=os.environ | {"ZVONOK_BIN": str(release.build(commit))}, check=True)
     return sorted((sources / ".build" / "packages").glob("*.deb"))
 
 
+@pytest.fixture(scope="module", params=[release.COMMITS[-1], release.COMMITS[-2]])
+def commit(request: pytest.FixtureRequest) -> str:
+    return request.param
+
+
 @pytest.fixture(scope="module")
-def story() -> Iterator[Story]:
-    with on_bare_debian("released-packages", released_packages) as told:
+def story(commit: str) -> Iterator[Story]:
+    with on_bare_debian(f"packages-{commit}", lambda: released_packages(commit)) as told:
         yield told
 
 
 @pytest.fixture(scope="module")
-def director(story: Story) -> Iterator[Page]:
-    with browser_beside(story) as new_page:
-        yield new_page()
+def new_page(story: Story) -> Iterator[Callable[[], Page]]:
+    with browser_beside(story) as opens:
+        yield opens
+
+
+@pytest.fixture(scope="module")
+def director(new_page: Callable[[], Page]) -> Page:
+    return new_page()
+
+
+def sign_director_in(story: Story, page: Page, commit: str) -> None:
+    """A school that 0.3.0 has founded does not require the second step."""
+    if commit == "840b9156":
+        sign_in(page, story.login, PASSWORD)
+    else:
+        story.sign_in(page, story.login, who="director")
 
 
 def top_up(story: Story, director: Page, receipt: str) -> None:
@@ -56,7 +73,7 @@ def balance(story: Story) -> int:
     return int(story.sql("select sum(balance) from ledger.meals_account"))
 
 
-def test_a_school_works_on_the_last_release(story: Story, director: Page) -> None:
+def test_a_school_works_on_the_release(story: Story, director: Page, commit: str) -> None:
     story.type("apt install -y ./zvonok-*.deb")
     story.start_servers()
     story.type("zvonok-setup --host")
@@ -71,7 +88,8 @@ def test_a_school_works_on_the_last_release(story: Story, director: Page) -> Non
     story.gate = json.loads(story.type("access register-device").splitlines()[-1])
     story.pass_the_turnstile()
     office.enter_mother(story)
-    sign_in(director, office.enter_director(story), PASSWORD)
+    story.login = office.enter_director(story)
+    sign_director_in(story, director, commit)
     top_up(story, director, "1")
     assert balance(story) == 100_00
 
@@ -94,6 +112,14 @@ def test_apt_and_one_command_upgrade_it(story: Story) -> None:
     assert "backed up" not in story.type("zvonok-setup") and story.first.starts() == []
 
 
+def test_going_back_is_refused_and_changes_nothing(story: Story) -> None:
+    """The programs of releases before 1.1.0 accept no newer schema."""
+    refused = story.first.attempt("zvonok-setup --back ledger")
+    assert refused.returncode == 1 and "cannot go back to" in refused.stdout and "too old" in refused.stdout, refused.stdout
+    assert story.first.starts() == []
+    assert story.first.run("dpkg-query --show zvonok-ledger").split()[1] == f"1:{story.command('ledger --version').strip()}"
+
+
 def test_session_turnstile_and_money_go_on(story: Story, director: Page) -> None:
     assert director.goto("/identity/profile").status == 200 and "sign-in" not in director.url
     story.pass_the_turnstile()
@@ -105,7 +131,10 @@ def test_session_turnstile_and_money_go_on(story: Story, director: Page) -> None
     assert f"The books are right: {len(PUPILS) + 2} accounts" in story.type("ledger verify")
 
 
-def test_it_gives_papers_the_export_and_a_digest(story: Story, director: Page) -> None:
+def test_it_gives_papers_the_export_and_a_digest(story: Story, new_page: Callable[[], Page], commit: str) -> None:
+    """She signs in anew, with the password and the authenticator that the release has stored."""
+    director = new_page()
+    sign_director_in(story, director, commit)
     office.expect_the_export(story, director)
     office.expect_papers(story, director)
     with story.relay() as next_letter:

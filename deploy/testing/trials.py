@@ -57,7 +57,7 @@ TRIALS = [
     Trial("Cluster", "a school day while machines are killed, frozen and cut off, as deploy/cluster; as root", "[FAULT …]",
           program=("deploy/cluster",)),
     Trial("Cluster upgrade", "a school day while each of the last three releases is upgraded in a random order; as root"),
-    Trial("Packages", "the Debian packages on a bare Debian as the manual says, and over those of the last release; as root",
+    Trial("Packages", "the Debian packages on a bare Debian as the manual says, and over those of the last two releases; as root",
           program=(*PYTEST, "Tests/Deploy/packages.py", "Tests/Deploy/released_packages.py")),
 ]
 
