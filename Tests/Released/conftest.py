@@ -20,9 +20,17 @@ def is_installed(released: Path, config: pytest.Config) -> bool:
     return released == VERSIONS[-1] or not config.getoption("--only-newest-installed")
 
 
+def is_left_out(item: pytest.Function, config: pytest.Config) -> bool:
+    if "whole_school" in item.fixturenames and config.getoption("--only-newest-installed"):
+        return True
+    if item.originalname == "test_the_whole_school_has_the_figures_that_it_had":
+        # Format 1 has no averages, reports or acts.
+        return item.callspec.params["released"] == VERSIONS[0]
+    return "installation" in item.fixturenames and not is_installed(item.callspec.params["released"], config)
+
+
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
-    left_out = [
-        item for item in items if "installation" in item.fixturenames and not is_installed(item.callspec.params["released"], config)]
+    left_out = [item for item in items if is_left_out(item, config)]
     config.hook.pytest_deselected(items=left_out)
     items[:] = [item for item in items if item not in left_out]
 

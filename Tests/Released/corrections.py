@@ -15,8 +15,8 @@ class Correction:
     losses: list[str]
 
 
-def of(released: Path) -> list[Correction]:
-    return [Correction(**entry) for entry in tomllib.loads((released / "corrected.toml").read_text()).get("corrected", [])]
+def of(released: Path, table: str = "corrected") -> list[Correction]:
+    return [Correction(**entry) for entry in tomllib.loads((released / "corrected.toml").read_text()).get(table, [])]
 
 
 def unexplained(losses: list[str], corrections: list[Correction]) -> list[str]:

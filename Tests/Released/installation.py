@@ -109,11 +109,14 @@ class Installation(StoredData):
             self.restore(released)
         finally:
             self.supervisor.stop()
-        self.deploy("up", "--empty", "--detach", "--for-tests")
+        self.start()
         os.environ["ZVONOK_DEMO"] = str(self.layout.demo)
         self.demo = Demo()
         self.demo.save(family=self.facts["family"], zone=self.facts["zone"])
         self.sign_ins(self.facts["people"])
+
+    def start(self) -> None:
+        self.deploy("up", "--empty", "--detach", "--for-tests")
 
     def sign_ins(self, people: dict[str, str]) -> None:
         """Everybody of the released demo gets a password that is known here; logins stay."""

@@ -1,6 +1,7 @@
 """The comparison itself: it finds what is lost, and an exception excuses what it names alone."""
 
 import corrections
+import figures
 import pages
 from corrections import Correction
 
@@ -14,6 +15,18 @@ def test_marks_keep_their_figures_and_other_pages_their_fields():
     assert pages.lost(kept, {MARKS: {"marks": [{"value": "5"}, {"value": "4"}], "count": 2}, HOME: {"rows": [{"sum": "12 ₽"}]}}) == [
         f"{MARKS}: .marks[].value is no longer 5", f"{MARKS}: .count is no longer 3", f"{HOME}: no field .rows[].note"]
     assert pages.lost(kept, {MARKS: marks, HOME: 404}) == [f"{HOME}: answered 200, now 404"]
+
+
+def test_a_figure_may_not_move_vanish_or_appear():
+    def results(**marks):
+        return {"subjects": [{"name": name, "marks": [{"value": value} for value in values]} for name, values in marks.items()]}
+
+    page = "director /journal/children/1/results?period=2026-1"
+    kept = {page: figures.of(page, results(music="54", art="3"))}
+    assert figures.changed(kept, {page: results(art="3", music="54") | {"newer": {"value": 1}}}) == []
+    assert figures.changed(kept, {page: results(music="5", art="34")}) == [
+        f"{page}: .subjects[music].marks[1].value was 4, is None", f"{page}: .subjects[art].marks[1].value was None, is 4"]
+    assert figures.changed({page: {}}, {page: 404}) == [f"{page}: status was None, is 404"]
 
 
 def test_an_exception_excuses_what_it_names_and_needs_its_reason():

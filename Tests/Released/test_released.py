@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 import contextlib
+import datetime
 import gzip
 import json
+from collections import Counter
 from pathlib import Path
 from typing import Any
 
 import corrections
+import figures
 import interface
 import pages
 import pytest
-from installation import ROOT, SERVICES, VERSIONS, Installation, StoredData
+from installation import ROOT, SERVICES, VERSIONS, Demo, Installation, StoredData
+from saved_rows import Entry, SavedRows, in_diary
 from stack import copies, servers, services
 
 
@@ -107,6 +111,58 @@ def assert_copies_equal_their_owners(installation: Installation) -> None:
 
 def test_every_copy_equals_its_owner_without_a_command(installation: Installation) -> None:
     assert_copies_equal_their_owners(installation)
+
+
+@pytest.fixture(scope="session")
+def whole_school(installation: Installation, answers: dict[str, Any]) -> Demo:
+    """The services after catching up, for the tests that ask for every pupil's pages. Only the long trial runs those."""
+    services.wait_until_caught_up(installation.layout)
+    return installation.demo
+
+
+def test_the_whole_school_has_the_figures_that_it_had(whole_school: Demo, released: Path) -> None:
+    before = kept(released, "figures")
+    changed = corrections.unexplained(figures.changed(before, pages.asked(whole_school, before)), corrections.of(released, "figures"))
+    assert before and not changed, "\n".join(changed[:200])
+
+
+def test_every_saved_mark_and_absence_is_in_the_diary_at_its_lesson(whole_school: Demo, released: Path) -> None:
+    saved = SavedRows(released).entries(figures.school_of(whole_school))
+    weeks = {(child, day - datetime.timedelta(day.weekday())) for child, day, _, _ in saved}
+    wanted = {f"director /journal/children/{child}/diary?week={monday}": (child, monday) for child, monday in weeks}
+    shown = Counter[Entry]()
+    for page, diary in pages.asked(whole_school, wanted).items():
+        assert not isinstance(diary, int), page
+        shown.update(in_diary(*wanted[page], diary))
+    assert saved and shown == saved, f"lost: {list(saved - shown)[:50]}\nnew: {list(shown - saved)[:50]}"
+
+
+def test_every_saved_balance_stays(whole_school: Demo, released: Path) -> None:
+    """The books are saved whole. An account whose holder is not saved has no page, so its row is read."""
+    rows = SavedRows(released)
+    saved = rows.balances()
+    today = {person: int(balance) for person, balance in whole_school.ask("select person_id, balance from ledger.meals_account")}
+    # Staff get empty accounts when a release before 1.0.0 is upgraded.
+    assert today == dict.fromkeys(today, 0) | saved
+    wanted = {f"accountant /ledger/children/{child}/balance": saved[child] for child in rows.pupils(figures.school_of(whole_school))}
+    assert wanted and {page: answer["purse"]["balance"] for page, answer in pages.asked(whole_school, wanted).items()} == wanted
+
+
+def test_every_supplier_is_owed_what_the_saved_books_say(whole_school: Demo, released: Path) -> None:
+    rows, school, accountant = SavedRows(released), figures.school_of(whole_school), whole_school.signed_in("accountant")
+
+    def page(address: str) -> Any:
+        return pages.answer_of(accountant, f"{whole_school.facts['address']}/ledger/schools/{school}/{address}")
+
+    (served,) = rows.credited(school, "supplier").values()
+    months = {row["business_on"][:7] for row in rows.table("ledger.transfer") + rows.table("ledger.charge")} - {r"\N"}
+    assert sum(page(f"act?month={month}")["total"]["amount"] for month in months) == served
+    assert page("supplier")["debt"] == served - rows.paid_to_caterer(school)
+    providers, names = page("providers"), {row["account_id"]: row["name"] for row in rows.table("ledger.provider")}
+    earned = {names[account]: amount for account, amount in rows.credited(school, "provider").items()}
+    # The school owes itself nothing for its own services.
+    del earned[providers["schoolName"]]
+    assert {row["title"]: row["amount"] for row in providers["rows"]} == earned
 
 
 def test_emptied_copies_come_back_without_news_or_money(installation: Installation, released: Path, answers: dict[str, Any]) -> None:
