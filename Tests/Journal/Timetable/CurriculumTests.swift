@@ -90,6 +90,20 @@ import Testing
         }
     }
 
+    @Test("HM-7: a note is taken for an individual lesson during the class's quarantine") func noteInQuarantine() async throws {
+        try await school.story { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            try await school.keepAtHome(.taughtAtHome, "2026-11-16", "2026-12-04", pupil: school.masha, by: head)
+            try await expectEqual(enter(by: head).status, .seeOther)
+            try await school.keepAtHome(.suspended, "2026-11-23", "2026-11-27", by: head)
+            for day in ["2026-11-24", "2026-11-25"] {
+                _ = try await mother.post("/journal/children/\(school.masha.text)/absence", ["from": day, "reason": "illness"])
+            }
+            try await expectEqual(days(in: "absence_note"), ["24.11-24.11"])
+        }
+    }
+
     @Test("HM-7: a subject entered before the order ends with it, unless the order is withdrawn") func lateOrder() async throws {
         try await school.story { [self] client in
             let head: Browser = try await school.reader(school.director, client)

@@ -204,12 +204,34 @@ extension AbsenceForms {
             guard let first = days.first, let last = days.last else { continue }
             let timetable: SchoolTimetable = try SchoolTimetable.of(school: place.schoolID, only: place.classID, in: tx)
             let own: AbsenceTerm = AbsenceTerm(from: first, until: last, firstLesson: term.firstLesson, lastLesson: term.lastLesson)
+            if try hasOwnLessons(child, in: place.classID, at: place.schoolID, within: own, in: tx) { return true }
             let learning: [LearningDay] = days.map { timetable.schoolDays.learningDay($0, of: place.classID) }
             if learning.allSatisfy({ $0.homePeriod != nil && !$0.hasLessons }) { continue }
             // Of a class without a timetable nothing else says when it has lessons.
             if !timetable.hasLessons(place.classID) || own.firstSchoolDay(timetable, place.classID) != nil { return true }
         }
-        return false
+        // He may be marked absent from a lesson that was held before a move or a quarantine was entered.
+        let missed: [(Day, Int)] = try tx.rows(
+            """
+            select lesson.day, lesson.number from attendance join lesson on lesson.id = attendance.lesson_id
+            where attendance.person_id = \(child) and attendance.state in ('absent', 'excused')
+                and lesson.day between \(term.from) and \(term.until)
+            """, as: Day.self, Int.self)
+        return missed.contains { term.takesIn($0.1, on: $0.0) }
+    }
+
+    /// Returns whether a pupil has lessons apart from his class on these days. At home they go on during its quarantine.
+    private static func hasOwnLessons(
+        _ child: UUID, in schoolClass: UUID, at school: UUID, within term: AbsenceTerm, in tx: borrowing Transaction
+    ) throws -> Bool {
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: school, in: tx)
+        let calendar: SchoolDays = snapshot.timetable().schoolDays
+        let curricula: Curricula = snapshot.timetable().curricula
+        guard term.isWholeDays, !curricula.subjects(of: child).isEmpty else { return false }
+        return (term.from...term.until).contains { day in
+            snapshot.clubs.meetings(on: day) { curricula.own(in: $0.id, of: child, on: day) != nil }
+                .contains { !calendar.keeps(child, of: schoolClass, from: $0) }
+        }
     }
 
     /// Refuses days after the writer's last day as the child's guardian, because the note would not hold for them.

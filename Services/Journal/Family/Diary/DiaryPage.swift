@@ -156,7 +156,7 @@ extension DiaryPage {
                 if row.link != nil, day >= today { row.isQuiet = false }
                 return row
             }
-            rows = read.addingOwnLessons(to: rows, on: day, homework, visit) + read.rowsOfFormerClasses(on: day, visit)
+            rows = read.rowsOfFormerClasses(on: day, visit) + read.addingOwnLessons(to: rows, on: day, homework, visit)
             func said(_ isForParentsOnly: Bool) -> [Said] {
                 read.remarks.filter { $0.day == day && $0.isForParentsOnly == isForParentsOnly }.map { Said(text: $0.text, by: $0.by) }
             }

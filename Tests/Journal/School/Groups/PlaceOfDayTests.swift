@@ -259,6 +259,33 @@ import Testing
         #expect(missed == [nil])
     }
 
+    @Test("A lesson missed on the morning of a move into a quarantine is one of that morning's, and can be explained")
+    func missedBeforeMove() async throws {
+        try await open()
+        let today: Day = try day(20)
+        try await write([school.masha: "н"], on: 20)
+        try await tell(school.masha, in: otherClass, since: 20)
+        let due: [Int] = try await school.database.read { [school] tx in
+            let absences: ClassAbsences = try ClassAbsences(
+                school: school.school, [school.schoolClass: today...today], enrolled: [school.schoolClass: [school.egor]],
+                dueBy: SchoolStays(ofSchool: school.school, in: tx), in: tx)
+            return [school.masha, school.egor].map { absences.tally(of: $0, in: school.schoolClass).due }
+        }
+        #expect(due == [2, 2])
+        try await school.serve { [self] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let form: [String: String] = [
+                "kind": "suspended", "first": today.iso, "class": otherClass.text, "reason": "Грипп", "sure": "1",
+            ]
+            let saved: Browser.Seen = try await head.post("/journal/schools/\(school.school.text)/home-periods", form)
+            #expect(saved.location?.contains("saved") == true)
+            try await school.hearOwnDays()
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            _ = try await mother.post("/journal/children/\(school.masha.text)/absence", ["from": today.iso, "reason": "illness"])
+            try await expectEqual(school.database.rows("select from_on from absence_note", as: Day.self), [today])
+        }
+    }
+
     @Test("A pupil who changes school at noon counts where she has passed the gate") func transferAtNoon() async throws {
         try await open()
         let today: Day = try day(20)

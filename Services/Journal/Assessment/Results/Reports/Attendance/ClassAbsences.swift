@@ -69,7 +69,11 @@ struct ClassAbsences: Sendable {
                 if let stays, count.lessons > 0,
                     stays.stay(of: one.pupil, on: one.day)?.classID != one.classID || due.isFree(one.pupil, in: one.classID, on: one.day)
                 {
-                    alike[one.classID, default: []].append(DueLessons.Alike(pupils: [one.pupil], lessons: [one.day: count.lessons]))
+                    // On the day of a move he had the former class's other lessons too.
+                    let eve: ClassStay? = stays.stay(of: one.pupil, on: one.day - 1)
+                    let isMoveDay: Bool = eve?.classID == one.classID && eve?.until == one.day - 1
+                    let had: Int = max(count.lessons, isMoveDay ? due.numbers(of: one.pupil, in: one.classID, on: one.day).count : 0)
+                    alike[one.classID, default: []].append(DueLessons.Alike(pupils: [one.pupil], lessons: [one.day: had]))
                 }
             }
             if let stays {
