@@ -16,6 +16,7 @@ enum NotifierHearings {
             queue: "notifier.directory", groups: true,
             placed: { placed, tx, _ in
                 try DueLetters.lookAgain(atGuardiansOf: placed.pupils, in: tx)
+                try TellOfClassChanges.placesChanged(of: placed.pupils, now: Date(), in: tx)
                 try homeDays.placesChanged(of: placed.pupils, now: Date(), in: tx)
             },
             daysChanged: { schools, tx, _ in

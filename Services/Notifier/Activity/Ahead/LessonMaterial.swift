@@ -213,6 +213,15 @@ struct LessonMaterial: Sendable {
         return (ofClass + ownLessons(of: child, on: day)).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
     }
 
+    /// Returns today's subjects of the class that a child has on a later day, whose homework is his.
+    func subjectsTaughtToday(inClassOf child: ChildRecord, on later: Day) -> Set<String> {
+        let itinerary: Itinerary = itinerary(of: child)
+        guard itinerary.other(on: later) != itinerary.other(on: day), let next = itinerary.other(on: later)?.classID ?? homes[child.id]
+        else { return Set(classLessons(of: child, on: day).map(\.subject)) }
+        let ofClass: [LessonSlot] = own(published.days[next]?.first { $0.day == day }?.lessons ?? [], of: child.id, on: later)
+        return Set((ofClass + ownLessons(of: child, on: day)).filter { !$0.isCancelled }.map(\.subject))
+    }
+
     /// A day's lessons in the subjects that a child takes apart from his class, cancelled ones included.
     func ownLessons(of child: ChildRecord, on day: Day) -> [LessonSlot] { published.ownLessons(of: child, in: homes[child.id], on: day) }
 

@@ -198,6 +198,11 @@ struct PublishedDays: Sendable {
         return itinerary.isAtHome(on: day) ? home.map { calendar(of: child, in: $0, at: child.schoolID).learningDay(day) } : nil
     }
 
+    /// Returns what a day was for a child in a class that he has left.
+    func learningDay(_ day: Day, of child: ChildRecord, at place: Itinerary.Place) -> LearningDay {
+        calendar(of: child, in: place.classID, at: place.schoolID).learningDay(day)
+    }
+
     /// Returns a child's days at home other than holidays, each by the class that he has on it, the nearest first.
     func homeDays(of child: ChildRecord, in home: UUID?, from day: Day) -> [HomeDays] {
         let itinerary: Itinerary = itinerary(of: child.id)

@@ -106,7 +106,7 @@ extension WhatComes {
         guard sharing.diary else { return next }
         next.works = attended.filter { $0.work != nil }
         let due: [LessonMaterial.Task] = material.tasks(of: child, on: day)
-        let taughtToday: Set<String> = Set(material.classLessons(of: child, on: material.day).map(\.subject))
+        let taughtToday: Set<String> = material.subjectsTaughtToday(inClassOf: child, on: day)
         // A teacher may name a day on which his subject is not taught.
         for subject in (lessons.map(\.subject) + due.map(\.subject)).withoutRepeats {
             let tasks: [LessonMaterial.Task] = due.filter { $0.subject == subject }

@@ -33,7 +33,7 @@ struct ConnectedModules: Sendable, Equatable {
         case .loanReminder: .library
         case .mark, .attendance, .discrepancy, .withdrawnAlert, .remark, .comment, .lesson, .transfer, .course: nil
         case .parentRights, .pickup, .pickupList, .returnedWork: nil
-        case .termRisk, .unusualDay, .homeDays, .studyCertificateReady, .newYear: nil
+        case .termRisk, .unusualDay, .homeDays, .classChange, .studyCertificateReady, .newYear: nil
         case .enrolment, .prolongationReminder, .shrinkingCertificate, .certificate, .seatsLost: nil
         }
     }

@@ -26,6 +26,7 @@ extension Notice {
         case unusualDay(UnusualDay)
         /// A period at home is entered, prolonged, ended early or withdrawn.
         case homeDays(HomeDaysNews)
+        case classChange(ClassChange)
 
         case purchase(Bill, kind: PurchaseKind, meal: String?)
         /// A sale was refused. The oldest notices have no kind; `bannedGoods` lists names as the reader sees them.
@@ -84,7 +85,7 @@ extension Notice {
             case .lesson: .lesson
             case .returnedWork: .returnedWork
             case .termRisk: .termRisk
-            case .unusualDay, .homeDays: .unusualDay
+            case .unusualDay, .homeDays, .classChange: .unusualDay
             case .purchase: .purchase
             case .refusal: .refusal
             case .complaintAnswer: .answer

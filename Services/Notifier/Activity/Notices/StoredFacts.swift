@@ -71,6 +71,7 @@ struct StoredFacts: Codable, Sendable {
     private var pickup: PickupNews?
     private var pickupList: PickupListNews?
     private var homeDays: HomeDaysNews?
+    private var classChange: ClassChange?
     private var returnedWork: AssignedWork?
     private var withdrawnAlert: WithdrawnAlert?
 
@@ -102,6 +103,7 @@ struct StoredFacts: Codable, Sendable {
             (value, figure) = (risk.cause.rawValue, risk.figure)
         case .unusualDay(let unusual): store(unusual)
         case .homeDays(let news): homeDays = news
+        case .classChange(let change): classChange = change
         case .purchase(let bill, let kind, let meal):
             (place, items, amount) = (bill.tillName, bill.items, bill.amount)
             (purchaseKind, self.meal, budget) = (kind, meal, bill.fromBudget)
@@ -216,6 +218,7 @@ struct StoredFacts: Codable, Sendable {
                     subject: required(subject), period: required(work), lastDay: required(until), cause: state(),
                     figure: required(figure)))
         case .unusualDay where homeDays != nil: try .homeDays(required(homeDays))
+        case .unusualDay where classChange != nil: try .classChange(required(classChange))
         case .unusualDay: try .unusualDay(unusualDay())
         case .purchase: try .purchase(bill(), kind: required(purchaseKind), meal: meal)
         case .refusal: try .refusal(bill(), kind: purchaseKind, reason: required(reason), bannedGoods: text)

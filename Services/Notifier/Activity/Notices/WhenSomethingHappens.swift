@@ -167,10 +167,13 @@ enum WhenSomethingHappens {
 
     /// What a note of absence did to the meals is about money, so it is the guardians' (AC-06).
     static func notice(of cancelled: MealsCancelled, version: Int64) -> Notice {
-        Notice(
+        // Nobody expects a note to cancel the meals of earlier days.
+        let late: [CancelledMeal] = cancelled.late.filter { $0.day >= cancelled.day }
+        let isAllPast: Bool = cancelled.saved.isEmpty && late.isEmpty && !cancelled.late.isEmpty
+        return Notice(
             id: .derived(from: cancelled.noteID, "meals"), childID: cancelled.personID, schoolID: cancelled.schoolID, day: cancelled.day,
-            at: cancelled.at, audience: .guardians, topic: .meals, facts: .mealsCancelled(inTime: cancelled.saved, tooLate: cancelled.late),
-            version: version, isEnded: cancelled.ended)
+            at: cancelled.at, audience: .guardians, topic: .meals, facts: .mealsCancelled(inTime: cancelled.saved, tooLate: late),
+            version: version, isEnded: cancelled.ended || isAllPast, isOld: isAllPast)
     }
 
     static func notice(of topUp: TopUpPosted, day: Day, version: Int64) -> Notice {

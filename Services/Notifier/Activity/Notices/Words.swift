@@ -52,6 +52,7 @@ struct Words: Sendable {
         case .termRisk(let risk): return "\(headline(risk)) (\(detail(risk)))"
         case .unusualDay(let unusual): return line(unusual)
         case .homeDays(let news): return line(news)
+        case .classChange(let change): return line(change)
         case .purchase(let bill, let kind, _):
             let what = kind == .collective ? joined(goods(bill), tr("ordered with the class")) : joined(tr("Buffet"), goods(bill))
             guard let paid = bill.fromBudget, showsMoney else { return what }

@@ -107,7 +107,7 @@ extension Notice {
     /// Whether it says what a letter reads from the calendar. Bells and days at home that were called off are in no calendar.
     var repeatsCalendar: Bool {
         if let news = homeDaysNews { return isEnded || news.isCorrection == false && news.days.first <= day + WhatComes.reach }
-        guard case .unusualDay(let unusual) = facts else { return false }
+        guard case .unusualDay(let unusual) = facts else { return classChange != nil }
         if case .bells(_, nil, _, _) = unusual { return isEnded }
         return true
     }

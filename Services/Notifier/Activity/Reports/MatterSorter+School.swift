@@ -148,7 +148,7 @@ extension MatterSorter {
 
     /// One matter for each day of the timetable. What is over is no longer unusual.
     mutating func takeChangedLessons() -> [Matter] {
-        let changes: [Notice] = take { $0.lesson != nil }
+        let changes: [Notice] = take { $0.lesson != nil }.sorted { ($0.lesson?.day ?? $0.day) < ($1.lesson?.day ?? $1.day) }
         return split(changes) { $0.lesson?.day }.compactMap { notices in
             let lessons: [Notice.ChangedLesson] = notices.compactMap(\.lesson)
             guard let day = lessons.first?.day else { return nil }

@@ -91,7 +91,7 @@ struct MatterSorter {
         case .termRisk: return .failingTerm
         case .pickup(let news): return news.reason == nil ? .other : .mismatch
         case .parentRights, .pickupList: return .place
-        case .unusualDay, .homeDays: return .calendar
+        case .unusualDay, .homeDays, .classChange: return .calendar
         case .purchase, .topUp, .service(.charged, _), .lowBalance: return .payment
         case .refusal, .complaintAnswer, .mealChangedByPupil: return .canteen
         case .studyCertificateReady, .returnedWork: return .answer

@@ -97,7 +97,7 @@ struct ChildWeek: Sendable {
         let standing = notices.filter { !$0.isEnded }
         let records = material.records(of: record)
         // What his class was taught before he came to it was not his; what it was set for the days ahead is.
-        let attended = records.filter { week.contains($0.day) && material.hadCome(record, by: $0.day) }
+        let attended = material.attended(by: record, among: records)
         taught = sharing.diary ? attended.filter { $0.topic != nil || $0.homework != nil } : []
         let notes: [AbsenceNote] = sharing.attendance ? material.notes(of: record) : []
         self.notes = notes

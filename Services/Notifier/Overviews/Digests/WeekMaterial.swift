@@ -24,6 +24,8 @@ struct WeekMaterial: Sendable {
         var files: [(task: UUID, file: HomeworkFile)] = []
         /// False while it has only what was entered ahead.
         var wasHeld: Bool = true
+        /// Whether the child changed class on its day, so that he may have had another lesson under its number.
+        var isOfMoveDay: Bool = false
     }
 
     /// Homework that was set beside that of a lesson.
@@ -56,8 +58,7 @@ struct WeekMaterial: Sendable {
     private let groups: [UUID: [UUID: String]]
     /// ``groups`` as of the week's first day; read only for children whose club met before the last day.
     private let earlierGroups: [UUID: [UUID: String]]
-    /// By child, his first day in the present class, where he has been in another.
-    private let moves: [UUID: Day]
+    private let former: FormerClasses
     /// The day on which the letters are sent.
     private let day: Day
     private let published: PublishedDays
@@ -79,9 +80,10 @@ struct WeekMaterial: Sendable {
         ahead = from...until
         let groups = try Directory.groups(beside: children.map(\.id), on: week.upperBound, in: tx)
         self.groups = groups
-        moves = try Directory.lastMoves(of: children.map(\.id), in: tx)
-        let classes = Array(Set(children.compactMap(\.classID)))
-        let groupIDs = Array(Set(groups.values.flatMap(\.keys)))
+        let former: FormerClasses = try FormerClasses(of: children.map(\.id), week: week, in: tx)
+        self.former = former
+        let classes = Array(Set(children.compactMap(\.classID) + former.classes))
+        let groupIDs = Array(Set(groups.values.flatMap(\.keys)).union(former.groups))
         // The week before too: its homework may be for a lesson that is still to come.
         var published: PublishedDays = try PublishedDays(
             of: children, classes: classes, groups: groupIDs, from: day, earliest: first - 7, in: tx)
@@ -261,8 +263,26 @@ struct WeekMaterial: Sendable {
         }.sorted { ($0.subject, $0.text) < ($1.subject, $1.text) }
     }
 
-    /// Returns whether the child had joined the present class by a day.
-    func hadCome(_ child: ChildRecord, by day: Day) -> Bool { moves[child.id].map { $0 <= day } ?? true }
+    /// Returns the week's lesson records, each from the class that the child had on its day.
+    ///
+    /// - Parameter present: the records of his present class and groups.
+    func attended(by child: ChildRecord, among present: [Record]) -> [Record] {
+        week.flatMap { day -> [Record] in
+            guard let place = former.place(of: child.id, on: day) else {
+                return (former.moves[child.id] ?? day) <= day ? present.filter { $0.day == day } : []
+            }
+            let isOff: Bool = published.learningDay(day, of: child, at: place).areClassLessonsOff
+            let all: [Record] = place.classAndGroups.flatMap { group in
+                (records[group] ?? []).filter { $0.day == day && ($0.wasHeld || !isOff) }.map { record in
+                    var record: Record = record
+                    record.place = group
+                    record.isOfMoveDay = place.kind == .begun && place.until == day
+                    return record
+                }
+            }
+            return all.filter { isSubject($0, of: child, on: day) }.sorted { ($0.number, $0.subject) < ($1.number, $1.subject) }
+        }
+    }
 
     /// Returns a child's lessons and clubs on a day, in time order, without cancelled ones.
     ///
@@ -277,11 +297,17 @@ struct WeekMaterial: Sendable {
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.
     private func planned(for child: ChildRecord, on day: Day, forHomework: Bool = false) -> [LessonSlot] {
-        let others: [UUID: String]? = itinerary(of: child).groups(on: day)
+        // Homework is due by the present class's timetable, also on the days before he came.
+        let left: Itinerary.Place? = former.place(of: child.id, on: day)
+        let place: Itinerary.Place? = left.flatMap { forHomework ? presentPlace(of: child) : $0 }
+        let others: [UUID: String]? = place?.groups ?? itinerary(of: child).groups(on: day)
         let own: [UUID: String] = others ?? groups[child.id] ?? [:]
-        let learning: LearningDay? = published.learningDay(day, of: child, in: child.classID)
+        let learning: LearningDay? =
+            place.map { published.learningDay(day, of: child, at: $0) } ?? published.learningDay(day, of: child, in: child.classID)
+        let days: [PublishedDays.ClassDay] =
+            place.map { published.days[$0.classID] ?? [] } ?? published.days(of: child.id, in: child.classID)
         let isAway: Bool = (forHomework ? learning?.areClassLessonsOff : learning?.isWithoutClassLessons) == true
-        let held: [LessonSlot] = isAway ? [] : published.days(of: child.id, in: child.classID).last { $0.day == day }?.lessons ?? []
+        let held: [LessonSlot] = isAway ? [] : days.last { $0.day == day }?.lessons ?? []
         let ofClass = held.filter { lesson in
             guard !published.curricula.exempts(child.id, from: lesson.subject, on: day) else { return false }
             return lesson.groupID.map { own[$0] != nil } ?? true || !own.values.contains(lesson.subject)
@@ -295,6 +321,12 @@ struct WeekMaterial: Sendable {
         }
         let apart: [LessonSlot] = published.ownLessons(of: child, in: child.classID, on: day)
         return (ofClass + apart + meetings).sorted { ($0.startsAt, $0.subject) < ($1.startsAt, $1.subject) }
+    }
+
+    private func presentPlace(of child: ChildRecord) -> Itinerary.Place? {
+        child.classID.map {
+            Itinerary.Place(kind: .last, schoolID: child.schoolID, classID: $0, from: nil, until: nil, groups: groups[child.id] ?? [:])
+        }
     }
 
     /// Whether the child takes a record's subject, on a day, in the class or group that made the record.

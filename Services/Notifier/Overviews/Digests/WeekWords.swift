@@ -173,7 +173,8 @@ struct WeekWords {
         guard entry.state != .late else {
             return LetterWeek.Item(label: entry.subject, text: entry.minutesLate.map { words.tr("late by %@ min", $0) } ?? words.tr("late"))
         }
-        let record = week.taught.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
+        let own: [WeekMaterial.Record] = week.taught.filter { !$0.isOfMoveDay || $0.topic == (entry.lessonTopic ?? $0.topic) }
+        let record = own.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
         let parts = [record?.topic ?? entry.lessonTopic, record?.homework.map { words.tr("homework: %@", $0) }].compactMap(\.self)
         let isApart: Bool = LessonNumber.isOfMeeting(entry.lessonNumber)
         let lesson: String = isApart ? words.tr("a separate lesson") : words.tr("lesson %@", entry.lessonNumber)

@@ -244,6 +244,31 @@ import Web
         #expect(hers.contains("Плотность; исправлено") && hers.contains("- История: § 9") && !hers.contains("Реформация"))
     }
 
+    @Test("the days before a move, and the day begun there, are the former class's") func formerClass() async throws {
+        try await week.tell(isImported: true)
+        let next: ClassChanged = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "Я")
+        let pupil: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: next.classID, accountNumber: "0000000000",
+            pupilCode: "I0", since: school.day - 2,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: school.day - 3)],
+            begunDays: [BegunDay(day: school.day - 2, schoolID: school.school, classID: school.schoolClass)])
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(next)], in: tx)
+            try Directory.apply([Told(pupil)], in: tx)
+        }
+        let hers: Substring = try #require(try await text().split(separator: "== Маша").last)
+        for words in ["пн, 16: 5 уроков", "ср, 18: 6 уроков", "Тарас Бульба", "Реформация", "№ 220–223"] { #expect(hers.contains(words)) }
+        #expect(!hers.contains("Причастный оборот") && !hers.contains("§ 9"))
+    }
+
+    @Test("a note about an earlier day brings no news of its meals", arguments: [0, 1]) func pastMeals(daysBack: Int) {
+        let meals: MealsCancelled = MealsCancelled(
+            noteID: .v7(), version: 1, personID: school.masha, schoolID: school.school, at: school.at(12), day: school.day, saved: [],
+            late: [CancelledMeal(day: school.day - daysBack, meal: "lunch", price: Money(roubles: 100))])
+        let notice: Notice = WhenSomethingHappens.notice(of: meals, version: 1)
+        #expect(notice.isEnded == (daysBack > 0) && notice.isOld == notice.isEnded)
+    }
+
     @Test("an alert names the sum of a top-up and of a purchase") func sums() async throws {
         let words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
         let bill = Notice.Bill(tillName: "Столовая", items: [], amount: Money(roubles: 45))

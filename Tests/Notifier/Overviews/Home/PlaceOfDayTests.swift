@@ -105,6 +105,42 @@ import Testing
         try await expect(home().contains("С 23 ноября больше не учится в этой школе"))
     }
 
+    @Test("A move to a parallel class and its cancellation are each told once") func classChange() async throws {
+        try await open()
+        let next: ClassChanged = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "Я")
+        try await school.database.transaction { try Directory.apply([Told(next)], in: $0) }
+        let move: [ComingMove] = [ComingMove(day: monday, schoolID: school.school, classID: next.classID)]
+        for (step, moves) in [move, move, [], [], move].enumerated() {
+            try await order(moves, version: Int64(step + 2))
+            let told: [Notice] = try await school.database.transaction { [school] tx in
+                try TellOfClassChanges.placesChanged(of: [school.masha], now: school.at(15), in: tx)
+                return try Notice.of([school.masha], kind: .unusualDay, since: school.day, in: tx)
+            }
+            let standing: [Bool] = told.filter { !$0.isEnded }.compactMap(\.classChange?.isCancelled)
+            #expect(standing == [moves.isEmpty])
+            #expect(told.count == step / 2 + 1)
+        }
+    }
+
+    @Test("A lesson in the former class does not use up the new class's homework") func homeworkAfterMove() async throws {
+        try await open()
+        let algebra: Received<ClassDayChanged> = day(monday, of: otherClass, at: other, "Алгебра", version: 2)
+        try await school.database.transaction { [school, otherClass] tx in
+            try NotifierHearings.remember(days: [algebra], at: school.at(7), in: tx)
+            try tx.execute(
+                """
+                insert into lesson_record (lesson_id, class_id, day, number, subject, homework, version)
+                values (\(UUID.v7()), \(otherClass), \(school.day - 1), 1, 'Алгебра', '№ 77', 1)
+                """)
+        }
+        try await order([ComingMove(day: monday, schoolID: other, classID: otherClass)], version: 2)
+        let homework: [String] = try await school.database.read { [school] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            return try ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary]), at: school.at(19), in: tx).homework.map(\.text)
+        }
+        #expect(homework == ["№ 77"])
+    }
+
     @Test("A cancelled lesson is not told to a pupil who will have left by then") func cancelledLesson() async throws {
         try await open()
         try await order([ComingMove(day: monday, schoolID: school.school)], version: 2)

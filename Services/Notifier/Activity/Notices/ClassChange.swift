@@ -1,0 +1,25 @@
+import Foundation
+import Kernel
+import Web
+
+/// The news that a pupil moves to another class of his school and grade, or that the move is cancelled.
+struct ClassChange: Sendable, Equatable, Codable {
+    let classID: UUID
+    let className: String
+    let firstDay: Day
+    /// The new class's shift, where it differs from the former one's.
+    var shift: Int?
+    var isCancelled: Bool = false
+}
+
+extension Notice {
+    var classChange: ClassChange? { if case .classChange(let change) = facts { change } else { nil } }
+}
+
+extension Words {
+    func line(_ change: ClassChange) -> String {
+        let day: String = format.date(change.firstDay)
+        if change.isCancelled { return tr("The move to %@ from %@ is cancelled", change.className, day) }
+        return tr("From %@ on: class %@", day, change.shift.map { tr("%@, shift %@", change.className, $0) } ?? change.className)
+    }
+}
