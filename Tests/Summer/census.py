@@ -75,13 +75,21 @@ def take(demo: Demo) -> Census:
     return {name: dict(demo.ask(sql)) for name, sql in QUESTIONS.items()}
 
 
-def expect_changed(after: Census, before: Census, places: dict[str, str]) -> None:
-    """MV-13. `places` has everybody who should be at the school, with his class."""
-    expect_same(after["places"], places, f"{len(places)} pupils are in the classes that were decided")
-    gone = set(before["places"]) - set(places)
+def expect_cards_ended(after: Census, before: Census) -> None:
+    gone = set(before["places"]) - set(after["places"])
     for name in ("cards", "admitted"):
         stayers = {person: known for person, known in before[name].items() if person not in gone}
         expect_same(after[name], stayers, f"{name}: those of {len(gone)} leavers have ended, and no others")
+
+
+def expect_changed(after: Census, before: Census, places: dict[str, str], is_overnight: bool = False) -> None:
+    """MV-13. `places` has everybody who should be at the school, with his class. Who leaves during a day keeps his cards until night."""
+    expect_same(after["places"], places, f"{len(places)} pupils are in the classes that were decided")
+    if is_overnight:
+        expect_cards_ended(after, before)
+    else:
+        for name in ("cards", "admitted"):
+            expect_same(after[name], before[name], f"{name}: the leavers can finish their day")
     expect_same(after["balances"], dict.fromkeys(places, "0") | before["balances"], "everybody has one account, with what was on it")
     expect_same({person: after["accounts"][person] for person in before["accounts"]}, before["accounts"], "account numbers are kept")
     expect_kept(after, before)

@@ -77,7 +77,7 @@ class Curator:
             self.send(russian("Begin preparing"))
 
     def arrange(self, finishing: str, teachers: dict[str, str]) -> None:
-        """Takes the proposed terms, lets one class finish school, and names the class teachers of the first grade."""
+        """Takes the proposed terms, lets one class finish school, and names the class teachers of the fifth grade."""
         self.step = "calendar and classes"
         self.follow(russian("Next year's calendar and classes"))
         part = self.unfold(f"to-{finishing}")

@@ -6,7 +6,7 @@ from typing import Any
 from urllib.request import OpenerDirector
 
 from census import Census, expect, expect_same
-from curriculum import CLASS_TEACHER, JUNIOR_ENGLISH, SUBJECT_TEACHER, week_of
+from curriculum import CLASS_TEACHER, JUNIOR_ENGLISH, SUBJECT_TEACHER, grade, week_of
 from school import Demo
 from sign_ins import signed_in_once
 
@@ -87,14 +87,14 @@ def expect_gradebooks(demo: Demo) -> None:
 
 
 def expect_teachers_brought(after: Census, before: Census) -> None:
-    """A class is led by the teacher of a class that has come into it, and nobody leads two."""
+    """A class is led by the teacher of a class that has come into it, and nobody leads two. A fourth class's teacher takes a first."""
     ways = collections.defaultdict(collections.Counter)
     for pupil, name in before["places"].items():
         ways[name][after["places"].get(pupil)] += 1
     brought = collections.defaultdict(list)
     for name, counted in ways.items():
         if (new := counted.most_common(1)[0][0]) and name in before["led"]:
-            brought[new].append(before["led"][name])
+            brought[f"1{name[-1]}" if grade(name) == 4 else new].append(before["led"][name])
     wrong = [name for name, teachers in brought.items() if after["led"].get(name) not in teachers]
     expect(brought and not wrong, f"each of {len(brought)} arriving classes has brought its teacher", wrong)
     leading = ",".join(after["led"].values()).split(",")

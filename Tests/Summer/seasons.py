@@ -25,6 +25,7 @@ def moment(season: str, year: int) -> datetime.datetime:
         "may": (weekday(datetime.date(year, 5, 26), -1), AFTERNOON),
         "june": (weekday(datetime.date(year, 6, 25), -1), AFTERNOON),
         "august": (weekday(datetime.date(year, 8, 25), -1), AFTERNOON),
+        "next day": (weekday(datetime.date(year, 8, 26), 1), AFTERNOON),
         "eve": (datetime.date(year, 8, 31), AFTERNOON),
         "morning": (first_school_day(year), MORNING),
         "september": (weekday(first_school_day(year) + datetime.timedelta(days=1), 1), AFTERNOON),

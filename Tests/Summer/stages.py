@@ -202,9 +202,13 @@ def june() -> None:
     spring, leaver = noted()["spring"], people()[first_of(LEAVING)]
     office, form = Browser(demo, "curator"), f"/identity/schools/{SCHOOL_ID}/orders/new"
     council = {"council": "8", "council-on": str(demo.today)}
-    office.submit(f"{form}?kind=graduation&from={classes()[GRADUATING]}&all=yes", typed={"order": "61-у"} | council)
-    leaving = {"order": "62-у", "reason": "finished", "effective": str(demo.today)}
-    office.submit(f"{form}?kind=leaving&pupil={leaver}", typed=leaving | council)
+    # A stage that has failed is played again from its start.
+    places = dict(demo.ask(census.QUESTIONS["places"]))
+    if GRADUATING in places.values():
+        office.submit(f"{form}?kind=graduation&from={classes()[GRADUATING]}&all=yes", typed={"order": "61-у"} | council)
+    if leaver in places:
+        leaving = {"order": "62-у", "reason": "finished", "effective": str(demo.today)}
+        office.submit(f"{form}?kind=leaving&pupil={leaver}", typed=leaving | council)
     stayers = {pupil: name for pupil, name in spring["places"].items() if name != GRADUATING and pupil != leaver}
     census.expect_changed(census.take(demo), spring, stayers)
 
@@ -223,10 +227,16 @@ def list_newcomers() -> None:
     print(f"  {len(lines)} first-graders wait in {FOLDER / 'newcomers.csv'}")
 
 
+def expect_cards_ended_overnight(before: census.Census) -> None:
+    awaited("the leavers' cards end", lambda: not demo.ask(
+        "select 1 from access.card c join identity.pupil p using (person_id) where p.ended and c.status <> 'ended'"))
+    census.expect_cards_ended(census.take(demo), before)
+
+
 def august() -> None:
     """The school is back from its holidays, with a list of first-graders; nothing has changed yet."""
     list_newcomers()
-    census.take(demo)
+    expect_cards_ended_overnight(noted()["spring"])
     expect_past_kept()
 
 
@@ -241,10 +251,11 @@ def change() -> None:
     note(before=before)
     known, homes = people(), classes()
     freed = {line["class"]: known[line["staff_number"]] for line in rows(LISTS / "staff.csv") if line["role"] == "classTeacher"}
+    chosen = {"5А": freed["11А"], "5Б": freed["11Б"]}
     with curator.signed_in(demo) as she:
         she.begin()
         awaited("Journal tells the year's results", lambda: demo.ask("select 1 from identity.year_change where results is not null"))
-        she.arrange(homes[FINISHING], {"1А": freed["11А"], "1Б": freed["11Б"]})
+        she.arrange(homes[FINISHING], chosen)
         she.decide([(homes["2А"], known[first_of("2А")], {"decision": "repeats"}),
                     (homes["8Б"], known[first_of("8Б")], {"decision": "leaves", "reason": "familysWish"})])
         she.bring(FOLDER / "newcomers.csv")
@@ -265,6 +276,7 @@ def change() -> None:
     after = census.take(demo)
     census.expect_changed(after, before, decided_places(before))
     first_morning.expect_teachers_brought(after, before)
+    expect_same({name: after["led"].get(name) for name in chosen}, chosen, "the fifth classes have the chosen teachers")
     expect_past_kept()
     post("curator", f"{CHANGE}/preview", {"now": "yes"})
     expect_same(census.take(demo), after, "applied twice is applied once")
@@ -309,8 +321,9 @@ def expect_scheduled(before: census.Census) -> None:
 
 
 def schedule() -> None:
-    """The change is undone once more, and scheduled for the day that the form proposes."""
+    """A day later the change is undone once more, and scheduled for the day that the form proposes."""
     if demo.send(demo.signed_in("curator"), CHANGE)["state"] == "applied":
+        expect_cards_ended_overnight(noted()["before"])
         undo()
     Browser(demo, "curator").submit(f"{CHANGE}/preview")
     expect_scheduled(noted()["before"])
@@ -366,7 +379,7 @@ def expect_first_morning(before: census.Census, places: dict[str, str]) -> None:
     """Nobody has pressed anything since August."""
     followed("applied")
     now = census.take(demo)
-    census.expect_changed(now, before, places)
+    census.expect_changed(now, before, places, is_overnight=True)
     first_morning.expect_lessons(demo, places)
     first_morning.expect_gradebooks(demo)
     first_morning.expect_teachers_brought(now, before)

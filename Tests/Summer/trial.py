@@ -21,8 +21,8 @@ from stack.supervisor import is_alive  # noqa: E402
 #: In their order, each with the season in which it is played. A stage is a function of stages.py.
 STAGES = {
     "may": "may", "homework": "may", "june": "june",
-    "august": "august", "change": "august", "undo": "august", "again": "august", "schedule": "august",
-    "prepare": "august", "eve": "eve", "morning": "morning", "archive": "morning", "september": "september",
+    "august": "august", "change": "august", "undo": "august", "again": "august", "schedule": "next day",
+    "prepare": "next day", "eve": "eve", "morning": "morning", "archive": "morning", "september": "september",
     "second-august": "second august", "second-morning": "second morning"}
 FOLDER = Path(os.environ.get("ZVONOK_RUN", ROOT / ".run-tests" / "summer")).absolute()
 #: Which stages are done, and by which clock the installation runs.
