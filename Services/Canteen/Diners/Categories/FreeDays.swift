@@ -15,13 +15,21 @@ struct FreeDays: Sendable, Equatable {
 
     /// Returns a subquery with a row for each child, school and meal that is ever free; a `FreeDays` is read from it.
     static func rows(of children: [UUID]) -> SQL {
+        rows(
+            from: """
+                select * from entitled where person_id = any(\(children))
+                union all \(EntitledAtMeals.ofBegunDays(where: "b.person_id = any(\(children))"))
+                """)
+    }
+
+    /// Returns the same subquery without begun days, one of which an undone change of year leaves in the next grade.
+    static func rowsByStays(of children: [UUID]) -> SQL { rows(from: "select * from entitled where person_id = any(\(children))") }
+
+    private static func rows(from entitled: SQL) -> SQL {
         """
         (select e.person_id, e.school_id, m.meal,
             array_agg(e.from_on) as free_from, array_agg(e.until_on) as free_until
-        from (
-            select * from entitled where person_id = any(\(children))
-            union all \(EntitledAtMeals.ofBegunDays(where: "b.person_id = any(\(children))"))
-        ) e cross join unnest(e.category_meals) as m (meal)
+        from (\(entitled)) e cross join unnest(e.category_meals) as m (meal)
         where e.kind <> 'home' group by e.person_id, e.school_id, m.meal)
         """
     }

@@ -106,4 +106,21 @@ import Testing
         }
         #expect(told.first?.children == [ChildMealsChange(personID: canteen.masha, noLongerFree: ["lunch"])])
     }
+
+    @Test("MV-13: the day on which a change of year was undone does not count as a free day of the old year", arguments: [true, false])
+    func afterUndoing(isPromoted: Bool) async throws {
+        try await canteen.open()
+        let free = MealCategory(
+            id: .v7(), schoolID: canteen.school, title: "Седьмые классы", kind: .grade, grades: 7...7, meals: [.lunch],
+            budget: .regional, rates: [MealRate(from: day - 200, amount: Money(roubles: 80))])
+        try await canteen.database.transaction { tx in
+            try SaveCategory(category: free).run(in: tx, outbox: canteen.outbox)
+            try tx.execute(
+                "insert into directory_begun_day values (\(canteen.masha), \(canteen.today), \(canteen.school), \(canteen.otherClass))")
+        }
+        try await schedule(1, masha: isPromoted ? canteen.otherClass : canteen.ownClass)
+        try await expectEqual(PublishNewYearMeals(context: JobContext(canteen.database, canteen.outbox)).round(at: canteen.now), 1)
+        let told: [NewYearMealsChanged] = try await canteen.database.read { try PublishNewYearMeals.told(KeysetPage(limit: 9), in: $0) }
+        #expect(told.first?.children == (isPromoted ? [ChildMealsChange(personID: canteen.masha, newlyFree: ["lunch"])] : []))
+    }
 }
