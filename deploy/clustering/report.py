@@ -36,6 +36,7 @@ def once_each(demo: Demo, name: str, keys: list[str], copies: str) -> Count:
 
 def count(demo: Demo, phase: Phase) -> list[Count]:
     played = phase.till.count()[0] + gates.count(demo, [phase.gate])[0]
+    of_pupil = "join journal.directory_pupil p on p.id = t.person_id where p.roster_number = sent.key"
     return [(name, sent, lost, doubled) for name, sent, _, lost, doubled in played] + [
         once_each(
             demo, "payments", phase.payments,
@@ -44,7 +45,19 @@ def count(demo: Demo, phase: Phase) -> list[Count]:
         once_each(
             demo, "remarks in the feed", phase.remarks,
             "select count(*) from notifier.notice where kind = 'remark' and facts->>'text' = sent.key"),
+        once_each(demo, "marks", phase.marked, f"select count(*) from journal.mark t {of_pupil} and t.value = '5' and not t.ended"),
+        once_each(demo, "absences", phase.absent, f"select count(*) from journal.attendance t {of_pupil} and t.state = 'absent'"),
     ]
+
+
+def wrong_balances(demo: Demo, traffic: Traffic) -> list[str]:
+    """A line for each account whose balance is not its acknowledged payments less Canteen's completed sales."""
+    accounts = demo.ask(
+        "select a.number, a.balance, (select coalesce(sum(s.amount_kopecks), 0) from canteen.sale s"
+        " where s.person_id = a.person_id and s.state = 'completed') from ledger.meals_account a")
+    return [
+        f"account {number} holds {balance} kopecks after payments of {traffic.paid[number]} and sales of {sold}"
+        for number, balance, sold in accounts if int(balance) != traffic.paid[number] - int(sold)]
 
 
 def line(traffic: Traffic, phase: Phase, counts: list[Count]) -> list[object]:
@@ -83,11 +96,12 @@ def show(installation: Installation, demo: Demo, traffic: Traffic) -> bool:
     for phase in traffic.phases:
         if phase.note:
             print(f"{phase.name}: {phase.note}")
-    print("counted:", ", ".join(f"{number} {name}" for name, number in totals.items()))
+    print("counted:", ", ".join(f"{number} {name}" for name, number in totals.items() if number))
     print(f"connections of the services to PostgreSQL, at most when a line began: {traffic.most_connections}")
     top_ups = int(demo.ask("select count(*) from ledger.transfer where kind = 'topUp'")[0][0])
     if top_ups != totals["payments"]:
         errors.append(f"{totals['payments']} payments were acknowledged, and the books have {top_ups} top-ups")
+    errors += wrong_balances(demo, traffic)
     try:
         print("books:", installation.run("ledger", "verify").strip().splitlines()[-1])
     except Failed as failure:

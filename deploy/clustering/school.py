@@ -13,6 +13,7 @@ from stack.layout import SERVICES
 from stack.servers import wait_until
 
 from clustering.installation import Installation
+from clustering.traffic import Phase
 
 CLASS = "5А"
 
@@ -87,8 +88,8 @@ def load_journal(installation: Installation, demo: Demo, teacher: str) -> None:
     bring(installation, demo, "journal", "import-timetable", week)
 
 
-def change(installation: Installation, demo: Demo, step: int) -> None:
-    """What the school enters between two steps of an upgrade: a newcomer, a holiday, a mark and an absence."""
+def change(installation: Installation, demo: Demo, phase: Phase, step: int) -> None:
+    """What the school enters before an upgrade and after each of its steps: a newcomer, a holiday, a mark and an absence."""
     pupils = rows(LISTS / "pupils.csv")
     newcomer = [line for line in pupils if line["class"] == "5Б"][step] | {"class": CLASS}
     numbers = [line["pupil_number"] for line in pupils if line["class"] == CLASS]
@@ -97,6 +98,8 @@ def change(installation: Installation, demo: Demo, step: int) -> None:
     bring(installation, demo, "journal", "import-calendar", [{"date": day(demo, step + 2), "works_as": "holiday", "name": "Карантин"}])
     bring(installation, demo, "journal", "import-marks", [lesson | {"pupil_number": numbers[step], "subject": "Математика", "value": "5"}])
     bring(installation, demo, "journal", "import-absences", [lesson | {"pupil_number": numbers[-1 - step], "state": "absent"}])
+    phase.marked.append(numbers[step])
+    phase.absent.append(numbers[-1 - step])
 
 
 def wait_for_rows(demo: Demo, table: str, count: int) -> None:

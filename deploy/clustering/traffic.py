@@ -13,6 +13,7 @@ import threading
 import time
 import urllib.parse
 import uuid
+from collections import Counter
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
@@ -47,6 +48,9 @@ class Phase:
     #: Numbers of payments, texts of remarks.
     payments: list[str] = field(default_factory=list)
     remarks: list[str] = field(default_factory=list)
+    #: Roster numbers of the pupils who got a mark, and of those who were marked absent.
+    marked: list[str] = field(default_factory=list)
+    absent: list[str] = field(default_factory=list)
     pages: int = 0
     failed_pages: int = 0
 
@@ -68,6 +72,8 @@ class Traffic:
         self.mqtt_hosts = list(BROKERS)
         #: When sales were completed.
         self.sold: list[float] = []
+        #: Kopecks of acknowledged payments, by account number.
+        self.paid: Counter[str] = Counter()
         #: What a sender gave up, or was refused without reason.
         self.errors: list[str] = []
         self.most_connections = 0
@@ -78,7 +84,7 @@ class Traffic:
     def __enter__(self) -> "Traffic":
         self.begin("no fault")
         for _, account, _ in self.pupils:
-            self.pay(self.phases[-1], account, "5000.00")
+            self.pay(self.phases[-1], account, 5000)
         self.phases[-1].began = time.monotonic()
         senders: list[tuple[Callable[[Phase], None], float, float]] = [
             *((self.sell, SALE_PAUSE, SALE_PAUSE * till / TILLS) for till in range(TILLS)),
@@ -162,10 +168,11 @@ class Traffic:
         self.persist("a reading", is_acknowledged)
         gate.note([message])
 
-    def pay(self, phase: Phase, account: str | None = None, amount: str = "100.00") -> None:
+    def pay(self, phase: Phase, account: str | None = None, roubles: int = 100) -> None:
         number = str(next(self.numbers))
+        payee: str = account or self.chance.choice(self.pupils)[1]
         query = urllib.parse.urlencode({
-            "command": "pay", "txn_id": number, "account": account or self.chance.choice(self.pupils)[1], "sum": amount,
+            "command": "pay", "txn_id": number, "account": payee, "sum": f"{roubles}.00",
             "txn_date": datetime.datetime.now(self.demo.zone).strftime("%Y%m%d%H%M%S")})
         partner = self.demo.facts["partner"]
         headers = {"Authorization": "Basic " + base64.b64encode(f"{partner['user']}:{partner['password']}".encode()).decode()}
@@ -178,6 +185,7 @@ class Traffic:
 
         self.persist("a payment", is_credited)
         phase.payments.append(number)
+        self.paid[payee] += roubles * 100
 
     def remark(self, phase: Phase) -> None:
         form = {"id": str(uuid.uuid4()), "text": f"Замечание {next(self.numbers)}", "for": "parents"}

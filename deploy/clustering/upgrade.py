@@ -21,16 +21,17 @@ def play(installation: Installation, traffic: Traffic, programs: Path, seed: int
     order = random.Random(seed).sample(SERVICES, len(SERVICES))
     print(f"seed {seed}: {', '.join(order)}", flush=True)
     traffic.phases[-1].name = "all old"
+    school.change(installation, traffic.demo, traffic.phases[-1], 0)
     installation.programs = programs
     begin("topology apply")
     installation.broker.apply(programs)
     traffic.wait_for_steady_sales(60)
-    for step, service in enumerate(order):
+    for step, service in enumerate(order, start=1):
         begin(service)
         installation.run(service, "migrate")
         traffic.demo.facts["services"][service]["binary"] = str(installation.program(service))
         restart_copies(installation, traffic, service)
-        school.change(installation, traffic.demo, step)
+        school.change(installation, traffic.demo, traffic.phases[-1], step)
     begin("catching up")
     for service in SERVICES:
         wait_until_caught_up(installation, service)
