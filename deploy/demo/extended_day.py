@@ -7,7 +7,7 @@ from typing import Any
 
 from hours import Clock
 from school import Demo, derived, school_days
-from sign_ins import give_sign_in
+from sign_ins import give_consents, give_sign_in
 from stays import Stay
 
 TITLE = "ГПД 2-х классов"
@@ -53,6 +53,7 @@ def found(demo: Demo) -> str:
 
     give_sign_in(demo, "carer", number)
     give_sign_in(demo, "guardian-in-care", mother)
+    give_consents(demo, "guardian-in-care")
     parent, carer = demo.signed_in("guardian-in-care"), demo.signed_in("carer")
     demo.send(parent, f"/journal/children/{members[0]}/pickup/collectors", GRANDMOTHER)
     demo.send(parent, f"/journal/children/{members[0]}/pickup/phone", {"own-phone": "+7 000 777-20-02"})
