@@ -48,9 +48,9 @@ struct CarryRequests {
         let wanted = try words(
             """
             select person_id, meal from (
-                select distinct on (person_id, meal) person_id, meal, is_wanted from \(standing) and from_on < \(day)
+                select distinct on (person_id, meal) * from \(standing) and from_on < \(day)
                 order by person_id, meal, from_on desc
-            ) latest where is_wanted
+            ) w where is_wanted and not \(OtherShift.hasEndedOrder(on: "\(day)"))
             """)
         let settled = try words("select person_id, meal from \(standing) and from_on >= \(day)")
         let prepared: [UUID] = try tx.rows(

@@ -6,7 +6,7 @@ import Postgres
 /// Which of the stored orders and cancellations count on a day.
 ///
 /// A family's word counts while its giver has rights. When it lapses, the word that it replaced counts again. A class's request for
-/// a pupil who was only expected in that class counts while he has a stay there.
+/// a pupil who was only expected in that class counts while he has a stay there. A move to another shift may end a class's request.
 enum MealWishes {
     private static let columns: SQL =
         "person_id, school_id, meal, side, from_on, is_standing, is_wanted, said_by, said_at, was_free, free_counts_from, says_he_comes"
@@ -17,18 +17,19 @@ enum MealWishes {
     /// Returns a subquery with the stored words about these children, for `counts(on:)` and `precedence`.
     static func rows(of children: [UUID]) -> SQL {
         """
-        (select \(columns), false as is_replaced, null::uuid as replaced_by from meal_wish m
+        (select \(columns), false as is_replaced, null::uuid as replaced_by, prepared_for from meal_wish m
         where person_id = any(\(children)) and not is_dormant and (prepared_for is null or prepared_in is not null or exists (
             select from \(Directory.allStays) s where s.person_id = m.person_id and s.class_id = m.prepared_for offset 0))
         union all
-        select \(columns), true, replaced_by from replaced_wish where person_id = any(\(children)))
+        select \(columns), true, replaced_by, null::uuid from replaced_wish where person_id = any(\(children)))
         """
     }
 
     /// Returns the condition that the row `w` has not lapsed on a day, and is not replaced by one that counts.
     static func counts(on day: SQL) -> SQL {
         """
-        (not \(hasLapsed("w.said_by", on: day)) and (w.replaced_by is null or \(hasLapsed("w.replaced_by", on: day))))
+        (not \(hasLapsed("w.said_by", on: day)) and (w.replaced_by is null or \(hasLapsed("w.replaced_by", on: day)))
+            and not \(OtherShift.hasEndedOrder(on: day)))
         """
     }
 

@@ -1,0 +1,119 @@
+import Directory
+import Events
+import Foundation
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Canteen
+
+/// Masha's class has standing orders for her breakfast, lunch and snack. She moves to Timur's class, which has none.
+@Suite("Meal orders of a pupil who moves to another shift", .database(CanteenService.migrations)) struct OtherShiftTests {
+    private let canteen: CanteenOfTests = CanteenOfTests()
+    private let all: [MealKind] = [.breakfast, .lunch, .snack]
+    private let late: [MealKind] = [.lunch, .snack]
+
+    private var today: Day { canteen.today }
+    private var tomorrow: Day { canteen.today + 1 }
+
+    private func prepare() async throws {
+        try await canteen.open()
+        for meal in all { try await canteen.order(today - 10, meal, isStanding: true, at: canteen.now - 11 * 86_400) }
+        try await publish(1, secondShift: [canteen.otherClass])
+    }
+
+    private func publish(_ version: Int64, secondShift: [UUID], weekdays: [Int]? = nil) async throws {
+        let event: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: canteen.school, version: version, terms: [TermDays(first: today - 30, last: today + 30)], workingDays: [tomorrow],
+            shifts: [ShiftOfClasses(classIDs: secondShift, shift: 2, weekdays: weekdays, first: today - 30, last: today + 30)])
+        try await canteen.database.transaction { tx in _ = try Directory.apply([Told(event)], in: tx) }
+    }
+
+    private func hear(_ version: Int64, since: Day? = nil, comes: Day? = nil, beganIn: UUID? = nil) async throws {
+        let school: UUID = canteen.school
+        let past: [PastClass] = since.map { [PastClass(schoolID: school, classID: canteen.ownClass, from: nil, until: $0 - 1)] } ?? []
+        let coming: [ComingMove] = comes.map { [ComingMove(day: $0, schoolID: school, classID: canteen.otherClass)] } ?? []
+        let begun: [BegunDay] = beganIn.map { [BegunDay(day: today, schoolID: school, classID: $0)] } ?? []
+        let state: PupilChanged = PupilChanged(
+            personID: canteen.masha, version: version, schoolID: school, classID: since == nil ? canteen.ownClass : canteen.otherClass,
+            accountNumber: "0270000001", pupilCode: "I44F2EUE1", since: since, pastClasses: past, comingMoves: coming, begunDays: begun)
+        try await canteen.database.transaction { tx in _ = try Directory.apply([Told(state, at: canteen.now)], in: tx) }
+    }
+
+    /// Returns Masha's ordered meals of today and of tomorrow, and checks that a week's reading agrees with a day's.
+    private func ordered() async throws -> [[MealKind]] {
+        try await canteen.database.read { tx in
+            let days: [Day] = [today, tomorrow]
+            let week: [Day: MealOrders] = try MealOrders.ofDays(days, of: [canteen.masha], at: [canteen.school], in: tx).orders
+            return try days.map { day in
+                let orders: MealOrders = try MealOrders(of: [canteen.masha], at: [canteen.school], on: day, in: tx)
+                #expect(week[day] == orders)
+                return all.filter { orders[canteen.masha, $0, at: canteen.school].isWanted }
+            }
+        }
+    }
+
+    @Test("The old class's breakfast ends when she first eats with the second shift, and a cancellation restores it")
+    func datesOfMove() async throws {
+        try await prepare()
+        try await canteen.order(tomorrow, .breakfast, isStanding: true, at: canteen.now - 5 * 86_400)
+        try await hear(2, comes: tomorrow)
+        try await expectEqual(ordered(), [all, late])
+        try await hear(3)
+        try await expectEqual(ordered(), [all, all])
+        try await hear(4, since: today)
+        try await expectEqual(ordered(), [late, late])
+        try await hear(5, beganIn: canteen.otherClass)
+        try await expectEqual(ordered(), [late, all])
+    }
+
+    @Test("A pupil who is moved at noon keeps that day's breakfast, also if the order is dated back")
+    func begunDay() async throws {
+        try await prepare()
+        try await hear(2, since: today, beganIn: canteen.ownClass)
+        try await expectEqual(ordered(), [all, late])
+        try await hear(3, since: today - 3, beganIn: canteen.ownClass)
+        try await expectEqual(ordered(), [all, late])
+        try await canteen.order(tomorrow, .breakfast, isStanding: true, at: canteen.now)
+        try await expectEqual(ordered(), [all, all])
+    }
+
+    @Test("Only a meal that the new shift misses on that weekday ends")
+    func shifts() async throws {
+        try await prepare()
+        try await hear(2, since: today - 9)
+        try await publish(2, secondShift: [canteen.otherClass], weekdays: [today.weekday])
+        try await expectEqual(ordered(), [late, all])
+        try await publish(3, secondShift: [canteen.ownClass, canteen.otherClass])
+        try await expectEqual(ordered(), [all, all])
+        try await publish(4, secondShift: [canteen.ownClass])
+        try await expectEqual(ordered(), [[.breakfast, .lunch], [.breakfast, .lunch]])
+    }
+
+    enum Ground: CaseIterable, Sendable {
+        case family, newTeacher, classmates, changeOfYear
+    }
+
+    @Test("The breakfast holds by the family's or the new class's choice, and at the change of year", arguments: Ground.allCases)
+    func holds(_ ground: Ground) async throws {
+        try await prepare()
+        try await hear(2, comes: tomorrow)
+        switch ground {
+        case .family: try await canteen.order(today, .breakfast, isStanding: true, by: .family, at: canteen.morning)
+        case .classmates: try await canteen.order(today, .breakfast, of: canteen.timur, isStanding: true, at: canteen.morning)
+        case .newTeacher:
+            let order: OrderMeals = OrderMeals(
+                school: canteen.school, day: tomorrow, isStanding: true, side: .schoolClass,
+                choices: [.init(child: canteen.masha, meal: .breakfast, isWanted: true)], by: canteen.tutor,
+                prepared: (change: nil, schoolClass: canteen.otherClass))
+            try await canteen.database.transaction { try order.run(in: $0, at: canteen.now) }
+        case .changeOfYear:
+            try await canteen.database.execute(
+                "insert into year_change (id, school_id, day) values (\(UUID.v7()), \(canteen.school), \(tomorrow))")
+        }
+        try await expectEqual(ordered(), [all, all])
+    }
+}
