@@ -24,9 +24,9 @@ struct ClassCalendar: Sendable {
     func homeDays(from today: Day, isAtSchool: (Day) -> Bool, isHis: (Day) -> Bool) -> [HomeDays] {
         periods.filter { $0.kind != .holidays && $0.last >= today && $0.first <= today + WhatComes.reach }.compactMap { period in
             let days: [Day] = period.days.filter {
-                (period.pupilID == nil ? isHis($0) : isAtSchool($0)) && learningDay($0).homePeriod?.id == period.id
+                (period.pupilID == nil ? isHis($0) : isAtSchool($0)) && schoolDays.counts(period.id, for: pupilID, in: classID, on: $0)
             }
-            return schoolDays.homeDays(period, on: days, in: classID)
+            return schoolDays.homeDays(period, on: days, of: pupilID, in: classID)
         }.filter { home in
             // Months of teaching at home are told only at their ends.
             let isRoutine: Bool = home.kind == .taughtAtHome && home.first < today && home.last > today + WhatComes.reach

@@ -210,8 +210,17 @@ struct LessonMaterial: Sendable {
     func classLessons(of child: ChildRecord, on day: Day) -> [LessonSlot] {
         let isOff: Bool = learningDay(day, of: child)?.areClassLessonsOff == true
         let ofClass: [LessonSlot] = isOff ? [] : own(days(of: child).first { $0.day == day }?.lessons ?? [], of: child.id, on: day)
-        return (ofClass + ownLessons(of: child, on: day)).filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
+        let all: [LessonSlot] = ofClass + lessonsAfterMove(of: child, on: day) + ownLessons(of: child, on: day)
+        return all.filter { !$0.isCancelled }.sorted { $0.startsAt < $1.startsAt }
     }
+
+    private func lessonsAfterMove(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        guard let begun = itinerary(of: child).other(on: day) else { return [] }
+        return published.lessons(after: begun, of: child, in: homes[child.id], groups: groups[child.id] ?? [:])
+    }
+
+    /// Whether a child's class is suspended on a day on which his individual lessons at home go on.
+    func hasOnlyOwnLessons(_ child: ChildRecord, on day: Day) -> Bool { published.hasOnlyOwnLessons(child, in: homes[child.id], on: day) }
 
     /// Returns today's subjects of the class that a child has on a later day, whose homework is his.
     func subjectsTaughtToday(inClassOf child: ChildRecord, on later: Day) -> Set<String> {
@@ -269,8 +278,17 @@ struct LessonMaterial: Sendable {
         let written: [Written] = places(of: child, on: day).flatMap { place in
             (taught[place] ?? []).filter { published.isSubject($0.lesson.subject, of: child.id, in: place, on: $0.lesson.day) }
         }
-        return written.filter { !isAmong($0.offFor, child, on: day) }.map(\.lesson).sorted {
-            ($0.day, $0.number, $0.subject) < ($1.day, $1.number, $1.subject)
+        let later: [Written] = lessonsAfterMove(of: child, on: day).compactMap { slot in
+            (slot.groupID ?? homes[child.id]).flatMap { taught[$0] }?.first { $0.id == slot.lessonID }
+        }
+        let isMoveDay: Bool = itinerary(of: child).other(on: day)?.kind == .begun
+        let had: [Written] = written.filter { !isAmong($0.offFor, child, on: day) }.sorted {
+            ($0.lesson.day, $0.lesson.number, $0.lesson.subject) < ($1.lesson.day, $1.lesson.number, $1.lesson.subject)
+        }
+        return (had + later).map { one in
+            var lesson: TaughtLesson = one.lesson
+            lesson.id = isMoveDay ? one.id : nil
+            return lesson
         }
     }
 

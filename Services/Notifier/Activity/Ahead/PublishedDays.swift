@@ -203,6 +203,34 @@ struct PublishedDays: Sendable {
         calendar(of: child, in: place.classID, at: place.schoolID).learningDay(day)
     }
 
+    /// Whether a child's class is suspended on a day on which his individual lessons at home go on.
+    func hasOnlyOwnLessons(_ child: ChildRecord, in home: UUID?, on day: Day) -> Bool {
+        let itinerary: Itinerary = itinerary(of: child.id)
+        guard let schoolClass = itinerary.other(on: day)?.classID ?? home else { return false }
+        return calendars[itinerary.school(of: child, on: day)]?.suspension(besideOwnLessonsOf: child.id, in: schoolClass, on: day) != nil
+    }
+
+    /// Returns the new class's lessons on the day of a move within a school, if they follow the former class's.
+    ///
+    /// - Parameter groups: his groups beside the new class, with what is learned there.
+    func lessons(after begun: Itinerary.Place, of child: ChildRecord, in home: UUID?, groups: [UUID: String]) -> [LessonSlot] {
+        guard begun.kind == .begun, begun.schoolID == child.schoolID, let day = begun.until, let home, home != begun.classID,
+            day <= itinerary(of: child.id).lastDay ?? day
+        else { return [] }
+        func held(in schoolClass: UUID) -> [LessonSlot] {
+            guard !calendar(of: child, in: schoolClass, at: child.schoolID).learningDay(day).isWithoutClassLessons else { return [] }
+            return (days[schoolClass]?.last { $0.day == day }?.lessons ?? []).filter { !$0.isCancelled && !$0.isClub }
+        }
+        let end: TimeOfDay = held(in: begun.classID).map(\.endsAt).max() ?? .midnight
+        let later: [LessonSlot] = held(in: home).filter { lesson in
+            guard !curricula.exempts(child.id, from: lesson.subject, on: day) else { return false }
+            return lesson.groupID.map { groups[$0] != nil } ?? true || !groups.values.contains(lesson.subject)
+        }
+        let school: SchoolDays = calendars[child.schoolID] ?? SchoolDays()
+        let isLaterShift: Bool = school.shift(of: home, on: day) > school.shift(of: begun.classID, on: day)
+        return isLaterShift || later.allSatisfy { $0.startsAt >= end } ? later : []
+    }
+
     /// Returns a child's days at home other than holidays, each by the class that he has on it, the nearest first.
     func homeDays(of child: ChildRecord, in home: UUID?, from day: Day) -> [HomeDays] {
         let itinerary: Itinerary = itinerary(of: child.id)

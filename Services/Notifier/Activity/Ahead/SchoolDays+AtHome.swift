@@ -38,14 +38,30 @@ extension SchoolDays {
         }
     }
 
+    /// Returns the suspension that takes the lessons with his class from a pupil who has individual ones at home.
+    func suspension(besideOwnLessonsOf pupil: UUID, in schoolClass: UUID, on day: Day) -> HomePeriod? {
+        guard let period = learningDay(day, of: schoolClass).homePeriod, period.kind == .suspended else { return nil }
+        return learningDay(day, of: schoolClass, pupil: pupil).hasOwnLessons ? period : nil
+    }
+
+    /// Whether a period changes a pupil's day, and is not outranked by another.
+    func counts(_ period: UUID, for pupil: UUID, in schoolClass: UUID, on day: Day) -> Bool {
+        learningDay(day, of: schoolClass, pupil: pupil).homePeriod?.id == period
+            || suspension(besideOwnLessonsOf: pupil, in: schoolClass, on: day)?.id == period
+    }
+
     /// Describes some days of a period for a pupil of a class; nil without days.
     ///
     /// - Parameter days: the days on which the period concerns him, oldest first.
-    func homeDays(_ period: HomePeriod, on days: [Day], in schoolClass: UUID) -> HomeDays? {
+    func homeDays(_ period: HomePeriod, on days: [Day], of pupil: UUID, in schoolClass: UUID) -> HomeDays? {
         guard let first = days.first, let last = days.last else { return nil }
         let isPartial: Bool =
             period.shift != nil
             && (first...last).contains { isSchoolDay($0, for: schoolClass) && shift(of: schoolClass, on: $0) != period.shift }
-        return HomeDays(kind: period.kind, first: first, last: last, reason: period.reason, shift: isPartial ? period.shift : nil)
+        let spares: Bool =
+            period.kind == .suspended && days.contains { suspension(besideOwnLessonsOf: pupil, in: schoolClass, on: $0) != nil }
+        return HomeDays(
+            kind: period.kind, first: first, last: last, reason: period.reason, shift: isPartial ? period.shift : nil,
+            sparesOwnLessons: spares ? true : nil)
     }
 }

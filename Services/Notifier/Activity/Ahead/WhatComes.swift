@@ -127,7 +127,8 @@ extension WhatComes {
         on stored: LessonMaterial.ClassDay, of child: ChildRecord, _ material: LessonMaterial
     ) -> [Change] {
         let day: Day = stored.day
-        let lessons: [LessonSlot] = material.own(stored.lessons, of: child.id, on: day) + material.ownLessons(of: child, on: day)
+        let ofClass: [LessonSlot] = material.hasOnlyOwnLessons(child, on: day) ? [] : stored.lessons
+        let lessons: [LessonSlot] = material.own(ofClass, of: child.id, on: day) + material.ownLessons(of: child, on: day)
         let inPlace: [Change] = lessons.compactMap { lesson -> Change? in
             let held: Change.Kind? = lesson.isAdded == true ? .added : lesson.insteadOf.map { .replaces(subject: $0) }
             guard let kind: Change.Kind = lesson.isCancelled ? .cancelled : held else { return nil }

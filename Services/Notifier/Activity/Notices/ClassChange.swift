@@ -17,6 +17,12 @@ extension Notice {
 }
 
 extension Words {
+    /// «с 2 февраля учится в другом классе: 5 «Б»», to follow the child's name.
+    func headline(_ change: ClassChange) -> String {
+        let sentence: String = line(change)
+        return sentence.prefix(1).lowercased() + sentence.dropFirst()
+    }
+
     func line(_ change: ClassChange) -> String {
         let day: String = format.date(change.firstDay)
         if change.isCancelled { return tr("The move to %@ from %@ is cancelled", change.className, day) }

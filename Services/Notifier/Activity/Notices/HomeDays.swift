@@ -11,6 +11,8 @@ struct HomeDays: Sendable, Hashable, Codable {
     var reason: String?
     /// The shift to whose days it is limited, where the child has school days of another shift in between.
     var shift: Int?
+    /// True for a suspension of the class of a pupil whose individual lessons at home go on; else nil.
+    var sparesOwnLessons: Bool?
 }
 
 /// What has become of a child's days at home (HM-5). It is stored as JSON, so a new field must be optional.
@@ -42,6 +44,7 @@ extension Words {
         let days: String = dates(of: home)
         return switch home.kind {
         case .holidays: tr("holidays on %@", days)
+        case .suspended where home.sparesOwnLessons == true: tr("lessons with the class are cancelled on %@", days)
         case .suspended: tr("lessons are cancelled on %@", days)
         case .remote: tr("remote lessons on %@", days)
         case .mayStayHome: tr("staying at home is allowed on %@", days)
@@ -55,6 +58,7 @@ extension Words {
         let what: String =
             switch home.kind {
             case .holidays: tr("Holidays on %@", days)
+            case .suspended where home.sparesOwnLessons == true: headline(home).asSentence
             case .suspended: tr("Lessons are cancelled on %@: there is no need to come", days)
             case .remote: tr("Lessons are held remotely on %@: there is no need to come", days)
             case .mayStayHome: tr("On %@ parents decide whether to go to school: lessons are held, and an absence is excused", days)
@@ -113,7 +117,8 @@ extension Words {
     private func withDetails(_ what: String, of home: HomeDays) -> String {
         let shift: String? = home.shift.map { tr("Only on the days of shift %@", $0) }
         let reason: String? = home.reason.flatMap { $0.isEmpty ? nil : tr("The reason: %@", $0) }
-        return [what, shift, reason].compactMap(\.self).joined(separator: ". ")
+        let own: String? = home.sparesOwnLessons == true ? tr("Individual lessons go on") : nil
+        return [what, own, shift, reason].compactMap(\.self).joined(separator: ". ")
     }
 
     private func dates(of home: HomeDays) -> String {

@@ -117,6 +117,8 @@ extension Notice {
         var comment: String?
         /// The course or club in which it was given; nil in a class.
         var course: CourseMarks.Source?
+        /// Nil in older notices.
+        var lessonID: UUID?
     }
 
     /// The register's entry for one lesson.
@@ -126,6 +128,8 @@ extension Notice {
         let state: AttendanceState
         var lessonTopic: String?
         var minutesLate: Int?
+        /// Nil in older notices.
+        var lessonID: UUID?
     }
 
     /// What has become of one lesson of the timetable.

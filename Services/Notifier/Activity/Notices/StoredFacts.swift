@@ -86,12 +86,12 @@ struct StoredFacts: Codable, Sendable {
         case .mark(let mark):
             (subject, lessonNumber, value) = (mark.subject, mark.lessonNumber, MarkValue.plain(mark.value))
             (previous, work, text) = (mark.previousValue.map(MarkValue.plain), mark.work, mark.comment)
-            course = mark.course
+            (course, lesson) = (mark.course, mark.lessonID)
             shown = value == mark.value ? nil : mark.value
             previousShown = previous == mark.previousValue ? nil : mark.previousValue
         case .attendance(let attendance):
             (subject, lessonNumber, value) = (attendance.subject, attendance.lessonNumber, attendance.state.rawValue)
-            (text, minutes) = (attendance.lessonTopic, attendance.minutesLate)
+            (text, minutes, lesson) = (attendance.lessonTopic, attendance.minutesLate, attendance.lessonID)
         case .discrepancy(let kind, let lessonNumbers, let passedGateAt):
             (value, by) = (kind.rawValue, passedGateAt?.text)
             text = lessonNumbers.isEmpty ? nil : lessonNumbers.map(String.init).joined(separator: ", ")
@@ -198,7 +198,7 @@ struct StoredFacts: Codable, Sendable {
             try .mark(
                 Notice.Mark(
                     subject: required(subject), lessonNumber: lessonNumber, value: required(shown ?? value),
-                    previousValue: previousShown ?? previous, work: work, comment: text, course: course))
+                    previousValue: previousShown ?? previous, work: work, comment: text, course: course, lessonID: lesson))
         case .absence where withdrawnAlert != nil: try .withdrawnAlert(required(withdrawnAlert))
         case .absence where saved != nil: try .mealsCancelled(inTime: required(saved), tooLate: required(late))
         case .absence where lessonNumber == nil:
@@ -207,7 +207,7 @@ struct StoredFacts: Codable, Sendable {
             try .attendance(
                 Notice.Attendance(
                     subject: required(subject), lessonNumber: required(lessonNumber), state: state(), lessonTopic: text,
-                    minutesLate: minutes))
+                    minutesLate: minutes, lessonID: lesson))
         case .remark: try .remark(subject: subject, text: required(text))
         case .comment: try .comment(subject: subject, text: required(text))
         case .lesson: try .lesson(changedLesson())

@@ -36,7 +36,8 @@ enum WhenSomethingHappens {
                 Notice.Mark(
                     subject: subject ?? mark.subject, lessonNumber: mark.lessonNumber, value: mark.shown ?? mark.value,
                     previousValue: mark.previousShown ?? mark.previous, work: mark.work, comment: mark.comment,
-                    course: subject == nil ? nil : CourseMarks.Source(groupID: mark.classID, subject: mark.subject))),
+                    course: subject == nil ? nil : CourseMarks.Source(groupID: mark.classID, subject: mark.subject),
+                    lessonID: mark.lessonID)),
             version: version, isEnded: mark.ended)
     }
 
@@ -56,7 +57,7 @@ enum WhenSomethingHappens {
             facts: .attendance(
                 Notice.Attendance(
                     subject: attendance.subject, lessonNumber: attendance.lessonNumber, state: attendance.state,
-                    lessonTopic: attendance.topic, minutesLate: attendance.lateMinutes)),
+                    lessonTopic: attendance.topic, minutesLate: attendance.lateMinutes, lessonID: attendance.lessonID)),
             version: version, isEnded: attendance.ended || attendance.state == .present)
     }
 

@@ -125,6 +125,7 @@ struct MatterSorter {
             return danger + words.inBrackets(risk.subject)
         case .unusualDay(let unusual): return words.headline(unusual)
         case .homeDays(let news): return words.headline(news)
+        case .classChange(let change): return words.headline(change)
         case .complaintAnswer: return words.tr("the canteen has answered your complaint")
         case .mealsCancelled: return words.subjectInSentence(line(notice).components(separatedBy: ". ")[0])
         case .studyCertificateReady: return words.tr("the certificate of study is ready")

@@ -19,7 +19,7 @@ struct ChildWeek: Sendable {
         let entered: Date?
         let left: Date?
         let isLate: Bool
-        let lessons: [Lesson]
+        var lessons: [Lesson]
     }
 
     /// The marks of a subject, with Journal's average.
@@ -102,11 +102,22 @@ struct ChildWeek: Sendable {
         let notes: [AbsenceNote] = sharing.attendance ? material.notes(of: record) : []
         self.notes = notes
         let gateGap: Date? = modules.has(.entrance) ? material.gateGap(of: record, at: now) : nil
-        let days = week.map { day in
+        let days = week.map { day -> OneDay in
             let lessons = material.lessons(of: record, on: day).filter { sharing.diary || !$0.isClub }
-            return Self.day(
-                day, lessons, attended.filter { $0.day == day && $0.wasHeld }, standing.filter { $0.day == day }, notes,
-                gateGap: gateGap, at: now, in: zone)
+            // Two shifts number their lessons alike, so each is counted by itself.
+            let later: [LessonSlot] = material.lessonsAfterMove(of: record, on: day)
+            func shift(isLater: Bool) -> OneDay {
+                let held: [WeekMaterial.Record] = attended.filter { one in
+                    one.day == day && one.wasHeld && later.contains { $0.lessonID == one.id } == isLater
+                }
+                let told: [Notice] = standing.filter { $0.day == day }.filter {
+                    $0.mark == nil && $0.attendance == nil || $0.isOfAny(later) == isLater
+                }
+                return Self.day(day, isLater ? later : lessons, held, told, notes, gateGap: gateGap, at: now, in: zone)
+            }
+            var whole: OneDay = shift(isLater: false)
+            if !later.isEmpty { whole.lessons += shift(isLater: true).lessons }
+            return whole
         }
         schoolDays = Set(days.filter { !$0.lessons.isEmpty }.map(\.day))
         self.days = sharing.attendance ? days.filter { $0.day.weekday <= 5 || !$0.lessons.isEmpty || $0.entered != nil } : []
@@ -220,7 +231,9 @@ struct ChildWeek: Sendable {
             childID: child.id, isWoman: isWoman, today: day, topUp: account?.topUp(for: child.id),
             isRepresentative: isRepresentative, notes: notes,
             funds: account.map { ChildReport.Funds(free: $0.free, forecast: $0.forecast, daysToLast: Self.daysToLast) },
-            taught: taught.map { TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic) },
+            taught: taught.map {
+                TaughtLesson(day: $0.day, number: $0.number, subject: $0.subject, topic: $0.topic, id: $0.isOfMoveDay ? $0.id : nil)
+            },
             asked: asked.map(\.matter))
         var plans: [Matter] = homeDays.map { Matter.calendar($0, leads: true, words) }
         plans += unusual.map { Matter.calendar($0, leads: true, words) }

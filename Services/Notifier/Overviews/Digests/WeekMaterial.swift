@@ -26,6 +26,7 @@ struct WeekMaterial: Sendable {
         var wasHeld: Bool = true
         /// Whether the child changed class on its day, so that he may have had another lesson under its number.
         var isOfMoveDay: Bool = false
+        var id: UUID?
     }
 
     /// Homework that was set beside that of a lesson.
@@ -123,7 +124,7 @@ struct WeekMaterial: Sendable {
             let record = try Record(
                 day: row["day"], number: row["number"], subject: row["subject"], topic: row["topic"], homework: row["homework"],
                 due: row["due_on"], offFor: row["off_for"], files: row["files", as: JSON<[HomeworkFile]>.self].value.map { (id, $0) },
-                wasHeld: row["was_held"])
+                wasHeld: row["was_held"], id: id)
             return (try row["place"], record)
         }
         records = Dictionary(grouping: written, by: \.place).mapValues { $0.map(\.record) }
@@ -280,8 +281,19 @@ struct WeekMaterial: Sendable {
                     return record
                 }
             }
-            return all.filter { isSubject($0, of: child, on: day) }.sorted { ($0.number, $0.subject) < ($1.number, $1.subject) }
+            let later: [Record] = lessonsAfterMove(of: child, on: day).compactMap { slot in
+                var record: Record? = present.first { $0.id == slot.lessonID }
+                record?.isOfMoveDay = true
+                return record
+            }
+            return all.filter { isSubject($0, of: child, on: day) }.sorted { ($0.number, $0.subject) < ($1.number, $1.subject) } + later
         }
+    }
+
+    /// Returns the present class's lessons that followed the former class's on the day of a child's move.
+    func lessonsAfterMove(of child: ChildRecord, on day: Day) -> [LessonSlot] {
+        guard former.moves[child.id] == day, let begun = former.place(of: child.id, on: day) else { return [] }
+        return published.lessons(after: begun, of: child, in: child.classID, groups: groups[child.id] ?? [:])
     }
 
     /// Returns a child's lessons and clubs on a day, in time order, without cancelled ones.
@@ -292,7 +304,8 @@ struct WeekMaterial: Sendable {
     }
 
     func cancelled(of child: ChildRecord, on day: Day) -> [LessonSlot] {
-        planned(for: child, on: day).filter(\.isCancelled)
+        let isSuspended: Bool = published.hasOnlyOwnLessons(child, in: child.classID, on: day)
+        return planned(for: child, on: day).filter { $0.isCancelled && (!isSuspended || LessonNumber.isOfMeeting($0.number)) }
     }
 
     /// Returns a child's timetable for a day; of a split subject, the own group's lessons, or all if in no group yet.

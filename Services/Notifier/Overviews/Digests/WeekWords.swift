@@ -173,7 +173,10 @@ struct WeekWords {
         guard entry.state != .late else {
             return LetterWeek.Item(label: entry.subject, text: entry.minutesLate.map { words.tr("late by %@ min", $0) } ?? words.tr("late"))
         }
-        let own: [WeekMaterial.Record] = week.taught.filter { !$0.isOfMoveDay || $0.topic == (entry.lessonTopic ?? $0.topic) }
+        let own: [WeekMaterial.Record] = week.taught.filter { record in
+            guard record.isOfMoveDay else { return true }
+            return entry.lessonID.map { $0 == record.id } ?? (record.topic == entry.lessonTopic ?? record.topic)
+        }
         let record = own.first { ($0.day, $0.number, $0.subject) == (day, entry.lessonNumber, entry.subject) }
         let parts = [record?.topic ?? entry.lessonTopic, record?.homework.map { words.tr("homework: %@", $0) }].compactMap(\.self)
         let isApart: Bool = LessonNumber.isOfMeeting(entry.lessonNumber)

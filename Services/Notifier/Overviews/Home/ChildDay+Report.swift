@@ -14,15 +14,19 @@ extension ChildDay {
 
     /// When the lesson of a mark or an absence began, of several the first; nil for anything else.
     func lessonTime(of matter: Matter) -> Date? {
-        lessons.first { lesson in !lesson.isClub && matter.notices.contains { $0.isAbout(lesson) } }.map { zone.date(day, $0.startsAt) }
+        lessons.first { lesson in !lesson.isClub && matter.notices.contains { $0.isAbout(lesson, among: lessons) } }
+            .map { zone.date(day, $0.startsAt) }
     }
 
     /// Whether the child was in a lesson; unknown to a reader without the topic of attendance, and until it begins.
     func attendance(of lesson: LessonSlot) -> LessonPresence {
         guard sharing.attendance, zone.date(day, lesson.startsAt) <= now else { return .unknown }
-        let isWritten: Bool = writtenLessons.contains { LessonNumber.isSame($0.number, $0.subject, as: lesson.number, lesson.subject) }
+        let isWritten: Bool = writtenLessons.contains {
+            LessonNumber.isSame($0.number, $0.subject, as: lesson.number, lesson.subject) && $0.mayBe(lesson.lessonID)
+        }
+        let own: [Notice] = notices.filter { !$0.isOfOtherShift(than: lesson, among: lessons) }
         return LessonPresence(
-            number: lesson.number, lesson, on: day, isWritten: isWritten, notices,
+            number: lesson.number, lesson, on: day, isWritten: isWritten, own,
             notes ?? [], gateGap: horizon?.missingSince,
             in: zone)
     }

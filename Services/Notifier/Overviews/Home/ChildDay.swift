@@ -35,8 +35,8 @@ struct ChildDay: Sendable {
     let notes: [AbsenceNote]?
     /// The lessons that are written down, of earlier days too in a letter; empty without the diary.
     let taught: [TaughtLesson]
-    /// The numbers of the day's lessons that were held and are written down.
-    let writtenLessons: [(number: Int, subject: String)]
+    /// The day's lessons that were held and are written down.
+    let writtenLessons: [TaughtLesson]
     /// What the child has at his school, its clubs included.
     let lessons: [LessonSlot]
     /// Programmes of other organisations. The school's gates say nothing about them.
@@ -98,7 +98,7 @@ struct ChildDay: Sendable {
         notes = sharing.attendance && !sharing.isPupil ? material.lessons.notes(about: child) : nil
         let written = material.lessons.taught(to: child)
         taught = sharing.diary ? written : []
-        writtenLessons = written.filter { $0.day == day && $0.wasHeld }.map { ($0.number, $0.subject) }
+        writtenLessons = written.filter { $0.day == day && $0.wasHeld }
         let days = material.lessons.days(of: child)
         let today = days.first { $0.day == day }
         // A child's clubs are part of his diary.
@@ -187,7 +187,7 @@ struct ChildDay: Sendable {
     }
 
     func isMarkedAbsent(from lesson: LessonSlot) -> Bool {
-        notices.contains { $0.kind == .absence && $0.isAbout(lesson) }
+        notices.contains { $0.kind == .absence && $0.isAbout(lesson, among: lessons) }
     }
 
     /// Whether the day's last lesson has ended; false on a day without lessons.
@@ -222,7 +222,8 @@ struct ChildDay: Sendable {
         let commented = Set(notices.compactMap { notice -> String? in if case .comment(let subject, _) = notice.facts { subject } else { nil } })
         return DayLine(
             lessons: timetable.map { lesson in
-                let attendance = lesson.isClub ? nil : notices.first { $0.attendance != nil && $0.isAbout(lesson) }?.attendance
+                let attendance =
+                    lesson.isClub ? nil : notices.first { $0.attendance != nil && $0.isAbout(lesson, among: lessons) }?.attendance
                 let presence: DayLine.Lesson.Presence =
                     attendance.map { $0.state == .late ? .late($0.minutesLate ?? 1) : .missed }
                     ?? (!lesson.isClub && self.attendance(of: lesson) == .missed ? .missed : .there)
@@ -233,7 +234,8 @@ struct ChildDay: Sendable {
                 // The result of a period belongs to no hour of the day.
                 guard let mark = notice.mark, mark.lessonNumber != nil else { return nil }
                 return .init(
-                    at: lessons.first { !$0.isClub && notice.isAbout($0) }.map(middle) ?? time(notice.at), value: mark.value,
+                    at: lessons.first { !$0.isClub && notice.isAbout($0, among: lessons) }.map(middle) ?? time(notice.at),
+                    value: mark.value,
                     hasComment: mark.comment != nil || commented.contains(mark.subject))
             },
             sums: notices.compactMap { notice in

@@ -7,6 +7,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Notifier
 
@@ -89,6 +90,44 @@ import Testing
 
         try await publishMonday(version: 2, isCancelled: true)
         try await expectEqual(subjects(of: "lesson", about: school.masha), ["Профиль"])
+    }
+
+    @Test("HM-5, HM-7: his class's quarantine is told as one period with its reason", arguments: [false, true])
+    func quarantine(isCalendarFirst: Bool) async throws {
+        try await school.open()
+        try await publishMonday(version: 1)
+        let own: OwnSubject = OwnSubject(
+            pupilIDs: [school.masha], classID: school.schoolClass, subject: "Химия", way: .individually, groupID: course,
+            first: monday - 14, last: monday + 30)
+        let periods: [HomePeriod] = [
+            HomePeriod(id: .v7(), kind: .taughtAtHome, first: own.first, last: own.last, pupilID: school.masha),
+            HomePeriod(
+                id: .v7(), kind: .suspended, first: monday, last: monday + 3, classIDs: [school.schoolClass], reason: "Грипп",
+                changedAt: now),
+        ]
+        let calendar: SchoolDaysChanged = SchoolDaysChanged(
+            schoolID: school.school, version: 9, terms: [TermDays(first: own.first, last: own.last)], homePeriods: periods,
+            ownSubjects: [own])
+        let teller: TellOfHomeDays = try await TellOfHomeDays(
+            copies: SendCopies(pages: school.parts.pages, publicAddress: school.parts.publicAddress))
+        if !isCalendarFirst { try await publishMonday(version: 2, isCancelled: true) }
+        try await school.database.transaction { [now] tx in
+            try teller.calendarsChanged(at: Directory.apply([Told(calendar)], in: tx), now: now, in: tx)
+        }
+        try await publishMonday(version: 2, isCancelled: true)
+        let story: ChildDay = try await school.database.read { [school, now, monday] tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            let week: WeekMaterial = try WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            #expect(week.cancelled(of: child, on: monday).map(\.number) == [15])
+            return try ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary]), at: now, in: tx)
+        }
+        #expect(story.comes.changes.map(\.number) == [15], "only his own lesson is cancelled by itself")
+        #expect(!story.notices.contains { !$0.isEnded && $0.lesson?.number == 1 })
+        #expect(story.notices.compactMap(\.homeDaysNews?.days) == story.comes.homeDays)
+        let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+        let home: HomeDays = try #require(story.comes.homeDays.first)
+        let line: String = words.line(home).replacing("\u{A0}", with: " ")
+        #expect(line.hasPrefix("Уроки с классом отменены") && line.hasSuffix("Индивидуальные занятия продолжаются. Причина: Грипп"))
     }
 
     @Test("HM-7: the holidays of a pupil at home end with his class's") func holidays() {

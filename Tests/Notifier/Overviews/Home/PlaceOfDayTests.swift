@@ -7,6 +7,7 @@ import Postgres
 import Service
 import Support
 import Testing
+import Web
 
 @testable import Notifier
 
@@ -119,7 +120,65 @@ import Testing
             let standing: [Bool] = told.filter { !$0.isEnded }.compactMap(\.classChange?.isCancelled)
             #expect(standing == [moves.isEmpty])
             #expect(told.count == step / 2 + 1)
+            let words: Words = Words(catalogue: try await school.parts.pages.catalogue, language: .russian, zone: .moscow)
+            let background: ChildReport.Background = ChildReport.Background(childID: school.masha, isWoman: true, today: school.day)
+            let report: ChildReport = ChildReport(told.filter { !$0.isEnded }, background, words)
+            #expect(report.headlines.first?.hasPrefix(moves.isEmpty ? "перевод" : "с") == true)
         }
+    }
+
+    @Test("A move to a later shift adds its lessons to the day, and an entry stays with its own lesson", arguments: [9, 14])
+    func bothShifts(hour: Int) async throws {
+        try await open()
+        let school: SchoolOfTests = school
+        let next: ClassChanged = ClassChanged(classID: .v7(), schoolID: school.school, version: 1, grade: 7, letter: "Я")
+        let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: hour * 60)
+        let slot: LessonSlot = LessonSlot(
+            lessonID: .v7(), number: 1, startsAt: starts, endsAt: starts.adding(minutes: 45), subject: "Алгебра", isCancelled: false,
+            isClub: false)
+        let theirDay: ClassDayChanged = ClassDayChanged(
+            classDayID: .v7(), classID: next.classID, schoolID: school.school, day: school.day, version: 1, lessons: [slot])
+        let moved: PupilChanged = PupilChanged(
+            personID: school.masha, version: 2, schoolID: school.school, classID: next.classID, accountNumber: "0000000000",
+            pupilCode: "I0", since: school.day,
+            pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: school.day - 1)],
+            begunDays: [BegunDay(day: school.day, schoolID: school.school, classID: school.schoolClass)])
+        let morning: Received<ClassDayChanged> = day(school.day, of: school.schoolClass, at: school.school, "Алгебра", version: 2)
+        let first: UUID = try #require(morning.event.lessons.first).lessonID
+        let records: [LessonRecorded] = [(first, school.schoolClass, "Дроби"), (slot.lessonID, next.classID, "Степени")].map {
+            LessonRecorded(lessonID: $0, version: 1, classID: $1, day: school.day, number: 1, subject: "Алгебра", topic: $2)
+        }
+        let absence: AttendanceChanged = AttendanceChanged(
+            attendanceID: .v7(), version: 1, personID: school.masha, classID: school.schoolClass, lessonID: first, day: school.day,
+            lessonNumber: 1, subject: "Алгебра", state: .absent, at: school.at(9))
+        try await school.tell(
+            MarkChanged(
+                markID: .v7(), version: 1, personID: school.masha, classID: next.classID, lessonID: slot.lessonID, day: school.day,
+                lessonNumber: 1, subject: "Алгебра", value: "5", weight: 1, by: "А. П. Ветрова", at: school.at(15)))
+        try await school.database.transaction { tx in
+            try Directory.apply([Told(next)], in: tx)
+            try Directory.apply([Told(moved)], in: tx)
+            try NotifierHearings.remember(days: [morning, Received(theirDay)], at: school.at(7), in: tx)
+            try NotifierHearings.remember(lessons: records.map { Received($0) }, in: tx)
+            try Notice.tell([WhenSomethingHappens.notice(of: absence, version: 1)], in: tx)
+        }
+        let (story, days): (ChildDay, WeekMaterial) = try await school.database.read { tx in
+            let child: ChildRecord = try #require(try Directory.child(school.masha, in: tx))
+            return try (
+                ChildDay(child, on: school.day, for: Sharing(guardianWith: [.diary, .attendance]), at: school.at(14, 30), in: tx),
+                WeekMaterial(of: [child], week: (school.day - 6)...school.day, sentOn: school.day, to: [], in: tx)
+            )
+        }
+        let isLater: Bool = hour == 14
+        #expect(story.areLessonsOver != isLater)
+        #expect(story.lessons.map(story.attendance) == (isLater ? [.missed, .there] : [.missed]))
+        let mark: Notice.Mark = try #require(story.notices.compactMap(\.mark).first)
+        let topic: String? = story.taught.first { $0.isLesson(of: mark, on: school.day) }?.topic
+        #expect(topic == (isLater ? "Степени" : nil))
+        let week: ChildWeek = ChildWeek(
+            LetterMaterial.Child(record: story.child, sharing: story.sharing), story.notices, for: school.mother, ConnectedModules([]),
+            at: school.at(19), in: .moscow, from: days)
+        #expect(week.days.last?.lessons == (isLater ? [.missed, .there] : [.missed]))
     }
 
     @Test("A lesson in the former class does not use up the new class's homework") func homeworkAfterMove() async throws {

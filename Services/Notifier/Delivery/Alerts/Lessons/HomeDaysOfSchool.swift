@@ -59,7 +59,8 @@ struct HomeDaysOfSchool {
                 home = stay.classID
             }
             guard let home else { continue }
-            days[KnownHomeDays.Key(child: pupil, period: period.id)] = calendar.homeDays(period, on: concerned.sorted(), in: home)
+            days[KnownHomeDays.Key(child: pupil, period: period.id)] =
+                calendar.homeDays(period, on: concerned.sorted(), of: pupil, in: home)
         }
     }
 
@@ -92,7 +93,7 @@ struct HomeDaysOfSchool {
     private func isOutranked(_ change: HomeDaysChange, _ key: KnownHomeDays.Key, from day: Day) -> Bool {
         guard let present = change.present, day <= present.last else { return false }
         return !(day...present.last).contains { later in
-            classID(of: key.child, on: later).flatMap { calendar.learningDay(later, of: $0, pupil: key.child).homePeriod?.id } == key.period
+            classID(of: key.child, on: later).map { calendar.counts(key.period, for: key.child, in: $0, on: later) } == true
         }
     }
 }

@@ -64,6 +64,8 @@ struct NewsOfLessons {
                 let home = school.classID(of: notice.childID, on: lesson.day)
             else { return false }
             return school.calendar.learningDay(lesson.day, of: home, pupil: notice.childID).isWithoutClassLessons
+                || !LessonNumber.isOfMeeting(lesson.number)
+                    && school.calendar.suspension(besideOwnLessonsOf: notice.childID, in: home, on: lesson.day) != nil
         }
         try Notice.tell(covered.map { $0.ended(isOld: true) }, in: tx)
     }
@@ -108,8 +110,11 @@ struct NewsOfLessons {
                 }
                 guard !calendar.curricula.exempts(child, from: change.subject, in: change.groupID, on: change.home.day) else { continue }
                 // A period at home has its own alert.
-                let days: [LearningDay] = change.hours.map { calendar.learningDay($0.day, of: changes.event.classID, pupil: child) }
-                guard !days.allSatisfy(\.isWithoutClassLessons) else { continue }
+                let isCovered: Bool = change.hours.allSatisfy {
+                    calendar.learningDay($0.day, of: changes.event.classID, pupil: child).isWithoutClassLessons
+                        || calendar.suspension(besideOwnLessonsOf: child, in: changes.event.classID, on: $0.day) != nil
+                }
+                guard !isCovered else { continue }
                 if let told = notice(of: change, for: child, after: last) { notices.append(told) }
             }
         }
