@@ -37,6 +37,10 @@ struct DiaryReading: Sendable {
     private let groups: OwnGroups
     private let seesAbsence: Bool
     private var releases = Releases.none
+    /// The former class's lessons on each day that he began there before a move within the school.
+    private var begunLessons: [Day: [WrittenLesson]] = [:]
+    /// Those of these days on which he had none of the new class's lessons.
+    private var daysInFormerClass: Set<Day> = []
 
     init(of id: UUID, week monday: Day, _ visit: Visit, in tx: borrowing Transaction) throws {
         let viewer = visit.viewer
@@ -70,6 +74,7 @@ struct DiaryReading: Sendable {
         let ahead: Day = today.monday == monday ? sunday + 21 : sunday
         groupHomework = try GroupHomework(ownClubs, childDays, from: monday, to: ahead, linkingFor: visit, in: tx)
         guard places != nil else { return }
+        for day in monday...sunday where day <= today { try readMove(on: day, snapshots, in: tx) }
         try readHomework(of: monday...sunday, visit, in: tx)
         remarks = try Remark.of([id], from: monday, to: sunday, withRemarks: powers.may(.seeRemarks, id), in: tx)
         siblings = viewer.isPupil ? [] : try Directory.children(of: viewer, .seeDiary, at: visit.now, in: tx)
@@ -80,6 +85,36 @@ struct DiaryReading: Sendable {
         if seesAbsence { releases = away.releases }
         notes = try NotesInShort(of: child, monday...sunday, powers, known: childDays, today: today, in: tx)
         if !child.hasLeft, powers.may(.readCalendar, id) { links = try childDays.links(on: monday...sunday, timetables, groups, in: tx) }
+    }
+
+    /// A day is finished in the class where it began, unless only the new class has written about him. A later shift follows it.
+    private mutating func readMove(on day: Day, _ snapshots: [UUID: TimetableSnapshot], in tx: borrowing Transaction) throws {
+        // Nobody begins a school year in last year's class.
+        guard let former = places?.place(on: day - 1), let next = places?.place(on: day), former != next, (day - 1).month != 8,
+            former.schoolID == next.schoolID, ![former.classID, next.classID].contains(child.id), let snapshot = snapshots[next.schoolID]
+        else { return }
+        let begun: [UUID] = try tx.rows(
+            "select class_id from \(Directory.begunDays) b where person_id = \(child.id) and day = \(day)", as: UUID.self)
+        guard begun.contains(former.classID) else { return }
+        let timetable: SchoolTimetable = snapshot.timetable(only: former.classID)
+        let recorded: [UUID: WrittenLesson] = written[former.classID] ?? [:]
+        let held: [SchoolTimetable.Slot] = timetable.slots(of: former.classID, on: day, written: recorded.values.filter { $0.day == day })
+        let lessons: [WrittenLesson] = groups.own(held, of: child.id, in: former.classID, on: day - 1, by: timetable).map { slot in
+            let id: UUID = slot.key(in: former.classID, on: day).lessonID
+            return recorded[id]
+                ?? WrittenLesson(
+                    id: id, classID: former.classID, day: day, number: slot.number, subject: slot.subject, topic: nil, homework: nil,
+                    works: [:], due: nil, groupID: slot.part?.id)
+        }
+        func hasEntry(_ lesson: UUID) -> Bool {
+            cells[lesson].map { !$0.marks.isEmpty || $0.attendance?.state ?? .present != .present } ?? false
+        }
+        let calendar: SchoolDays = snapshot.timetable().schoolDays
+        let isLater: Bool = calendar.shift(of: next.classID, on: day) > calendar.shift(of: former.classID, on: day)
+        let isNotedInNext: Bool = slots(on: day).contains { hasEntry($0.key(in: next.classID, on: day).lessonID) }
+        guard !lessons.isEmpty, isLater || !isNotedInNext || lessons.contains(where: { hasEntry($0.id) }) else { return }
+        begunLessons[day] = lessons
+        if !isLater, !isNotedInNext { daysInFormerClass.insert(day) }
     }
 
     private mutating func readHomework(of week: ClosedRange<Day>, _ visit: Visit, in tx: borrowing Transaction) throws {
@@ -108,6 +143,7 @@ struct DiaryReading: Sendable {
     /// Returns the pupil's lessons on a day, in the class he was in then.
     /// Where the timetable has changed since, the recorded lessons replace the planned ones.
     func slots(on day: Day) -> [SchoolTimetable.Slot] {
+        guard !daysInFormerClass.contains(day) else { return [] }
         guard let classID = places?.place(on: day).classID, let timetable = timetables[classID] else { return [] }
         let all = timetable.slots(of: classID, on: day, written: written[classID]?.values.filter { $0.day == day } ?? [], all: true)
         return all.filter { slot in
@@ -119,7 +155,7 @@ struct DiaryReading: Sendable {
     }
 
     /// Returns the rows of a day's lessons that gave him a mark or an absence in a class which he has left.
-    /// A move may be dated the day of such a lesson, or before it.
+    /// A move may be dated the day of such a lesson, or before it. A day that he began there has all its lessons.
     func rowsOfFormerClasses(on day: Day, _ visit: Visit) -> [DiaryPage.Row] {
         guard let places else { return [] }
         let classID: UUID = places.place(on: day).classID
@@ -129,8 +165,9 @@ struct DiaryReading: Sendable {
         let marked: [WrittenLesson] = former.flatMap { written[$0, default: [:]].values }.filter {
             $0.day == day && !shown.contains($0.id) && (cells[$0.id]?.marks.isEmpty == false || absence(in: cells[$0.id], visit) != nil)
         }
+        let all: [WrittenLesson] = marked + (begunLessons[day] ?? []).filter { !shown.contains($0.id) }
         // Two former classes may have had a lesson together.
-        return Dictionary(grouping: marked, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
+        return Dictionary(grouping: all, by: \.id).compactMap(\.value.first).sorted { $0.number < $1.number }.map { lesson in
             let id = "l-\(lesson.id.text)"
             let history: String = MarkStory.address(of: child.id, lesson: lesson.id)
             let marks: [DiaryPage.Mark] = cells[lesson.id].map { DiaryPage.Mark.all($0, lesson, id: id, history: history, visit) } ?? []

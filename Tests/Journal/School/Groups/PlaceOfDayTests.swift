@@ -263,7 +263,7 @@ import Testing
     func missedBeforeMove() async throws {
         try await open()
         let today: Day = try day(20)
-        try await write([school.masha: "н"], on: 20)
+        try await write([school.masha: "н"], on: 20, number: 3)
         try await tell(school.masha, in: otherClass, since: 20)
         let due: [Int] = try await school.database.read { [school] tx in
             let absences: ClassAbsences = try ClassAbsences(
@@ -283,6 +283,30 @@ import Testing
             let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
             _ = try await mother.post("/journal/children/\(school.masha.text)/absence", ["from": today.iso, "reason": "illness"])
             try await expectEqual(school.database.rows("select from_on from absence_note", as: Day.self), [today])
+        }
+    }
+
+    @Test("A day of a move within a shift counts once: where it began, unless only the new register names her", arguments: [false, true])
+    func morningWithoutAbsence(isNotedInNew: Bool) async throws {
+        try await open()
+        let today: Day = try day(20)
+        try await write([:], on: 20, number: 3, homework: "§ 1")
+        try await tell(
+            school.masha, in: otherClass, since: 20, begun: [BegunDay(day: today, schoolID: school.school, classID: school.schoolClass)])
+        if isNotedInNew { try await write([school.masha: "н"], on: 20, in: otherClass, subject: "Химия") }
+        for (home, expected) in zip([school.schoolClass, otherClass], isNotedInNew ? [0, 1] : [2, 0]) {
+            let absences: ClassAbsences = try await school.database.read { [school, otherClass] tx in
+                try ClassAbsences(
+                    school: school.school, [home: today...today], enrolled: [otherClass: [school.masha]],
+                    dueBy: SchoolStays(ofSchool: school.school, in: tx), in: tx)
+            }
+            #expect(absences.tally(of: school.masha, in: home).due == expected)
+        }
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let diary: String = try await plain(mother.get(school.diary).body)
+            #expect(diary.ranges(of: "в прежнем классе").count == (isNotedInNew ? 0 : 2))
+            #expect(diary.contains("Химия") == isNotedInNew)
         }
     }
 

@@ -54,8 +54,19 @@ struct ClassAbsences: Sendable {
             let noted: [NotedDay] = try NotedDay.all(in: classes, days: first...last, in: tx)
                 .filter { days[$0.classID]?.contains($0.day) == true && !strangers.contains($0.pupil) }
             for one in noted { pupils[one.classID, default: []].insert(one.pupil) }
+            let moves: [MoveDay] = try stays.map { try MoveDay.all(at: school, days, $0, in: tx) } ?? []
             var due: DueLessons = try DueLessons(
-                of: Set(pupils.values.joined()).sorted(), in: classes, school: school, days: first...last, in: tx)
+                of: Set(pupils.values.joined()).union(moves.map(\.pupil)).sorted(), in: classes, school: school, days: first...last, in: tx)
+            for move in moves where days[move.former]?.contains(move.day) == true && !strangers.contains(move.pupil) {
+                let had: Int = due.numbers(of: move.pupil, in: move.former, on: move.day).count
+                // A morning with an absence is counted below.
+                let isCounted: Bool = noted.contains {
+                    ($0.pupil, $0.classID, $0.day) == (move.pupil, move.former, move.day) && $0.count.lessons > 0
+                }
+                guard had > 0, !isCounted, !due.isFree(move.pupil, in: move.former, on: move.day) else { continue }
+                pupils[move.former, default: []].insert(move.pupil)
+                alike[move.former, default: []].append(DueLessons.Alike(pupils: [move.pupil], lessons: [move.day: had]))
+            }
             for one in noted {
                 var count: AbsenceCount = one.count
                 if count.lessons > 0,
@@ -78,7 +89,15 @@ struct ClassAbsences: Sendable {
             }
             if let stays {
                 for (schoolClass, own) in days {
-                    alike[schoolClass, default: []] += due.alike(among: Array(pupils[schoolClass] ?? []), in: schoolClass, stays, days: own)
+                    let all: Set<UUID> = pupils[schoolClass] ?? []
+                    let away: [MoveDay] = moves.filter { $0.next == schoolClass && !$0.isInBoth && all.contains($0.pupil) }
+                    let others: [UUID] = Array(all.subtracting(away.map(\.pupil)))
+                    alike[schoolClass, default: []] += due.alike(among: others, in: schoolClass, stays, days: own)
+                    for (pupil, his) in Dictionary(grouping: away, by: \.pupil) {
+                        var lessons: [Day: Int] = due.alike(among: [pupil], in: schoolClass, stays, days: own).first?.lessons ?? [:]
+                        for move in his { lessons[move.day] = nil }
+                        alike[schoolClass, default: []].append(DueLessons.Alike(pupils: [pupil], lessons: lessons))
+                    }
                 }
             }
         }
@@ -89,6 +108,56 @@ struct ClassAbsences: Sendable {
             all.reduce(into: [:]) { found, alike in
                 let count: Int = alike.lessons.values.reduce(0, +)
                 for pupil in alike.pupils { found[pupil, default: 0] += count }
+            }
+        }
+    }
+
+    /// A day that a pupil began in one class of a school, and on which an order moved him to another.
+    private struct MoveDay {
+        let pupil: UUID
+        let day: Day
+        let former: UUID
+        let next: UUID
+        /// Whether the new class's lessons were his too: it learns in a later shift, or both registers name him.
+        var isInBoth: Bool = false
+
+        /// Returns the moves from or into some classes on their counted days, where the former class's lessons were the pupil's.
+        static func all(
+            at school: UUID, _ days: [UUID: ClosedRange<Day>], _ stays: SchoolStays, in tx: borrowing Transaction
+        ) throws -> [MoveDay] {
+            let moves: [MoveDay] = stays.byPupil.values.joined().compactMap { (stay: ClassStay) -> MoveDay? in
+                guard let eve = stay.until, let next = stays.stay(of: stay.personID, on: eve + 1), next.classID != stay.classID,
+                    stay.schoolID == next.schoolID, [stay, next].contains(where: { days[$0.classID]?.contains(eve + 1) == true })
+                else { return nil }
+                // Nobody begins a school year in last year's class.
+                return eve.month == 8 ? nil : MoveDay(pupil: stay.personID, day: eve + 1, former: stay.classID, next: next.classID)
+            }
+            guard !moves.isEmpty else { return [] }
+            let begun: [(UUID, Day, [UUID])] = try tx.rows(
+                """
+                select b.person_id, b.day, array(
+                    select lesson.class_id from attendance join lesson on lesson.id = attendance.lesson_id
+                    where attendance.person_id = b.person_id and attendance.lesson_day = b.day and attendance.state <> 'present'
+                    union all
+                    select lesson.class_id from mark join lesson on lesson.id = mark.lesson_id
+                    where mark.person_id = b.person_id and mark.lesson_day = b.day and not mark.ended)
+                from \(Directory.begunDays) b where b.person_id = any(\(moves.map(\.pupil))) and b.school_id = \(school)
+                """, as: UUID.self, Day.self, [UUID].self)
+            guard !begun.isEmpty else { return [] }
+            let timetable: SchoolTimetable = try TimetableSnapshot.of(school: school, in: tx).timetable()
+            let calendar: SchoolDays = timetable.schoolDays
+            return moves.compactMap { (move: MoveDay) -> MoveDay? in
+                guard let (_, _, registers) = begun.first(where: { pupil, day, _ in pupil == move.pupil && day == move.day }),
+                    timetable.slots(of: move.former, on: move.day).contains(where: \.isHeld)
+                else { return nil }
+                let isLater: Bool = calendar.shift(of: move.next, on: move.day) > calendar.shift(of: move.former, on: move.day)
+                let shared: [UUID] = timetable.partIDs(of: move.next).compactMap { timetable.part($0)?.classIDs.first }
+                let isNotedInNext: Bool = registers.contains { $0 != move.former && ($0 == move.next || shared.contains($0)) }
+                // An order of the early morning has sent him straight to the new class.
+                if !isLater, isNotedInNext, !registers.contains(move.former) { return nil }
+                var found: MoveDay = move
+                found.isInBoth = isLater || isNotedInNext
+                return found
             }
         }
     }
