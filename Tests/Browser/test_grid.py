@@ -100,16 +100,24 @@ def test_a_mark_that_is_saved_during_a_reload_shows_on_the_new_page(visitor: Any
     page = open_book(visitor("class-teacher"), "Труд")
     mark = "4" if values(page)[0] == "5" else "5"
     # The server answers the reload with the old mark, and the new one is recorded before that answer is shown.
+    # The old page's clock runs ahead, so that the mark is recorded later than the reload begins.
     address = page.url
     stale = page.request.get(address, headers={"accept": "text/html"})
+    page.evaluate("() => { const now = Date.now; Date.now = () => now() + 60_000; }")
     page.locator(CELLS).first.click()
     page.keyboard.type(mark)
-    page.evaluate("dispatchEvent(new Event('beforeunload'))")
     settle(page)
     page.route(lambda asked: asked == address, lambda route: route.fulfill(response=stale), times=1)
     answer = page.reload()
     assert answer and answer.text() == stale.text()
     expect(page.locator(CELLS).first).to_have_value(mark)
+
+
+def test_the_state_of_saving_leaves_the_button_beside_the_table_free(visitor: Any) -> None:
+    page = open_book(visitor("class-teacher"), "Труд")
+    page.locator(CELLS).first.click()
+    state, save = (page.locator(one).bounding_box() for one in (".grid-state", "[data-save]"))
+    assert state and save and state["x"] + state["width"] <= save["x"]
 
 
 def test_homework_restored_after_a_cut_network_is_shown_as_unsaved(visitor: Any) -> None:

@@ -38,8 +38,6 @@ let heldSince = 0;
  * @type {Change | undefined}
  */
 let unfinished;
-/** Whether the browser has begun to load another page, or this one again. */
-let isLeaving = false;
 
 /** @param {Cell} cell */
 const queueOf = (cell) => /** @type {PressQueue} */ (queues.get(cell.lesson));
@@ -99,31 +97,36 @@ async function refresh(queue, presses) {
 }
 
 /**
- * Returns the presses of a lesson that were recorded while this page was loading, and forgets them.
+ * Returns when this tab last had each cell of a lesson recorded. No mark or name is kept.
  * @param {string} key The key of the lesson's queue.
- * @returns {Pick<Press, "cell" | "pupils">[]}
+ * @returns {Record<string, number>}
  */
-function takeLatePresses(key) {
+function recordedTimes(key) {
   try {
-    const presses = JSON.parse(sessionStorage.getItem(key) ?? "[]");
-    sessionStorage.removeItem(key);
-    return presses;
+    return JSON.parse(sessionStorage.getItem(key) ?? "{}");
   } catch {
-    return [];
+    return {};
   }
 }
 
 /**
- * Keeps a recorded press for the next page, which the server may have read before it.
+ * Returns the presses that the previous page had recorded after this one was requested, so that this one may lack them.
+ * Times are compared because Safari on a tablet sends no `beforeunload`.
+ * @param {string} key The key of the lesson's queue.
+ * @returns {Pick<Press, "cell" | "pupils">[]}
+ */
+function latePresses(key) {
+  const requested = Date.now() - performance.now();
+  return Object.entries(recordedTimes(key)).filter(([, time]) => time >= requested).map(([cell]) => ({ cell, pupils: [] }));
+}
+
+/**
  * @param {string} key The key of the lesson's queue.
  * @param {Press} press
  */
-function noteRecorded(key, press) {
-  if (!isLeaving) return;
+function noteRecorded(key, { cell }) {
   try {
-    // The cell alone is needed, and no mark or name stays behind in the tab.
-    const late = { cell: press.cell, pupils: [] };
-    sessionStorage.setItem(key, JSON.stringify([...takeLatePresses(key), late]));
+    if (cell) sessionStorage.setItem(key, JSON.stringify({ ...recordedTimes(key), [cell]: Date.now() }));
   } catch {
     // Without storage the next page shows the cell as the server has read it.
   }
@@ -359,11 +362,10 @@ export function startSaving() {
   for (const { field, saved } of cells) field?.classList.toggle("cell-waits", field.value !== saved);
   draw();
   for (const queue of queues.values()) {
-    const late = takeLatePresses(queue.key);
+    const late = latePresses(queue.key);
     if (late.length) refresh(queue, late);
     queue.start();
   }
-  addEventListener("beforeunload", () => (isLeaving = true), true);
   addEventListener("storage", ({ key, oldValue }) => {
     const queue = [...queues.values()].find((one) => one.key === key);
     if (!queue) return;
