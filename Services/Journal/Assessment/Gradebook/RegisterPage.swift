@@ -210,7 +210,18 @@ extension RegisterPage {
             let roll = learners.roll
             let end = period.countingDay(today: visit.today)
             lastDay = max(end, lessons.map(\.day).max() ?? end)
-            learners = try learners.listing(roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys)), in: tx)
+            let listed: Set<UUID> = roll.pupils(from: period.firstDay, to: lastDay).union(cells.values.flatMap(\.keys))
+            // Whoever moves on the period's first day is not on its roll, but «осв» lists him as an entry does.
+            let opening: Day = period.firstDay
+            let moves: [UUID: UUID] = learners.groupSnapshot.moveDays[opening] ?? [:]
+            let finishing: [UUID] = lessons.contains(where: { $0.day == opening }) ? Array(moves.keys) : []
+            let asked: [UUID] = listed.union(finishing).sorted().filter { learners.counts(for: $0, from: period.starts, to: period.ends) }
+            let releases: Releases = try Releases(of: asked, from: period.starts, to: period.ends, in: tx)
+            let released: [UUID] = finishing.filter {
+                releases.release(of: $0, from: subject, on: opening) != nil && !learners.isExempt($0, from: subject, on: opening)
+            }
+            self.releases = releases
+            learners = try learners.listing(listed.union(released), in: tx)
             self.learners = learners
             let people = learners.counted(from: period.starts, to: period.ends)
             averages = try GradebookAverages(
@@ -221,7 +232,6 @@ extension RegisterPage {
                     // Whoever left before the end got his result elsewhere, unless it was set while he was here.
                     .filter { !roll.hasGone($0.personID, by: min(end, visit.zone.day(of: $0.at))) }
                     .map { ($0.personID, $0.value) }, uniquingKeysWith: { first, _ in first })
-            releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
         }
     }
 }

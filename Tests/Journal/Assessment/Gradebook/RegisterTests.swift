@@ -1,9 +1,12 @@
+import Directory
+import Events
 import Foundation
 import HTTPTypes
 import Kernel
 import Postgres
 import Service
 import Support
+import Tables
 import Testing
 import Web
 
@@ -55,6 +58,51 @@ import Web
             #expect(read.rows[1].cells.map(\.text) == ["н", "н", "н 4", "н"] && read.rows[1].average == "4,00")
             for other in [school.stranger, school.mother] {
                 try await expectEqual(school.reader(other, client).get(path + School.biology).status, .notFound)
+            }
+        }
+    }
+
+    @Test("AB-7: who moves on a period's first day stands in the former class's register and book if he has «осв» there")
+    func releaseOnFirstDay() async throws {
+        try await school.open()
+        let first: Day = try #require(Day("2026-11-02"))
+        let otherClass: UUID = .v7()
+        let lesson: RecordLesson = RecordLesson(
+            slot: LessonKey(classID: school.schoolClass, day: first, number: 2), school: school.school, subject: "Биология", topic: nil,
+            homework: "§ 1", works: [LessonWork.first: .init(cells: [:])], teacher: nil, teacherName: "А. П. Ветрова")
+        try await school.database.transaction { [school] tx in
+            let terms: String = "name,starts,ends\n1-я четверть,2026-09-01,2026-10-25\n2-я четверть,2026-11-02,2026-12-28\n"
+            _ = try ImportTerms(table: NamedRows(text: terms)).run(school: school.school, in: tx)
+            _ = try lesson.run(at: School.noon, in: tx, outbox: school.outbox)
+            let other: ClassChanged = ClassChanged(classID: otherClass, schoolID: school.school, version: 1, grade: 7, letter: "А")
+            try Directory.apply([Told(other)], in: tx)
+            for pupil in [school.masha, school.egor] {
+                let moved: PupilChanged = PupilChanged(
+                    personID: pupil, version: 2, schoolID: school.school, classID: otherClass, accountNumber: pupil.text,
+                    pupilCode: pupil.text, since: first,
+                    pastClasses: [PastClass(schoolID: school.school, classID: school.schoolClass, until: first - 1)],
+                    begunDays: [BegunDay(day: first, schoolID: school.school, classID: school.schoolClass)])
+                try Directory.apply([Told(moved)], in: tx)
+            }
+            try tx.execute(
+                """
+                insert into lesson_release (id, person_id, subject, from_on, until_on, given_by, given_at)
+                values (\(UUID.v7()), \(school.masha), 'Биология', '2026-11-02', '2026-11-30', \(school.classTeacher), now())
+                """)
+        }
+        try await school.serve { [school] client in
+            let head: Browser = try await school.reader(school.director, client)
+            let path: String = "/journal/classes/\(school.schoolClass.text)/register"
+            let json: String = try await head.get(path + ".json" + School.biology).body
+            let page: Page = try JSONDecoder().decode(Page.self, from: Data(json.utf8))
+            let signs: [[String]] = page.rows.map { $0.cells.map(\.text) }
+            #expect(page.rows.map(\.name) == ["Белова Маша"])
+            #expect(signs == [["осв"]])
+            for period in ["2026-2", "2026"] {
+                let address: String = "\(path).pdf\(School.biology)&period=\(period)"
+                let printed: String = try await PrintedText.pages(of: try await head.bytes(address)).joined()
+                #expect(printed.ranges(of: "осв").count == 1, "\(period)")
+                #expect(printed.contains("Белова") && !printed.contains("Агапов"), "\(period)")
             }
         }
     }

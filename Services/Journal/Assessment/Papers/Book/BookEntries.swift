@@ -9,12 +9,12 @@ import Postgres
 /// It puts no remark, no comment and no reason of an absence into a text (AR-4).
 struct BookEntries: Sendable {
     /// Every pupil who was in the class during the period or appears in one of the gradebooks, sorted by surname.
-    let pupils: [ChildRecord]
+    private(set) var pupils: [ChildRecord] = []
     /// The marks and attendance, by lesson and then by pupil.
     let cells: [UUID: [UUID: LessonCells]]
     /// The roll of the class alone, even when pupils of other classes are listed too; in a group's own journal, the group's.
     let classRoll: Roll
-    let releases: Releases
+    private let releases: Releases
     let results: [UUID: [SubjectResult]]
     /// The pupils who have «зачтено» for the year in a group's own journal.
     let passed: Set<UUID>
@@ -61,20 +61,26 @@ struct BookEntries: Sendable {
         let classRoll: Roll =
             shown.club == nil ? Roll(all.filter { $0.classID == schoolClass }, members: nil) : try Roll(ofClub: schoolClass, in: tx)
         let last = max(period.countingDay(today: shown.today), taught.compactMap(\.written.last?.day).max() ?? period.firstDay)
-        let listed = ([classRoll] + (withOtherClasses ? Array(rolls.values) : [])).flatMap { $0.pupils(from: period.firstDay, to: last) }
-        let people = Set(listed.filter { own?.contains($0) ?? true }).union(cells.values.flatMap(\.keys)).sorted()
+        let listing: [Roll] = [classRoll] + (withOtherClasses ? Array(rolls.values) : [])
+        func enrolled(from first: Day, to end: Day) -> [UUID] {
+            listing.flatMap { $0.pupils(from: first, to: end) }.filter { own?.contains($0) ?? true }
+        }
+        let listed: Set<UUID> = Set(enrolled(from: period.firstDay, to: last)).union(cells.values.flatMap(\.keys))
+        let eve: Day = period.firstDay - 1
+        let asked: Set<UUID> = listed.union(enrolled(from: eve, to: eve))
         (self.cells, self.stays, self.classRoll) = (cells, stays, classRoll)
         (groupRolls, onlyClass) = (rolls, withOtherClasses ? nil : schoolClass)
-        pupils = try Directory.childrenBySurname(people, in: tx)
-        let moved = people.filter { (stays[$0] ?? []).contains { $0.from != nil || $0.until != nil } }
-        orders = try PupilOrders(of: moved, school: shown.timetable.school, in: tx)
-        let releases: Releases = try Releases(of: people, from: period.starts, to: period.ends, in: tx)
+        let releases: Releases = try Releases(of: asked.sorted(), from: period.starts, to: period.ends, in: tx)
         let leavesReleased: Bool = releases.all.contains { release in
             let ends: [Day] = (stays[release.personID] ?? []).compactMap(\.until)
             return ends.contains { release.from <= $0 + 1 && $0 < release.until }
         }
         self.releases = releases
-        moveDays = try shown.club == nil && leavesReleased ? Roll(all, members: nil).moveDays(in: tx) : [:]
+        let moveDays: [Day: [UUID: UUID]] = try shown.club == nil && leavesReleased ? Roll(all, members: nil).moveDays(in: tx) : [:]
+        self.moveDays = moveDays
+        let people: [UUID] = asked.filter { listed.contains($0) || moveDays[period.firstDay]?[$0] != nil }.sorted()
+        let moved = people.filter { (stays[$0] ?? []).contains { $0.from != nil || $0.until != nil } }
+        orders = try PupilOrders(of: moved, school: shown.timetable.school, in: tx)
         results = Dictionary(grouping: try SubjectResult.of(people, years: [period.year], in: tx), by: \.personID)
         passed =
             shown.club == nil
@@ -87,6 +93,9 @@ struct BookEntries: Sendable {
         teachers = TeacherNames(try Directory.people(taught.flatMap(\.everybodyWhoTaught), in: tx))
         let timetable = try SchoolTimetable.of(school: shown.timetable.school, in: tx)
         plans = try PlanProgress.of([schoolClass], timetable, days: period.starts...period.ends, today: shown.today, in: tx)
+        var printed: Set<UUID> = listed
+        for subject in taught { printed.formUnion(releasedMovers(in: subject, on: period.firstDay, shown)) }
+        pupils = try Directory.childrenBySurname(printed.sorted(), in: tx)
     }
 
     /// Returns the rolls that a pupil must be on to be listed in a gradebook: its group's, then the class's.
@@ -95,13 +104,27 @@ struct BookEntries: Sendable {
         return onlyClass == nil ? [own] : [own, classRoll]
     }
 
-    /// Returns whether a pupil had left a gradebook before a day's lessons. He finishes the day of a move within the school there.
+    /// Returns the pupils who finish the day of their move in a gradebook, and have «осв» in its lessons of that day.
+    ///
+    /// On a period's first day they are not on its roll, but «осв» lists them as an entry does.
+    func releasedMovers(in subject: TaughtSubject, on day: Day, _ shown: any JournalPeriod) -> [UUID] {
+        guard let moves = moveDays[day], subject.written.contains(where: { $0.day == day }) else { return [] }
+        let own: [Roll] = rolls(of: subject)
+        let before: [Set<UUID>] = own.map { $0.pupils(from: day - 1, to: day - 1) }
+        return moves.keys.filter { (pupil: UUID) -> Bool in
+            before.allSatisfy { $0.contains(pupil) } && isReleased(pupil, from: subject.subject, on: day, own)
+                && !shown.timetable.curricula.exempts(pupil, from: subject.subject, on: day)
+        }
+    }
+
+    /// Returns whether a release covers a pupil's lessons of a day in a gradebook. He finishes the day of a move within the school there.
     ///
     /// - Parameter rolls: its ``rolls(of:)``.
-    func hasGone(_ pupil: UUID, from rolls: [Roll], beforeLessonsOf day: Day) -> Bool {
+    func isReleased(_ pupil: UUID, from subject: String, on day: Day, _ rolls: [Roll]) -> Bool {
+        guard releases.release(of: pupil, from: subject, on: day) != nil else { return false }
         // A lesson that both of his classes share stands in the new one's book.
         let isFinishing: Bool = moveDays[day]?[pupil] != nil && rolls.allSatisfy { $0.lastDay(of: pupil) == day - 1 }
-        return !isFinishing && rolls.contains { $0.hasGone(pupil, by: day) }
+        return isFinishing || !rolls.contains { $0.hasGone(pupil, by: day) }
     }
 
     /// Returns whether a pupil has left the class by `day`; leaving needs an order, a change of group does not.

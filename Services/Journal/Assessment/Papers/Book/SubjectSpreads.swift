@@ -69,11 +69,12 @@ struct SubjectSpreads {
 
     // MARK: - The left half
 
-    /// Returns the pupils who were on the gradebook's rolls during the period or have an entry in `lessons`.
+    /// Returns the pupils who were on the gradebook's rolls during the period or have an entry or «осв» in `lessons`.
     private func pupils(of term: StudyPeriods.Period, _ lessons: [WrittenLesson]) -> [ChildRecord] {
         let last = max(term.countingDay(today: shown.today), lessons.last?.day ?? term.firstDay)
         let enrolled = entries.rolls(of: subject).map { $0.pupils(from: term.firstDay, to: last) }
         let written = Set(lessons.flatMap { (entries.cells[$0.id] ?? [:]).keys })
+            .union(entries.releasedMovers(in: subject, on: term.firstDay, shown))
         return entries.pupils.filter { pupil in written.contains(pupil.id) || enrolled.allSatisfy { $0.contains(pupil.id) } }
     }
 
@@ -132,9 +133,7 @@ struct SubjectSpreads {
         var cells = entries.cells[lesson.id]?[pupil]
         let isExempt: Bool = shown.club == nil && shown.timetable.curricula.exempts(pupil, from: subject.subject, on: lesson.day)
         if isExempt { cells?.attendance = nil }
-        let isReleased =
-            !isExempt && entries.releases.release(of: pupil, from: subject.subject, on: lesson.day) != nil
-            && !entries.hasGone(pupil, from: rolls, beforeLessonsOf: lesson.day)
+        let isReleased: Bool = !isExempt && entries.isReleased(pupil, from: subject.subject, on: lesson.day, rolls)
         guard cells != nil || isReleased else { return "" }
         return LessonWork.places.map { RegisterPage.cell(cells, place: $0, isReleased: isReleased).shown }.filter { !$0.isEmpty }
             .joined(separator: " ")
