@@ -94,6 +94,37 @@ import Web
         }
     }
 
+    @Test("BY-07: the home page tags an ordered meal only if one of its dishes has the child's allergen") func homePage() async throws {
+        let table: String = """
+            ration,date,meal,dish,yield_g,price_rub,allergens
+            все,\(canteen.today),Завтрак,Каша,200,50,глютен
+            все,\(canteen.today),Обед,Борщ,250,60,нет
+            все,\(canteen.today),Обед,Пюре,150,20,молоко
+            """
+        let menu: ImportMenu = ImportMenu(try NamedRows(text: table), school: canteen.school)
+        _ = try await canteen.database.transaction { [outbox = canteen.outbox] in try menu.run(in: $0, outbox: outbox) }
+        try await Counter.story(canteen) { counter in
+            let canteen: CanteenOfTests = counter.canteen
+            for meal in [MealKind.breakfast, MealKind.lunch] { try await canteen.order(canteen.today, meal, at: canteen.morning) }
+            let mother: Browser = try await counter.mother()
+            let child: String = "/canteen/children/\(canteen.masha.text)"
+            let batch: String = "/canteen/family-in-short?child=\(canteen.masha.text)&day=\(canteen.today.iso)"
+            let fragments: [String] = ["\(child)/today", "\(child)/meals-in-short", batch]
+            for path in fragments {
+                let body: String = try await mother.get(path).body
+                #expect(body.contains(": Борщ, Пюре") && !body.contains("есть аллерген"), "\(path)")
+            }
+
+            let nurse: Browser = try await counter.reader(canteen.nurse, sections: ["diets"])
+            try await expectEqual(nurse.post("\(child)/diet", ["kind": "allergy", "what": "молоко"]).status, .seeOther)
+            for path in fragments {
+                let body: String = try await mother.get(path).body
+                #expect(body.contains(": Каша") && body.ranges(of: "есть аллерген").count == 1, "\(path)")
+                #expect(body.contains(/: Борщ, Пюре <span[^>]*tag--alarm[^>]*>есть аллерген/), "\(path)")
+            }
+        }
+    }
+
     @Test("BY-07: the nurse finds any child of her school by class or surname") func nurse() async throws {
         try await Counter.story(canteen) { counter in
             let canteen = counter.canteen
