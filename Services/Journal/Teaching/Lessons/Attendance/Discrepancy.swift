@@ -13,6 +13,17 @@ package struct Discrepancy: Sendable, Equatable {
 }
 
 extension PupilDay {
+    /// A discrepancy with the lessons that it concerns.
+    private struct Finding {
+        let found: Discrepancy
+        let lessons: [PupilDay.Lesson]
+
+        init(_ kind: DiscrepancyKind, _ lessons: [PupilDay.Lesson], passedAt: TimeOfDay? = nil) {
+            self.found = Discrepancy(kind: kind, lessons: Set(lessons.map(\.number)).sorted(), passedAt: passedAt)
+            self.lessons = lessons
+        }
+    }
+
     /// How long one may be on the way between the gate and a lesson, in minutes.
     private static let onTheWay = 10
     /// How long before a trip its pupils may go out, and after it come in, in minutes.
@@ -26,14 +37,17 @@ extension PupilDay {
     /// | went out, lessons are left | nobody has released him, no trip is on | `leftEarly` |
     /// | not inside, or no gate | absent, no reason | `absentWithoutReason` |
     /// | nobody came in with his card | no teacher has seen him, no note, the first lesson runs | `absentWithoutReason` |
-    package func discrepancy(at time: TimeOfDay) -> Discrepancy? {
+    package func discrepancy(at time: TimeOfDay) -> Discrepancy? { finding(at: time)?.found }
+
+    /// Returns the lessons that his discrepancy at a time concerns, in time order. On the day of a move its numbers do not identify them.
+    package func lessonsConcerned(at time: TimeOfDay) -> [Lesson] { finding(at: time)?.lessons ?? [] }
+
+    private func finding(at time: TimeOfDay) -> Finding? {
         guard isExpected else { return nil }
         let passages = passages.filter { $0.time <= time }
         let begun = lessons.filter { $0.starts <= time }
         let denied: [Lesson] = deniedLessons(at: time)
-        if !denied.isEmpty {
-            return Discrepancy(kind: .markedAbsent, lessons: Self.numbers(denied), passedAt: passages.first(where: \.isEntering)?.time)
-        }
+        if !denied.isEmpty { return Finding(.markedAbsent, denied, passedAt: passages.first(where: \.isEntering)?.time) }
         if let last = passages.last, !last.isEntering {
             let trip: TripPlace.Hours? = trips.last { $0.takeIn(last.time, margin: Self.aroundTrip) }
             // Who has left with a trip is expected only when it is back.
@@ -44,34 +58,24 @@ extension PupilDay {
             // A later lesson at which he was seen: he came back with somebody else.
             guard !left.contains(where: { $0.isMissed == false && out <= $0.starts }) else { return nil }
             let open = left.filter { $0.isMissed != false && !isExplained($0) }
-            return open.isEmpty ? nil : Discrepancy(kind: .leftEarly, lessons: Self.numbers(open), passedAt: last.time)
+            return open.isEmpty ? nil : Finding(.leftEarly, open, passedAt: last.time)
         }
         let open = begun.filter { $0.isMissed == true && !isExplained($0) }
-        if !open.isEmpty { return Discrepancy(kind: .absentWithoutReason, lessons: Self.numbers(open)) }
+        if !open.isEmpty { return Finding(.absentWithoutReason, open) }
         guard passages.isEmpty, seenAt == nil, let first = begun.first,
             gatesWouldTell(dueAt: first.starts.adding(minutes: Self.onTheWay), at: time),
             begun.allSatisfy({ $0.state == nil && !isExplained($0) })
         else { return nil }
-        return Discrepancy(kind: .absentWithoutReason, lessons: [])
+        return Finding(.absentWithoutReason, [])
     }
 
     /// Returns the lessons so far from which he is marked absent, though the gate has him inside.
-    func deniedLessons(at time: TimeOfDay) -> [Lesson] {
+    private func deniedLessons(at time: TimeOfDay) -> [Lesson] {
         let known: [Passage] = passages.filter { $0.time <= time }
         // Who is at an olympiad in the school's own hall is absent for a good reason.
         return lessons.filter { $0.starts <= time && $0.isMissed == true && $0.reason != .valid && isInside(during: $0, known) }
             .filter { gateDataMissingSince(at: time) == nil || arePassagesComplete(until: $0.starts) }
     }
-
-    /// Returns the lessons that an early leaving or an absence names, in time order. On the day of a move a number may stand for two.
-    func unexplainedLessons(of found: Discrepancy) -> [Lesson] {
-        let named: [Lesson] = lessons.filter { found.lessons.contains($0.number) && !isExplained($0) }
-        guard found.kind == .leftEarly, let out = found.passedAt else { return named.filter { $0.isMissed == true } }
-        return named.filter { $0.isMissed != false && out.adding(minutes: Self.onTheWay) < $0.ends }
-    }
-
-    /// Returns the lessons' numbers, each once.
-    private static func numbers(_ lessons: [Lesson]) -> [Int] { Set(lessons.map(\.number)).sorted() }
 
     /// Whether the passages show that an alert was false when it was sent. What the pupil did afterwards does not make it false.
     func refutes(_ told: Discrepancy, toldAt time: TimeOfDay) -> Bool {

@@ -38,7 +38,7 @@ extension PupilDay {
     func confirms(_ found: Discrepancy, until moment: Date, at time: TimeOfDay) -> Bool {
         guard let coverage else { return true }
         guard discrepancy(at: time)?.kind == found.kind else { return false }
-        if lessons.contains(where: { $0.isMissed == true && found.lessons.contains($0.number) }) { return true }
+        if lessonsConcerned(at: time).contains(where: { $0.isMissed == true }) { return true }
         return coverage.completeUntil >= moment && gateDataMissingSince(at: time) == nil
     }
 }

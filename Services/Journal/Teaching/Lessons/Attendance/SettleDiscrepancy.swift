@@ -25,10 +25,10 @@ package struct SettleDiscrepancy {
         let today = try ClassToday.of(schoolClass, on: day, zone, in: transaction)
         let time = zone.timeOfDay(of: now)
         guard let pupil = today.pupils.first(where: { $0.child.id == child })?.day, let found = pupil.discrepancy(at: time) else { return }
-        let open: [PupilDay.Lesson] = pupil.unexplainedLessons(of: found)
+        let open: [PupilDay.Lesson] = pupil.lessonsConcerned(at: time)
         switch found.kind {
         case .markedAbsent:
-            for key in pupil.deniedLessons(at: time).compactMap(\.key) { try wasThere(key, at: now, in: transaction, outbox: outbox) }
+            for key in open.compactMap(\.key) { try wasThere(key, at: now, in: transaction, outbox: outbox) }
         case .leftEarly:
             try excuse(from: open.first, on: day, .other, today, now, in: transaction, outbox: outbox)
         case .absentWithoutReason:

@@ -1,0 +1,50 @@
+import Events
+import Foundation
+import Kernel
+import Testing
+
+@testable import JournalCore
+
+/// A pupil moves to a later shift, and has lesson 2 at 9:25 in his former class and at 14:25 in the new one.
+@Suite("Discrepancies about two lessons with one number") struct SameNumberTests {
+    private let former: UUID = .v7()
+    private let next: UUID = .v7()
+    private let zone: SchoolZone = .moscow
+    private let friday: Day = SchoolZone.moscow.day(of: School.noon)
+
+    private func time(_ hour: Int, _ minute: Int = 0) -> TimeOfDay { TimeOfDay.midnight.adding(minutes: hour * 60 + minute) }
+
+    /// - Parameter gate: the hours at which he enters and leaves, in turn.
+    private func pupil(_ morning: AttendanceState?, _ afternoon: AttendanceState?, gate: [Int]) -> PupilDay {
+        let lessons: [PupilDay.Lesson] = [
+            PupilDay.Lesson(
+                number: 2, starts: time(9, 25), ends: time(10, 10), state: morning, reason: nil,
+                key: LessonKey(classID: former, day: friday, number: 2), formerClass: former),
+            PupilDay.Lesson(
+                number: 2, starts: time(14, 25), ends: time(15, 10), state: afternoon, reason: nil,
+                key: LessonKey(classID: next, day: friday, number: 2)),
+        ]
+        let passages: [PupilDay.Passage] = gate.enumerated().map { index, hour in
+            PupilDay.Passage(time: time(hour), isEntering: index.isMultiple(of: 2))
+        }
+        return PupilDay(passages: passages, lessons: lessons, notes: [], day: friday, isGateInUse: true)
+    }
+
+    @Test("BY-08: a discrepancy concerns the lessons that cause it, and no other of their number") func concerned() {
+        let absent: PupilDay = pupil(.absent, .absent, gate: [])
+        #expect(absent.lessonsConcerned(at: time(11)) == [absent.lessons[0]])
+        #expect(absent.lessonsConcerned(at: time(15)) == absent.lessons)
+    }
+
+    @Test("BY-08: only an «н» in the lesson concerned confirms an early leaving while the gates' data are missing") func held() throws {
+        let since: Date = zone.date(friday, time(13))
+        for afternoon in [nil, AttendanceState.absent] {
+            var gone: PupilDay = pupil(.excused, afternoon, gate: [11, 13])
+            gone.coverage = GateCoverage(completeUntil: since, expiresAt: since, zone: zone)
+            let found: Discrepancy = try #require(gone.discrepancy(at: time(15)))
+            let isConfirmed: Bool = gone.confirms(found, until: zone.date(friday, time(14)), at: time(15))
+            #expect(found.kind == .leftEarly)
+            #expect(isConfirmed == (afternoon != nil))
+        }
+    }
+}
