@@ -47,4 +47,30 @@ import Testing
             #expect(isConfirmed == (afternoon != nil))
         }
     }
+
+    /// Returns the stored discrepancy of a pupil whose parents are alerted at an hour.
+    private func alerted(_ day: PupilDay, at hour: Int) throws -> StoredDiscrepancy {
+        let found: Discrepancy = try #require(day.discrepancy(at: time(hour)))
+        var row: StoredDiscrepancy = StoredDiscrepancy(
+            id: .v7(), person: .v7(), day: friday, school: .v7(), classID: next, found: found, foundAt: zone.date(friday, time(hour - 1)))
+        let alert: DiscrepancyChanged? = row.keep(found, of: day, at: zone.date(friday, time(hour)), isToday: true, zone)
+        #expect(alert?.kind == .markedAbsent)
+        return row
+    }
+
+    @Test("BY-08: «at school, but marked absent» is withdrawn by the passages around its own lesson") func withdrawn() throws {
+        let morning: StoredDiscrepancy = try alerted(pupil(.absent, nil, gate: [8]), at: 12)
+        let afternoon: StoredDiscrepancy = try alerted(pupil(.present, .absent, gate: [8]), at: 16)
+        let corrected: StoredDiscrepancy = try alerted(pupil(.excused, .absent, gate: [14]), at: 16)
+        let cases: [(StoredDiscrepancy, PupilDay)] = [
+            (morning, pupil(.absent, nil, gate: [8, 9, 11])), (afternoon, pupil(.present, .absent, gate: [8, 13])),
+            (afternoon, pupil(.present, .absent, gate: [8, 9, 11])), (corrected, pupil(.excused, .present, gate: [14])),
+        ]
+        var areWithdrawn: [Bool] = []
+        for (stored, day) in cases {
+            var row: StoredDiscrepancy = stored
+            areWithdrawn.append(row.withdraw(by: day, at: zone.date(friday, time(17)), zone) != nil)
+        }
+        #expect(areWithdrawn == [true, true, false, false])
+    }
 }

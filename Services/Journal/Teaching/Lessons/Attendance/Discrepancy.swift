@@ -78,13 +78,18 @@ extension PupilDay {
     }
 
     /// Whether the passages show that an alert was false when it was sent. What the pupil did afterwards does not make it false.
-    func refutes(_ told: Discrepancy, toldAt time: TimeOfDay) -> Bool {
+    ///
+    /// - Parameter lessonIDs: the lessons of the alert; nil if only their numbers are known.
+    func refutes(_ told: Discrepancy, lessonIDs: [UUID]?, toldAt time: TimeOfDay) -> Bool {
         let earlier: [Passage] = passages.filter { $0.time < time || $0.time == time && !$0.isEntering }
         switch told.kind {
         case .absentWithoutReason: return told.lessons.isEmpty && !earlier.isEmpty
         case .leftEarly: return earlier.last?.isEntering == true
         case .markedAbsent:
-            let named: [Lesson] = lessons.filter { told.lessons.contains($0.number) }
+            let named: [Lesson] = lessons.filter { lesson in
+                guard let ids = lessonIDs, let id = lesson.key?.lessonID else { return told.lessons.contains(lesson.number) }
+                return ids.contains(id)
+            }
             return !named.isEmpty && !named.contains { isInside(during: $0, earlier) }
         }
     }

@@ -22,6 +22,8 @@ struct StoredDiscrepancy: Sendable, Equatable {
     var isHeld: Bool = false
     var toldAt: Date?
     var toldLessons: [Int]?
+    /// The IDs of those lessons; nil if an older Journal sent the alert.
+    var toldLessonIDs: [UUID]?
 
     private var isTold: Bool { !version.isMultiple(of: 2) }
 
@@ -29,7 +31,7 @@ struct StoredDiscrepancy: Sendable, Equatable {
     mutating func withdraw(by pupil: PupilDay, at now: Date, _ zone: SchoolZone) -> DiscrepancyChanged? {
         guard let sent = toldAt else { return nil }
         let told: Discrepancy = Discrepancy(kind: found.kind, lessons: toldLessons ?? [], passedAt: found.passedAt)
-        guard pupil.refutes(told, toldAt: zone.timeOfDay(of: sent)) else { return nil }
+        guard pupil.refutes(told, lessonIDs: toldLessonIDs, toldAt: zone.timeOfDay(of: sent)) else { return nil }
         version += isTold ? 1 : 2
         hasEnded = true
         toldAt = nil
@@ -54,6 +56,7 @@ struct StoredDiscrepancy: Sendable, Equatable {
         version += 1
         toldAt = moment
         toldLessons = found.lessons
+        toldLessonIDs = pupil.lessonsConcerned(at: zone.timeOfDay(of: moment)).compactMap { $0.key?.lessonID }
         return event()
     }
 
@@ -75,7 +78,8 @@ struct StoredDiscrepancy: Sendable, Equatable {
     static func all(in classes: [UUID], orOf pupils: [UUID], on day: Day, in tx: borrowing Transaction) throws -> [StoredDiscrepancy] {
         try tx.records(
             """
-            select id, school_id, class_id, person_id, kind, lessons, passed_at, found_at, version, ended, is_held, told_at, told_lessons
+            select id, school_id, class_id, person_id, kind, lessons, passed_at, found_at, version, ended, is_held, told_at, told_lessons,
+                told_lesson_ids
             from discrepancy where (class_id = any(\(classes)) or person_id = any(\(pupils))) and day = \(day) order by id for update
             """
         ) { row -> StoredDiscrepancy? in
@@ -84,7 +88,7 @@ struct StoredDiscrepancy: Sendable, Equatable {
                 id: row["id"], person: row["person_id"], day: day, school: row["school_id"], classID: row["class_id"],
                 found: Discrepancy(kind: kind, lessons: row["lessons"], passedAt: row["passed_at"]), foundAt: row["found_at"],
                 version: row["version"], hasEnded: row["ended"], isHeld: row["is_held"], toldAt: row["told_at"],
-                toldLessons: row["told_lessons"])
+                toldLessons: row["told_lessons"], toldLessonIDs: row["told_lesson_ids"])
         }.compactMap(\.self)
     }
 
@@ -92,12 +96,14 @@ struct StoredDiscrepancy: Sendable, Equatable {
         try tx.execute(
             """
             insert into discrepancy
-                (id, school_id, class_id, person_id, day, kind, lessons, passed_at, found_at, version, ended, is_held, told_at, told_lessons)
+                (id, school_id, class_id, person_id, day, kind, lessons, passed_at, found_at, version, ended, is_held, told_at,
+                told_lessons, told_lesson_ids)
             values (\(id), \(school), \(classID), \(person), \(day), \(found.kind.rawValue), \(found.lessons), \(found.passedAt),
-                \(foundAt), \(version), \(hasEnded), \(isHeld), \(toldAt), \(toldLessons))
+                \(foundAt), \(version), \(hasEnded), \(isHeld), \(toldAt), \(toldLessons), \(toldLessonIDs))
             on conflict (id) do update set school_id = excluded.school_id, class_id = excluded.class_id, lessons = excluded.lessons,
                 passed_at = excluded.passed_at, found_at = excluded.found_at, version = excluded.version, ended = excluded.ended,
-                is_held = excluded.is_held, told_at = excluded.told_at, told_lessons = excluded.told_lessons
+                is_held = excluded.is_held, told_at = excluded.told_at, told_lessons = excluded.told_lessons,
+                told_lesson_ids = excluded.told_lesson_ids
             """)
     }
 
