@@ -115,8 +115,8 @@ extension ClassTodayPage {
         hasNotes = !notes.isEmpty
         confirmation =
             mayReason && notes.count > 1 ? Routes.address("/journal/classes/{class}/absence-notes/confirmation", schoolClass) : nil
-        let unclear = today.pupils.compactMap { pupil in pupil.day.discrepancy(at: time).map { (child: pupil.child, found: $0) } }
-        troubles = unclear.map { Self.trouble($0.child, $0.found, schoolClass, visit) }
+        let unclear: [(child: ChildRecord, day: PupilDay)] = today.pupils.filter { $0.day.discrepancy(at: time) != nil }
+        troubles = unclear.compactMap { Self.trouble($0.child, $0.day, at: time, schoolClass, visit) }
         hasTroubles = !troubles.isEmpty
         sightings = Self.sightings(in: today, schoolClass, visit)
         maySettle = mayReason
@@ -196,9 +196,11 @@ extension ClassTodayPage {
         return Part(id: "marks", title: title, count: pupils.count, pupils: pupils, isOpen: false)
     }
 
-    private static func trouble(_ child: ChildRecord, _ found: Discrepancy, _ schoolClass: UUID, _ visit: Visit) -> Trouble {
-        let numbers = found.lessons.map(String.init).joined(separator: ", ")
-        let lessons = found.lessons.count == 1 ? visit.tr("lesson %@", numbers) : visit.tr("lessons %@", numbers)
+    private static func trouble(_ child: ChildRecord, _ day: PupilDay, at now: TimeOfDay, _ schoolClass: UUID, _ visit: Visit) -> Trouble? {
+        guard let found = day.discrepancy(at: now) else { return nil }
+        let labels: [String] = day.labels(of: day.lessonsConcerned(at: now))
+        let numbers: String = labels.joined(separator: ", ")
+        let lessons = labels.count == 1 ? visit.tr("lesson %@", numbers) : visit.tr("lessons %@", numbers)
         let time = found.passedAt?.text ?? ""
         let (words, button) =
             switch found.kind {
@@ -236,10 +238,10 @@ extension ClassTodayPage {
         case .atHome:
             if let own = day.learning?.homePeriod, own.pupilID != nil { return AtHomeWords.sentence(own, visit) }
             if let note = day.notes.first { return AbsenceWords.reason(note.reason, visit) }
-            let missed: [String] = day.lessons.filter { $0.isMissed == true }.map { "\($0.number)" }
+            let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
             return missed.isEmpty ? "" : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
         case .missing:
-            let missed = day.lessons.filter { $0.isMissed == true }.map { "\($0.number)" }
+            let missed: [String] = day.labels(of: day.lessons.filter { $0.isMissed == true })
             return missed.isEmpty ? visit.tr("has not come in") : visit.tr("missed lessons: %@", missed.joined(separator: ", "))
         case .excused:
             if let trip = day.trip(at: time) ?? day.notes.first?.trip { return trip }

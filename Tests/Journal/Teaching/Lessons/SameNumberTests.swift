@@ -73,4 +73,10 @@ import Testing
         }
         #expect(areWithdrawn == [true, true, false, false])
     }
+
+    @Test("BY-08: the class teacher's page tells the two lessons apart by their starts") func labelled() {
+        let absent: PupilDay = pupil(.absent, .absent, gate: [])
+        #expect(absent.labels(of: absent.lessonsConcerned(at: time(11))) == ["2 (9:25)"])
+        #expect(absent.labels(of: absent.lessonsConcerned(at: time(15))) == ["2 (9:25)", "2 (14:25)"])
+    }
 }

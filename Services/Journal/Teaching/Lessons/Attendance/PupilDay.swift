@@ -77,6 +77,17 @@ package struct PupilDay: Sendable {
     /// Returns the title of the trip that is on at a time.
     package func trip(at time: TimeOfDay) -> String? { trips.first { $0.takeIn(time) }?.title }
 
+    /// Returns a label for each of some of his lessons: its number, with its start while he finishes a day in a former class.
+    package func labels(of chosen: [Lesson]) -> [String] {
+        let isMoving: Bool = lessons.contains { $0.formerClass != nil }
+        var labels: [String] = []
+        for lesson in chosen {
+            let label: String = isMoving ? "\(lesson.number) (\(lesson.starts.text))" : "\(lesson.number)"
+            if !labels.contains(label) { labels.append(label) }
+        }
+        return labels
+    }
+
     /// Returns the absence note that covers the lesson.
     func note(for lesson: Lesson) -> AbsenceNote? {
         let bell: SchoolTimetable.Bell = SchoolTimetable.Bell(starts: lesson.starts, ends: lesson.ends)
