@@ -52,13 +52,13 @@ enum WhenAbsenceIsTold {
                     from \(Directory.daysOfMoves) m where m.person_id = note.child_id and m.day = note.from_on limit 1) end)
             """
 
-        /// - Parameter lesson: its ID. Without one, the number is read as the new class's on the day of a move.
+        /// - Parameter lesson: its ID. Without one, the note must cover both classes' lessons of that number on the day of a move.
         func contains(_ number: Int, lesson: UUID?) -> Bool {
-            guard let move, !LessonNumber.isOfMeeting(number),
-                let hours = MissedHours(firstLesson: first, from: move.from, lastLesson: last, until: move.until),
-                let slot = move.lessons.first(where: { $0.number == number && (lesson == nil || $0.lessonID == lesson) })
+            let slots: [LessonSlot] = (move?.lessons ?? []).filter { $0.number == number && (lesson == nil || $0.lessonID == lesson) }
+            guard let move, !slots.isEmpty, !LessonNumber.isOfMeeting(number),
+                let hours = MissedHours(firstLesson: first, from: move.from, lastLesson: last, until: move.until)
             else { return (first ?? .min) <= number && number <= (last ?? .max) }
-            return hours.overlap(starts: slot.startsAt, ends: slot.endsAt)
+            return slots.allSatisfy { hours.overlap(starts: $0.startsAt, ends: $0.endsAt) }
         }
     }
 

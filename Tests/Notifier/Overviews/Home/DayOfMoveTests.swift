@@ -124,6 +124,20 @@ import Testing
         #expect(covered == (isUntil ? ["Английский"] : ["Английский", "Химия"]))
     }
 
+    @Test("BY-08: a note for one shift does not settle an absence that may be the other shift's") func sameNumber() {
+        let slots: [LessonSlot] = [14, 9].map { (hour: Int) -> LessonSlot in
+            let starts: TimeOfDay = TimeOfDay.midnight.adding(minutes: hour * 60)
+            return LessonSlot(
+                lessonID: .v7(), number: 2, startsAt: starts, endsAt: starts.adding(minutes: 45), subject: "Химия",
+                isCancelled: false, isClub: false, groupID: nil)
+        }
+        let covered: [Bool] = slots.map { (from: LessonSlot) -> Bool in
+            let hours: WhenAbsenceIsTold.Lessons.Move = WhenAbsenceIsTold.Lessons.Move(from: from.startsAt, until: nil, lessons: slots)
+            return WhenAbsenceIsTold.Lessons(first: 2, last: nil, move: hours).contains(2, lesson: nil)
+        }
+        #expect(covered == [false, true])
+    }
+
     @Test("«Not in class» goes by the entry of the later shift, whatever its number", arguments: [false, true])
     func latestEntry(isAbsentNow: Bool) async throws {
         try await open(.laterShift)
