@@ -1,0 +1,93 @@
+import Directory
+import Events
+import Foundation
+import HTTPTypes
+import Kernel
+import Messaging
+import Postgres
+import Service
+import Support
+import Testing
+
+@testable import Journal
+@testable import JournalCore
+@testable import Web
+
+@Suite("Sending and correcting a note around a move", .serialized, .database(JournalService.migrations))
+struct MoveNoteFormTests: ClassChangeSuite {
+    let school: School = School()
+    let otherClass: UUID = .v7()
+    let lyceum: UUID = .v7()
+    let theirClass: UUID = .v7()
+
+    @Test("An absence note goes by the lessons of the class that the pupil has on its day") func noteAhead() async throws {
+        try await open()
+        try await tell(
+            school.masha,
+            coming: [
+                ComingMove(day: day(23), schoolID: school.school, classID: otherClass),
+                ComingMove(day: day(26), schoolID: school.school, classID: nil),
+            ])
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            // Only 7 «А» has lessons on Monday, and by Friday she has left.
+            for (date, status) in [("2026-11-23", HTTPResponse.Status.seeOther), ("2026-11-27", .unprocessableContent)] {
+                let form: [String: String] = ["reason": "illness", "from": date]
+                try await expectEqual(mother.post("/journal/children/\(school.masha.text)/absence", form).status, status, "\(date)")
+            }
+            let notes: String = "/journal/children/\(school.masha.text)/absence"
+            try await expect(!mother.get(notes).body.contains("в школе уже не учится"))
+            try await tell(school.masha, version: 3, since: 20)
+            try await expect(mother.get(notes).body.contains("в школе уже не учится"))
+        }
+    }
+
+    @Test("JR-17: a note that is corrected to a part of the day of a move names the lessons that its form showed", arguments: [20, 23])
+    func correctedToMoveDay(sentFor date: Int) async throws {
+        try await open()
+        try await moveToSecondShift()
+        let (today, first): (Day, Day) = (try day(20), try day(date))
+        let sent: AbsenceText = AbsenceText(term: AbsenceTerm(from: first, until: first), reason: .doctor, words: nil)
+        let part: AbsenceText = AbsenceText(term: AbsenceTerm(from: today, until: today, firstLesson: 2), reason: .doctor, words: nil)
+        let id: UUID = .v7()
+        let numbered: UUID? = try await school.database.transaction { [school] tx -> UUID? in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: school.schoolClass, text: sent, by: school.mother)
+                .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+            let note: AbsenceNote? = try AbsenceNote.locked(id, of: school.masha, in: tx)
+            try note?.change(to: part, by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            return try AbsenceNote.locked(id, of: school.masha, in: tx)?.numberedIn
+        }
+        #expect(numbered == (date == 20 ? school.schoolClass : otherClass))
+    }
+
+    @Test("JR-17: a note of the day of a move that is corrected to a later day has the new class's bells") func laterDay() async throws {
+        try await open()
+        let (today, monday): (Day, Day) = (try day(20), try day(23))
+        let sent: AbsenceText = AbsenceText(term: AbsenceTerm(from: today, until: today, firstLesson: 2), reason: .doctor, words: nil)
+        let later: AbsenceText = AbsenceText(term: AbsenceTerm(from: monday, until: monday, firstLesson: 2), reason: .doctor, words: nil)
+        let id: UUID = .v7()
+        try await school.database.transaction { [school] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: school.schoolClass, text: sent, by: school.mother)
+                .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        try await moveToSecondShift()
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let own: String = "/journal/children/\(school.masha.text)/absence/\(id.text)"
+            for date in ["2026-11-20", "2026-11-23"] {
+                // The last day is too early, so the form comes back.
+                let page: String = try await mother.post(own, ["note": id.text, "from": date, "until": "2026-11-19"]).body
+                #expect(page.contains("14:30") == (date == "2026-11-23"))
+            }
+        }
+        try await school.database.transaction { [school] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            let note: AbsenceNote? = try AbsenceNote.locked(id, of: school.masha, in: tx)
+            try note?.change(to: later, by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), TimeOfDay("14:30")])
+    }
+}
