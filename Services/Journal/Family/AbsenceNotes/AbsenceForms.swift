@@ -56,17 +56,18 @@ struct AbsenceForms {
             guard let record = try Directory.child(child, in: tx), let schoolClass = record.classID, !record.hasLeft else {
                 throw Problem.notFound
             }
-            let timetable = try SchoolTimetable.of(school: record.schoolID, only: schoolClass, in: tx)
-            let text = try Self.text(reader, about: child, in: tx)
-            let id = Self.id(of: reader.form, text.term, child, visit)
+            let text = try Self.text(reader)
+            let id = Self.id(of: reader, text.term, child, visit)
             // Taken back since, it is not made once more either.
             guard try AbsenceNote.locked(id, of: child, in: tx) == nil else { return false }
+            let home: UUID = try Self.checkLessons(of: text.term, reader, about: record, corrected: nil, in: tx) ?? schoolClass
+            let timetable = try SchoolTimetable.of(school: record.schoolID, only: home, in: tx)
             try Self.checkRights(for: text.term, of: child, visit, in: tx)
-            let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: schoolClass, text: text, by: visit.viewer.personID)
+            let isNew = try SendAbsenceNote(id: id, child: child, schoolClass: home, text: text, by: visit.viewer.personID)
                 .run(timetable, at: visit.now, in: tx, outbox: outbox)
             if isNew { try Self.tellParents(of: id, about: child, was: nil, visit, in: tx, outbox) }
             let files = try reader.read(AbsenceInputs.files)
-            if !files.isEmpty, let note = try AbsenceNote.saying(text.term, of: child, numberedIn: schoolClass, in: tx) {
+            if !files.isEmpty, let note = try AbsenceNote.saying(text.term, of: child, numberedIn: home, in: tx) {
                 try AttachedFile.keep(files, from: AbsenceInputs.files.name, on: note.id, for: visit, in: tx)
             }
             return isNew
@@ -81,11 +82,15 @@ struct AbsenceForms {
             child,
             try await change(visit, of: child) { note, timetable, tx, outbox in
                 let text: AbsenceText
+                var named: UUID?
                 switch Stage.of(note, timetable, visit) {
                 case .over: throw Problem.notFound
                 // A form with the last day alone changes only that.
                 case .open where reader.has(Self.inputs.days.first) || !note.term.isWholeDays:
-                    text = try Self.text(reader, about: child, in: tx)
+                    text = try Self.text(reader)
+                    guard let record = try Directory.child(child, in: tx) else { throw Problem.notFound }
+                    let home: UUID? = try Self.checkLessons(of: text.term, reader, about: record, corrected: note, in: tx)
+                    if note.schoolID == record.schoolID { named = home }
                     try Self.checkRights(for: text.term, of: child, visit, in: tx)
                 case .open, .running:
                     text = AbsenceText(
@@ -96,7 +101,7 @@ struct AbsenceForms {
                         throw FieldErrors(AbsenceInputs.lastDay, visit.tr("Your access ends before this day."))
                     }
                 }
-                try note.change(to: text, by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
+                try note.change(to: text, numberedIn: named, by: visit.viewer.personID, timetable, at: visit.now, in: tx, outbox: outbox)
                 return .corrected
             })
     }
@@ -139,9 +144,10 @@ struct AbsenceForms {
 
     /// Returns the ID of the note that a form creates.
     /// The same form gives the same ID, unless another absence was typed into it after Back.
-    private static func id(of form: Form, _ term: AbsenceTerm, _ child: UUID, _ visit: Visit) -> UUID {
-        guard let number = form["once"], !number.isEmpty else { return .v7(at: visit.now) }
-        let lessons = [term.firstLesson, term.lastLesson].map { $0.map(String.init) ?? "" }.joined(separator: "–")
+    private static func id(of reader: FormReader, _ term: AbsenceTerm, _ child: UUID, _ visit: Visit) -> UUID {
+        guard let number = reader.form["once"], !number.isEmpty else { return .v7(at: visit.now) }
+        let picks: [LessonPick?] = [reader[inputs.firstLesson], reader[inputs.lastLesson]]
+        let lessons: String = picks.map { $0?.text ?? "" }.joined(separator: "–")
         return .derived(from: child, "absence note \(visit.viewer.personID.text) \(term.from) \(term.until) \(lessons) \(number)")
     }
 
@@ -179,26 +185,57 @@ struct AbsenceForms {
 
 extension AbsenceForms {
     /// Reads the note's days, reason and text from the form; throws all validation errors at once.
-    private static func text(_ reader: FormReader, about child: UUID, in tx: borrowing Transaction) throws -> AbsenceText {
+    private static func text(_ reader: FormReader) throws -> AbsenceText {
         let visit = reader.visit
         var errors = FieldErrors()
-        let first = reader.read(inputs.firstLesson, noting: &errors)
-        let last = reader.read(inputs.lastLesson, noting: &errors)
-        if let first, let last, last < first { errors[inputs.lastLesson] = visit.tr("The last lesson cannot precede the first.") }
+        let first: LessonPick? = reader.read(inputs.firstLesson, noting: &errors)
+        let last: LessonPick? = reader.read(inputs.lastLesson, noting: &errors)
+        if let first, let last {
+            if first.side != last.side {
+                errors[inputs.lastLesson] = visit.tr("Choose both lessons in one class, or send a note for each class.")
+            } else if last.number < first.number {
+                errors[inputs.lastLesson] = visit.tr("The last lesson cannot precede the first.")
+            }
+        }
         if first != nil || last != nil, let days = reader[inputs.days], days.lowerBound != days.upperBound {
             errors[inputs.days.last] = visit.tr("Choose lessons only in a one-day note.")
         }
         let (days, words) = try reader.read(inputs.days, inputs.words, besides: errors)
-        let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound, firstLesson: first, lastLesson: last)
-        guard try mayHaveLessons(child, within: term, in: tx) else {
-            throw FieldErrors(inputs.days.first, visit.tr("There are no lessons then: no note is needed."))
-        }
+        let term = AbsenceTerm(from: days.lowerBound, until: days.upperBound, firstLesson: first?.number, lastLesson: last?.number)
         return AbsenceText(term: term, reason: reader[inputs.reason] ?? .illness, words: words)
     }
 
+    /// Refuses a note whose lessons have other hours than its form showed, and one that covers no lesson.
+    ///
+    /// - Returns: for a part of the day of a move, the class whose lessons the note names.
+    private static func checkLessons(
+        of term: AbsenceTerm, _ reader: FormReader, about child: ChildRecord, corrected: AbsenceNote?, in tx: borrowing Transaction
+    ) throws -> UUID? {
+        let places: PupilPlaces? = try PupilPlaces(of: child, in: tx)
+        let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: child.schoolID, in: tx)
+        let lessons: NoteLessons = try NoteLessons(
+            of: child, in: child.classID ?? child.id, on: term.from, corrected: corrected, places, snapshot, in: tx)
+        let shown: String? = reader[inputs.shown]
+        var home: UUID = lessons.usualClass
+        for input in [inputs.firstLesson, inputs.lastLesson] {
+            let chosen: LessonPick? = reader[input]
+            guard let chosen else { continue }
+            guard lessons.isAsShown(chosen, in: shown) else {
+                throw FieldErrors(input, reader.visit.tr("This day has other lessons or bells. Check the lessons and send the note again."))
+            }
+            home = lessons.schoolClass(of: chosen)
+        }
+        if !lessons.coversFormerLesson(term, numberedIn: home), try !mayHaveLessons(child.id, places, within: term, in: tx) {
+            throw FieldErrors(inputs.days.first, reader.visit.tr("There are no lessons then: no note is needed."))
+        }
+        return lessons.isDayOfMove && !term.isWholeDays ? home : nil
+    }
+
     /// Returns whether a pupil misses anything on these days, in the classes that he has then.
-    private static func mayHaveLessons(_ child: UUID, within term: AbsenceTerm, in tx: borrowing Transaction) throws -> Bool {
-        guard let record = try Directory.child(child, in: tx), let places = try PupilPlaces(of: record, in: tx) else { return true }
+    private static func mayHaveLessons(
+        _ child: UUID, _ places: PupilPlaces?, within term: AbsenceTerm, in tx: borrowing Transaction
+    ) throws -> Bool {
+        guard let places else { return true }
         for place in places.places(from: term.from, to: term.until) where place.classID != child {
             let days: [Day] = (term.from...term.until).filter { places.place(on: $0) == place }
             guard let first = days.first, let last = days.last else { continue }

@@ -21,7 +21,15 @@ package struct AbsenceInputs: Inputs {
     let days = PeriodInput(
         Input.day("from", .tr("Day")).within(days: -30...180), .day("until", .tr("Until (if several days)")), maximumDays: longest,
         mayBeOneDay: true, error: .tr("The last day: not before the first, and at most three months later."))
-    let firstLesson = Input.whole("first", .tr("Misses from"), in: 0...14).optional
-    let lastLesson = Input.whole("last", .tr("Misses until"), in: 0...14).optional
+    let firstLesson: Input<LessonPick?> = AbsenceInputs.lesson("first", .tr("Misses from"))
+    let lastLesson: Input<LessonPick?> = AbsenceInputs.lesson("last", .tr("Misses until"))
+    /// The lessons and hours that the form listed. A program need not send it.
+    let shown: Input<String?> = Input<String>.line("shown", maximumLength: 1000).optional
     let words = Input.line("words", .tr("A word to the class teacher"), maximumLength: AbsenceNote.longest).optional
+
+    private static func lesson(_ name: String, _ label: Phrase) -> Input<LessonPick?> {
+        let pick: Input<LessonPick> = Input<String>.line(name, label, maximumLength: 20)
+            .converted(.tr("Choose a lesson from the list."), read: { LessonPick.parse($0) }, written: { $0.text })
+        return pick.optional
+    }
 }

@@ -87,13 +87,24 @@ extension AbsencePage {
             let snapshot: TimetableSnapshot = try TimetableSnapshot.of(school: record.schoolID, in: tx)
             let timetable: SchoolTimetable = snapshot.timetable(only: record.classID)
             let days: ChildDays? = powers.may(.seeMeals, child) ? try ChildDays(of: record, timetable, in: tx) : nil
+            let maySend: Bool = powers.may(.sendAbsenceNotes, child)
             var places: PupilPlaces? = days?.places
-            if places == nil, record.hasLeft { places = try PupilPlaces(of: record, in: tx) }
+            if places == nil, record.hasLeft || maySend { places = try PupilPlaces(of: record, in: tx) }
+            var fields: AbsenceFields?
+            if maySend, !record.hasLeft, let schoolClass = record.classID {
+                let corrected: AbsenceNote? = notes.first { $0.id == asked && AbsenceForms.Stage.of($0, timetable, visit) != .over }
+                let isRunning: Bool = corrected.map { AbsenceForms.Stage.of($0, timetable, visit) == .running } ?? false
+                let begins: Day = corrected?.term.from ?? AbsenceFields.proposedDay(schoolClass, timetable, visit)
+                let typed: Day? = noteForm.reader?[AbsenceForms.inputs.days.first]
+                let lessons: NoteLessons = try NoteLessons(
+                    of: record, in: schoolClass, on: typed ?? begins, corrected: corrected, places, snapshot, in: tx)
+                fields = AbsenceFields(of: child, begins: begins, lessons, corrected: corrected, isRunning: isRunning, noteForm)
+            }
             return Reading(
                 child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 sent: sent, meals: try days.map { try NoteMeals(of: record, $0, today: visit.today, in: tx) },
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
-                snapshot: snapshot, timetable: timetable, places: places, maySend: powers.may(.sendAbsenceNotes, child),
+                form: fields, timetable: timetable, places: places, maySend: maySend,
                 siblings: try Directory.children(of: viewer, .seeAbsenceNotes, at: visit.now, in: tx))
         }
         title = visit.tr("Absence note")
@@ -104,18 +115,7 @@ extension AbsencePage {
         let outcome = visit.query(Self.query.done)
         done = outcome.flatMap { $0 == .begun ? nil : visit.tr($0.words) }
         alarm = outcome == .begun ? visit.tr(AbsenceForms.Done.begun.words) : nil
-        if read.maySend, !read.child.hasLeft, let schoolClass = read.child.classID {
-            let corrected = read.notes.first { $0.id == asked && read.stage($0, visit) != .over }
-            // On the day of a move a note is corrected by the bells by which it was sent; a later day has the new class's.
-            let typed: Day? = noteForm.reader?[AbsenceForms.inputs.days.first]
-            let kept: AbsenceNote? = corrected.flatMap { (typed ?? $0.term.from) <= $0.term.from ? $0 : nil }
-            let listed: UUID = kept.flatMap { $0.schoolID == read.child.schoolID ? $0.numberedIn : nil } ?? schoolClass
-            form = AbsenceFields(
-                of: child, listed, read.snapshot.timetable(only: listed), corrected: corrected,
-                isRunning: corrected.map { read.stage($0, visit) == .running } ?? false, noteForm)
-        } else {
-            form = nil
-        }
+        form = read.form
         isClosed = read.maySend && read.child.hasLeft
         mealsHint = form == nil || Self.explainsAbsence(visit) ? nil : read.meals?.hint(visit)
         notes = read.notes.map { read.row($0, visit) }
@@ -134,7 +134,7 @@ extension AbsencePage {
         let sent: FormRenderer
         let meals: NoteMeals?
         let people: [UUID: PersonRecord]
-        let snapshot: TimetableSnapshot
+        let form: AbsenceFields?
         let timetable: SchoolTimetable
         /// Nil where the page has had no reason to read them.
         let places: PupilPlaces?
@@ -207,6 +207,8 @@ package struct AbsenceFields: Encodable, Sendable, Equatable {
     let until: Field
     let first: Field
     let last: Field
+    /// The listed lessons with their hours, for the hidden field of that name.
+    let shown: String
     /// Whether the optional fields (lessons, message, files) have a value or an error, and so are shown unfolded.
     let isPart: Bool
     let words: Field
@@ -216,10 +218,7 @@ package struct AbsenceFields: Encodable, Sendable, Equatable {
 }
 
 extension AbsenceFields {
-    init(
-        of child: UUID, _ schoolClass: UUID, _ timetable: SchoolTimetable, corrected note: AbsenceNote?, isRunning: Bool,
-        _ form: FormRenderer
-    ) {
+    init(of child: UUID, begins: Day, _ lessons: NoteLessons, corrected note: AbsenceNote?, isRunning: Bool, _ form: FormRenderer) {
         let inputs = AbsenceForms.inputs
         let visit = form.visit
         address =
@@ -231,23 +230,18 @@ extension AbsenceFields {
         reasons = AbsenceNoteReason.allCases.map {
             Pick(value: $0.rawValue, title: AbsenceWords.title($0, visit), isChosen: $0 == chosen)
         }
-        let begins = note?.term.from ?? visit.query(AbsencePage.query.day) ?? Self.nextDay(schoolClass, timetable, visit)
         let new = AbsencePage.explainsAbsence(visit) ? visit.tr("Was absent") : visit.tr("Will not come")
         heading = isRunning ? visit.tr("Until when?") : note == nil ? new : visit.tr("Correct the note")
         from = form.field(inputs.days.first, begins)
         let ends = note.flatMap { isRunning || $0.term.until > $0.term.from ? $0.term.until : nil }
         let proposed: Day? = visit.query(AbsencePage.query.until).flatMap { $0 > begins ? $0 : nil }
         until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, note == nil ? proposed : ends)
-        let day = form.reader?[inputs.days.first] ?? begins
-        let bells = Set(timetable.slots(of: schoolClass, on: day).map(\.number)).sorted()
-        let numbers = bells.isEmpty ? timetable.numbers.filter { timetable.bell($0, of: schoolClass, on: day) != nil } : bells
-        func lesson(_ input: Input<Int?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
-            let entries = numbers.map { number -> (value: Int?, title: String) in
-                let rings = timetable.bell(number, of: schoolClass, on: day).map { ", \(time($0).text)" } ?? ""
-                return (number, visit.tr("Lesson %@", number) + rings)
-            }
-            return form.field(input, now, among: entries, blank: blank)
+        func lesson(_ input: Input<LessonPick?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
+            let entries = lessons.picks.map { pick -> (value: LessonPick?, title: String) in (pick, lessons.title(of: pick, time, visit)) }
+            let stored: LessonPick? = now.map { lessons.usualPick($0) }
+            return form.field(input, stored, among: entries, blank: blank)
         }
+        shown = lessons.shown
         first = lesson(inputs.firstLesson, visit.tr("the first lesson"), note?.term.firstLesson, \.starts)
         last = lesson(inputs.lastLesson, visit.tr("the last lesson"), note?.term.lastLesson, \.ends)
         words = form.field(inputs.words, note?.words)
@@ -256,8 +250,9 @@ extension AbsenceFields {
         button = note == nil ? visit.tr("Tell the school") : visit.tr("Save")
     }
 
-    /// Returns the day that a new note proposes: today until the last lesson is over, then the next school day.
-    private static func nextDay(_ schoolClass: UUID, _ timetable: SchoolTimetable, _ visit: Visit) -> Day {
+    /// Returns the day that a new note proposes: the one in the address, or today until the last lesson is over, then the next school day.
+    fileprivate static func proposedDay(_ schoolClass: UUID, _ timetable: SchoolTimetable, _ visit: Visit) -> Day {
+        if let asked = visit.query(AbsencePage.query.day) { return asked }
         let ends = timetable.slots(of: schoolClass, on: visit.today).compactMap {
             timetable.bell($0.number, of: schoolClass, on: visit.today)?.ends
         }.max()

@@ -79,7 +79,7 @@ struct MoveNoteFormTests: ClassChangeSuite {
             for date in ["2026-11-20", "2026-11-23"] {
                 // The last day is too early, so the form comes back.
                 let page: String = try await mother.post(own, ["note": id.text, "from": date, "until": "2026-11-19"]).body
-                #expect(page.contains("14:30") == (date == "2026-11-23"))
+                #expect(page.contains("14:30") && page.contains("former-3") == (date == "2026-11-20"))
             }
         }
         try await school.database.transaction { [school] tx in
@@ -89,5 +89,76 @@ struct MoveNoteFormTests: ClassChangeSuite {
         }
         let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
         #expect(told.map { $0.awayFrom } == [TimeOfDay("09:25"), TimeOfDay("14:30")])
+    }
+
+    private struct NotePage: Decodable {
+        struct Fields: Decodable { let shown: String }
+        let form: Fields
+    }
+
+    private var notesPath: String { "/journal/children/\(school.masha.text)/absence" }
+
+    @Test("JR-17: after the order a note names a lesson of either class, and a bare number the new class's") func bothShifts() async throws
+    {
+        try await open()
+        try await moveToSecondShift()
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let body: String = try await plain(mother.get(notesPath).body)
+            #expect(body.contains("10:30 · 7 «Б»") && body.contains("14:30 · 7 «А»"))
+            let page: NotePage = try await json(mother, notesPath)
+            #expect(page.form.shown == "former-3/10:30/11:15 former-4/12:20/13:05 new-2/14:30/15:15")
+            let mixed: [String: String] = ["from": "2026-11-20", "first": "former-3", "last": "new-2"]
+            try await expect(plain(mother.post(notesPath, mixed).body).contains("оба урока"))
+            for (date, lesson) in [("2026-11-20", "former-15"), ("2026-11-20", "-3"), ("2026-11-23", "former-2")] {
+                try await expectEqual(mother.post(notesPath, ["from": date, "first": lesson]).status, .unprocessableContent)
+            }
+            let morning: [String: String] = ["from": "2026-11-20", "first": "former-3", "shown": page.form.shown]
+            try await expectEqual(mother.post(notesPath, morning).status, .seeOther)
+            let ids: [UUID] = try await school.database.rows("select id from absence_note", as: UUID.self)
+            let id: UUID = try #require(ids.first)
+            try await expect(mother.get("\(notesPath)?correct=\(id.text)").body.contains("value=\"former-3\" selected"))
+            try await expectEqual(mother.post(notesPath, ["from": "2026-11-20", "first": "2"]).status, .seeOther)
+            // The two corrections differ only in the class.
+            for lesson in ["former-2", "new-2"] {
+                try await expectEqual(mother.post("\(notesPath)/\(id.text)", ["from": "2026-11-20", "first": lesson]).status, .seeOther)
+            }
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        let expected: [TimeOfDay?] = [TimeOfDay("10:30"), TimeOfDay("14:30"), TimeOfDay("09:25"), TimeOfDay("14:30")]
+        #expect(told.map { $0.awayFrom } == expected)
+    }
+
+    @Test("JR-17: after a move within a shift the form lists the former class's lessons alone") func sameShift() async throws {
+        try await open()
+        let begun: BegunDay = BegunDay(day: try day(20), schoolID: school.school, classID: school.schoolClass)
+        try await tell(school.masha, in: otherClass, since: 20, begun: [begun])
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let page: NotePage = try await json(mother, notesPath + "?day=2026-11-20")
+            #expect(page.form.shown == "former-3/10:30/11:15 former-4/12:20/13:05")
+        }
+    }
+
+    @Test("JR-17: a form comes back unsaved if the typed day has other bells than it showed") func otherBells() async throws {
+        try await open()
+        try await moveToSecondShift(on: 18)
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            var lists: [String] = []
+            for date in ["2026-11-11", "2026-11-18", "2026-11-20"] {
+                let page: NotePage = try await json(mother, notesPath + "?day=" + date)
+                lists.append(page.form.shown)
+            }
+            for (date, lesson, list) in [("2026-11-23", "2", 0), ("2026-11-23", "former-2", 1), ("2026-11-18", "2", 2)] {
+                let refused: Browser.Seen = try await mother.post(notesPath, ["from": date, "first": lesson, "shown": lists[list]])
+                #expect(refused.status == .unprocessableContent && plain(refused.body).contains("другие уроки"))
+                #expect(refused.body.contains("14:30"))
+            }
+            // Friday and Monday have the same bells.
+            try await expectEqual(mother.post(notesPath, ["from": "2026-11-23", "first": "2", "shown": lists[2]]).status, .seeOther)
+        }
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        #expect(told.map { $0.awayFrom } == [TimeOfDay("14:30")])
     }
 }

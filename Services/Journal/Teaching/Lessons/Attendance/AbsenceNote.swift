@@ -36,7 +36,7 @@ package struct AbsenceNote: Sendable, Equatable {
     var lapsesAfter: Day?
     /// The last day for which a teacher has recorded the same absence himself.
     var recordedUntil: Day?
-    /// The class whose lessons the note names, if its first day is the day of a move: the former one if it was sent before the order.
+    /// The class whose lessons the note names, if its first day is the day of a move.
     var numberedIn: UUID?
     /// What it covers of the day of a move; ``timed(by:)`` sets it.
     var hoursOfMove: MissedHours?
@@ -260,19 +260,27 @@ package struct SendAbsenceNote {
 extension AbsenceNote {
     /// Corrects the note.
     /// A shorter absence stays confirmed; another reason or further lessons wait for the class teacher again.
+    ///
+    /// - Parameter named: on the day of a move, the class whose lessons `text` names.
     func change(
-        to text: AbsenceText, by: UUID, _ timetable: SchoolTimetable, at now: Date, in transaction: borrowing Transaction, outbox: Outbox
+        to text: AbsenceText, numberedIn named: UUID? = nil, by: UUID, _ timetable: SchoolTimetable, at now: Date,
+        in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
+        let isOtherClass: Bool = named != nil && named != numberedIn && !term.isWholeDays
+        let isSame: Bool = text == AbsenceText(term: term, reason: reason, words: words) && !isOtherClass
         // Another parent who saves a lapsed note makes it his own.
-        guard text != AbsenceText(term: term, reason: reason, words: words) || lapsesAfter != nil && by != writtenBy else { return }
+        guard !isSame || lapsesAfter != nil && by != writtenBy else { return }
         var changed = self
         (changed.term, changed.reason, changed.words) = (text.term, text.reason, text.words)
         (changed.writtenBy, changed.writtenAt) = (by, now)
-        if text.reason != reason || !term.takesIn(text.term) { (changed.confirmedBy, changed.confirmedAt) = (nil, nil) }
+        if text.reason != reason || !term.takesIn(text.term) || isOtherClass { (changed.confirmedBy, changed.confirmedAt) = (nil, nil) }
         changed.version += 1
         var bells: SchoolTimetable = timetable
-        // The form of a note for another day lists the new class's lessons once the order is entered.
-        if numberedIn == nil, !text.term.isWholeDays {
+        if let named {
+            changed.classID = named
+            bells = try SchoolTimetable.of(school: schoolID, only: named, in: transaction)
+        } else if numberedIn == nil, !text.term.isWholeDays {
+            // A note that comes from another day names the new class's lessons once the order is entered.
             let entered: [UUID] = try transaction.rows(
                 """
                 select next_id from \(Directory.daysOfMoves) m

@@ -21,9 +21,10 @@ struct FinishedClass {
     ///   - began: where pupils began the day, by pupil ID.
     ///   - timetables: the timetables of their present classes, by class ID.
     ///   - written: the day's recorded lessons of those classes, by class ID and lesson ID.
+    ///   - isForGates: whether to leave out the one of two classes that is not at school.
     static func all(
         _ began: [UUID: [PupilPlaces.Place]], on day: Day, _ timetables: [UUID: SchoolTimetable], written: [UUID: [UUID: WrittenLesson]],
-        in tx: borrowing Transaction
+        isForGates: Bool = true, in tx: borrowing Transaction
     ) throws -> [UUID: FinishedClass] {
         let stays: [ClassStay] = try Directory.stays(ofPupils: began.keys.sorted(), in: tx)
         let eve: Day = day - 1
@@ -59,7 +60,7 @@ struct FinishedClass {
                 isNotedInNew: (written[next] ?? [:]).keys.contains { hasEntry($0) })
             // Of two classes, the gates say nothing about the one that is not at school.
             let isAtSchool: Bool = calendar.learningDay(day, of: former.classID, pupil: pupil).isExpectedAtSchool
-            if spent == .inBoth, isAtSchool != calendar.learningDay(day, of: next, pupil: pupil).isExpectedAtSchool {
+            if isForGates, spent == .inBoth, isAtSchool != calendar.learningDay(day, of: next, pupil: pupil).isExpectedAtSchool {
                 spent = isAtSchool ? .inFormerClass : .inNewClass
             }
             guard spent != .inNewClass else { continue }

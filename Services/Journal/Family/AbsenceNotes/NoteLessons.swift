@@ -1,0 +1,142 @@
+import Directory
+import Foundation
+import Kernel
+import Postgres
+import Web
+
+/// A lesson as the form of a note sends it: `3`, or on the day of a move `former-3` and `new-3`.
+struct LessonPick: Sendable, Equatable {
+    enum Side: String, Sendable {
+        case former, new
+    }
+
+    static let numbers: ClosedRange<Int> = 0...14
+
+    let number: Int
+    /// Nil for a bare number, whose class is ``NoteLessons/usualClass``.
+    let side: Side?
+
+    var text: String { side.map { "\($0.rawValue)-\(number)" } ?? "\(number)" }
+
+    static func parse(_ text: String) -> LessonPick? {
+        let parts: [String] = text.split(separator: "-", omittingEmptySubsequences: false).map { String($0) }
+        let side: Side? = Side(rawValue: parts.first ?? "")
+        guard parts.count == (side == nil ? 1 : 2), let number = Int(parts.last ?? ""), numbers.contains(number) else { return nil }
+        return LessonPick(number: number, side: side)
+    }
+}
+
+/// The lessons that a note for a part of one day may name. The form lists them, and a sent form is checked against them.
+struct NoteLessons {
+    /// The class by whose bells a bare number is stored.
+    let usualClass: UUID
+    /// The lessons that the form lists, in order of time.
+    private(set) var picks: [LessonPick] = []
+    private let day: Day
+    private let snapshot: TimetableSnapshot
+    /// Both classes on the day of a move; empty on any other day.
+    private let classes: [LessonPick.Side: UUID]
+    private var names: [UUID: String] = [:]
+
+    var isDayOfMove: Bool { !classes.isEmpty }
+
+    /// The listed lessons with their hours, which the form sends back in a hidden field.
+    var shown: String { picks.map { entry($0) }.joined(separator: " ") }
+
+    /// Sends no statement unless the pupil had another class of the school on the day before.
+    ///
+    /// - Parameters:
+    ///   - schoolClass: his present class.
+    ///   - corrected: the note that is being corrected.
+    ///   - snapshot: the timetable of his present school.
+    init(
+        of child: ChildRecord, in schoolClass: UUID, on day: Day, corrected: AbsenceNote?, _ places: PupilPlaces?,
+        _ snapshot: TimetableSnapshot, in tx: borrowing Transaction
+    ) throws {
+        func home(on date: Day) -> UUID? {
+            guard let places, places.school(on: date) == child.schoolID else { return nil }
+            return places.place(on: date).classID
+        }
+        let note: AbsenceNote? = corrected?.schoolID == child.schoolID ? corrected : nil
+        let next: UUID = home(on: day) ?? note?.classID ?? schoolClass
+        var begun: [UUID] = []
+        if let eve = home(on: day - 1), eve != next {
+            begun = try tx.rows(
+                "select former_id from \(Directory.daysOfMoves) m where person_id = \(child.id) and day = \(day) and former_id = \(eve)",
+                as: UUID.self)
+        }
+        // A note that already begins on the day of a move keeps its class.
+        let kept: UUID? = note?.term.from == day ? note?.numberedIn : nil
+        var both: [LessonPick.Side: UUID] = [:]
+        if let former = begun.first { both = [.former: former, .new: next] }
+        self.day = day
+        self.snapshot = snapshot
+        classes = both
+        usualClass = kept ?? next
+        let timetable: SchoolTimetable = snapshot.timetable(only: next)
+        let planned: [Int] = Set(timetable.slots(of: next, on: day).map(\.number)).sorted()
+        let numbers: [Int] = planned.isEmpty ? timetable.numbers.filter { timetable.bell($0, of: next, on: day) != nil } : planned
+        guard let former = begun.first else {
+            picks = numbers.map { LessonPick(number: $0, side: nil) }
+            return
+        }
+        let written: [UUID: WrittenLesson] = try WrittenLesson.of(next, from: day, to: day, in: tx)
+        let began: [UUID: [PupilPlaces.Place]] = [child.id: [PupilPlaces.Place(schoolID: child.schoolID, classID: former)]]
+        let finished: FinishedClass? = try FinishedClass.all(
+            began, on: day, [next: timetable], written: [next: written], isForGates: false, in: tx)[child.id]
+        var listed: [LessonPick] = (finished?.slots ?? []).map { LessonPick(number: $0.number, side: .former) }
+        if finished?.isInBoth != false { listed += (finished == nil ? numbers : planned).map { LessonPick(number: $0, side: .new) } }
+        // What the note names stays on offer, even if that class's lessons no longer count.
+        if kept != nil, let term = note?.term {
+            for number in [term.firstLesson, term.lastLesson] {
+                if let number { listed.append(usualPick(number)) }
+            }
+        }
+        var offered: [LessonPick] = []
+        for pick in listed where LessonPick.numbers.contains(pick.number) && !offered.contains(pick) { offered.append(pick) }
+        let ordered: [LessonPick] = offered.sorted { precedes($0, $1) }
+        picks = ordered
+        for record in try Directory.classes([former, next], in: tx) { names[record.id] = record.name.description }
+    }
+
+    /// Returns the form's value for a bare number.
+    func usualPick(_ number: Int) -> LessonPick { LessonPick(number: number, side: classes.first { $0.value == usualClass }?.key) }
+
+    func schoolClass(of pick: LessonPick) -> UUID { pick.side.flatMap { classes[$0] } ?? usualClass }
+
+    /// Returns «3-й урок, 10:30», followed by the class on the day of a move.
+    func title(of pick: LessonPick, _ time: (SchoolTimetable.Bell) -> TimeOfDay, _ visit: Visit) -> String {
+        let rings: String = bell(of: pick).map { ", \(time($0).text)" } ?? ""
+        let name: String = names[schoolClass(of: pick)].map { " · \($0)" } ?? ""
+        return visit.tr("Lesson %@", pick.number) + rings + name
+    }
+
+    /// Returns whether a lesson would be stored with the hours that the form showed. On the day of a move, a bare number from a form
+    /// is refused: it was chosen from another day's list, which has only one class.
+    ///
+    /// - Parameter sent: the form's ``shown``; nil from a program.
+    func isAsShown(_ pick: LessonPick, in sent: String?) -> Bool {
+        guard let sent else { return pick.side == nil || isDayOfMove }
+        let entries: [String] = sent.split(separator: " ").map { String($0) }
+        return entries.contains(entry(pick)) && (!isDayOfMove || pick.side != nil)
+    }
+
+    /// Returns whether a note covers one of the former class's listed lessons.
+    func coversFormerLesson(_ term: AbsenceTerm, numberedIn home: UUID) -> Bool {
+        let hours: MissedHours? = term.hours(in: home, snapshot.timetable(only: home))
+        return picks.contains { $0.side == .former && term.takesIn($0.number, on: day, at: bell(of: $0), during: hours) }
+    }
+
+    private func bell(of pick: LessonPick) -> SchoolTimetable.Bell? {
+        let home: UUID = schoolClass(of: pick)
+        return snapshot.timetable(only: home).bell(pick.number, of: home, on: day)
+    }
+
+    private func entry(_ pick: LessonPick) -> String { pick.text + (bell(of: pick).map { "/\($0.starts.text)/\($0.ends.text)" } ?? "") }
+
+    private func precedes(_ one: LessonPick, _ other: LessonPick) -> Bool {
+        let first: TimeOfDay = bell(of: one)?.starts ?? TimeOfDay.midnight
+        let second: TimeOfDay = bell(of: other)?.starts ?? TimeOfDay.midnight
+        return first == second ? one.number < other.number : first < second
+    }
+}
