@@ -24,7 +24,11 @@ OF_THE_RESTORE = [
     # A contact that is heard again has its reader looked at, and a new row says when he is next: today, where the demo's
     # `send-digests --now` had left him until tomorrow. That no letter comes of it is counted.
     ("/notifier/kept", (".digest_due[].id", ".digest_due[].quiet_until")),
+    # A corrected mark that is heard again forgets the value for undoing a slip, if its family has been told of the correction.
+    ("/kept", (".notice[].facts.replaced",)),
     ("/canteen/sales/differences", (".compared",)),
+    # No timer checks the demo's machine, so its only check grows old after a quarter of an hour.
+    ("/identity/versions", (".machine.isStale",)),
 ]
 #: A restored Access sends the gates their whole lists, and hears them confirm.
 OF_THE_GATES = [("/devices", (".devices[].seen",))]
@@ -38,8 +42,11 @@ def by_table(kept: dict[str, Any]) -> dict[str, Any]:
         except ValueError:
             return text
 
-    return kept | {"parts": {
-        part["table"]: [{column: unfolded(text) for column, text in row.items()} for row in part["rows"]] for part in kept["parts"]}}
+    tables: dict[str, list[dict[str, Any]]] = {
+        part["table"]: [{column: unfolded(text) for column, text in row.items()} for row in part["rows"]] for part in kept["parts"]}
+    # An empty list of unpaid dues says the same as none. A restored Ledger sends one for each account whose dues were all paid at once.
+    unpaid: list[dict[str, Any]] = [row for row in tables.get("child_dues", []) if row["dues"] != "[]"]
+    return kept | {"parts": tables | {"child_dues": unpaid}}
 
 
 def differences(before: Any, now: Any, place: str = "") -> Iterator[tuple[str, Any, Any]]:
