@@ -55,6 +55,7 @@ struct Settlement: Equatable {
 extension Transaction {
     /// What moved at a school from one moment until before another.
     func settlementLines(of school: UUID, from: Date, until: Date) throws -> [Settlement.Line] {
+        // With a plain join to providers, the planner may read all schools' accounts in the order of their IDs.
         try records(
             """
             select a.kind as side, p.name, t.kind, t.purchase, count(*) as count, -sum(t.moved)::bigint as amount
@@ -63,7 +64,7 @@ extension Transaction {
                 select kind, purchase, moved from organisation_line
                 where line_of = a.id and made_at >= \(from) and made_at < \(until) offset 0
             ) t
-            left join provider p on p.account_id = a.id
+            left join lateral (select name from provider where account_id = a.id offset 0) p on true
             where a.school_id = \(school) and a.person_id is null
             group by a.kind, p.name, t.kind, t.purchase
             order by a.kind, p.name, t.kind, t.purchase
