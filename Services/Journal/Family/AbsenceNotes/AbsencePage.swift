@@ -237,8 +237,12 @@ extension AbsenceFields {
         let proposed: Day? = visit.query(AbsencePage.query.until).flatMap { $0 > begins ? $0 : nil }
         until = form.field(isRunning ? AbsenceInputs.lastDay : inputs.days.last, note == nil ? proposed : ends)
         func lesson(_ input: Input<LessonPick?>, _ blank: String, _ now: Int?, _ time: (SchoolTimetable.Bell) -> TimeOfDay) -> Field {
-            let entries = lessons.picks.map { pick -> (value: LessonPick?, title: String) in (pick, lessons.title(of: pick, time, visit)) }
+            var entries = lessons.picks.map { pick -> (value: LessonPick?, title: String) in (pick, lessons.title(of: pick, time, visit)) }
             let stored: LessonPick? = now.map { lessons.usualPick($0) }
+            var picked: LessonPick? = stored
+            if let reader = form.reader, reader.has(input) { picked = reader[input] }
+            // A lesson that this day lacks stays chosen, and is refused, until it is replaced. The blank entry would mean the whole day.
+            if let picked, !lessons.picks.contains(picked) { entries.insert((picked, visit.tr("Choose a lesson from the list.")), at: 0) }
             return form.field(input, stored, among: entries, blank: blank)
         }
         shown = lessons.shown

@@ -153,7 +153,8 @@ struct MoveNoteFormTests: ClassChangeSuite {
             for (date, lesson, list) in [("2026-11-23", "2", 0), ("2026-11-23", "former-2", 1), ("2026-11-18", "2", 2)] {
                 let refused: Browser.Seen = try await mother.post(notesPath, ["from": date, "first": lesson, "shown": lists[list]])
                 #expect(refused.status == .unprocessableContent && plain(refused.body).contains("другие уроки"))
-                #expect(refused.body.contains("14:30"))
+                // Sent again as it stands, the form must not mean the whole day.
+                #expect(refused.body.contains("14:30") && refused.body.contains("value=\"\(lesson)\" selected"))
             }
             // Friday and Monday have the same bells.
             try await expectEqual(mother.post(notesPath, ["from": "2026-11-23", "first": "2", "shown": lists[2]]).status, .seeOther)
