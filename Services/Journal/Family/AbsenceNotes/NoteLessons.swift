@@ -66,7 +66,7 @@ struct NoteLessons {
                 as: UUID.self)
         }
         // A note that already begins on the day of a move keeps its class.
-        let kept: UUID? = note?.term.from == day ? note?.numberedIn : nil
+        let kept: UUID? = note?.term.from == day && note?.namesOtherClass == false ? note?.numberedIn : nil
         var both: [LessonPick.Side: UUID] = [:]
         if let former = begun.first { both = [.former: former, .new: next] }
         self.day = day

@@ -57,6 +57,47 @@ struct MoveDayExcuseTests: ClassChangeSuite {
         try await expect(school.database.rows(excused, as: Int.self).isEmpty)
     }
 
+    @Test(
+        "JR-17: a note keeps the hours that its form showed when the order is cancelled",
+        arguments: [(20, false, true), (20, false, false), (18, false, false), (18, true, false)])
+    func cancelledOrder(movedOn date: Int, isAhead: Bool, isUntil: Bool) async throws {
+        try await open()
+        let today: Day = try day(20)
+        try await write([school.masha: "н"], on: 20, number: 3)
+        try await moveToSecondShift(on: date)
+        if isAhead {
+            try await tell(school.masha, version: 3, coming: [ComingMove(day: today, schoolID: school.school, classID: otherClass)])
+        }
+        // The lesson is at 14:30–15:15, so hours and numbers disagree about the third lesson of 7 «Б».
+        let term: AbsenceTerm = AbsenceTerm(from: today, until: today, firstLesson: isUntil ? nil : 2, lastLesson: isUntil ? 2 : nil)
+        let text: AbsenceText = AbsenceText(term: term, reason: .doctor, words: nil)
+        let id: UUID = .v7()
+        let present: UUID = isAhead ? school.schoolClass : otherClass
+        try await school.database.transaction { [school] tx in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: present, in: tx)
+            _ = try SendAbsenceNote(id: id, child: school.masha, schoolClass: present, text: text, by: school.mother)
+                .run(timetable, at: School.noon, in: tx, outbox: school.outbox)
+        }
+        try await tell(school.masha, version: 4)
+        let key: LessonKey = LessonKey(classID: school.schoolClass, day: today, number: 3)
+        let covers: [Bool] = try await school.database.transaction { [school] tx -> [Bool] in
+            let timetable: SchoolTimetable = try SchoolTimetable.of(school: school.school, only: school.schoolClass, in: tx)
+            let note: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+            try note.confirm(by: school.classTeacher, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            let excused: [UUID] = try tx.rows("select id from attendance where reason is not null", as: UUID.self)
+            // Saved again, it names the lesson of the class that she has.
+            let confirmed: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+            try confirmed.change(to: text, by: school.mother, timetable, at: School.noon, in: tx, outbox: school.outbox)
+            let corrected: AbsenceNote = try #require(try AbsenceNote.locked(id, of: school.masha, in: tx))
+            return [note.takesIn(key, timetable), !excused.isEmpty, corrected.takesIn(key, timetable), corrected.state == .sent]
+        }
+        #expect(covers == [isUntil, isUntil, !isUntil, true])
+        let told: [AbsenceNoteChanged] = try await school.outgoing(AbsenceNoteChanged.self)
+        let shown: TimeOfDay? = isUntil ? TimeOfDay("15:15") : TimeOfDay("14:30")
+        let hours: [TimeOfDay?] = told.prefix(2).map { $0.awayFrom ?? $0.awayUntil }
+        #expect(hours == [shown, shown])
+    }
+
     @Test("BY-08: a note for one class's lesson does not explain the other class's lesson of that number") func sameNumber() async throws {
         try await open()
         let today: Day = try day(18)

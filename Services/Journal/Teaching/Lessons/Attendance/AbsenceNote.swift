@@ -9,6 +9,7 @@ import Postgres
 package struct AbsenceNote: Sendable, Equatable {
     package let id: UUID
     package let schoolID: UUID
+    /// For a part of a day, the class whose bells its form showed.
     package var classID: UUID
     package let personID: UUID
     package var term: AbsenceTerm
@@ -36,9 +37,12 @@ package struct AbsenceNote: Sendable, Equatable {
     var lapsesAfter: Day?
     /// The last day for which a teacher has recorded the same absence himself.
     var recordedUntil: Day?
-    /// The class whose lessons the note names, if its first day is the day of a move.
+    /// The class whose lessons the note names, if its first day is the day of a move or it ``namesOtherClass``.
     var numberedIn: UUID?
-    /// What it covers of the day of a move; ``timed(by:)`` sets it.
+    /// Whether it is for a part of a day on which the orders now give the pupil another class of the school.
+    /// False for both classes of the day of a move.
+    var namesOtherClass: Bool = false
+    /// What it covers by the bells of ``numberedIn``; ``timed(by:)`` sets it.
     var hoursOfMove: MissedHours?
 
     /// The maximum length of ``words``, in characters.
@@ -86,14 +90,12 @@ package struct AbsenceNote: Sendable, Equatable {
     var registerReason: AbsenceReason { reason == .illness ? .illness : .valid }
 
     /// The event that publishes the note, with the days that hold and without the parent's words.
-    ///
-    /// - Parameter home: the class whose bells give the hours of a part of a day; nil for the note's own.
-    package func told(_ timetable: SchoolTimetable, bellsOf home: UUID? = nil) -> AbsenceNoteChanged {
+    package func told(_ timetable: SchoolTimetable) -> AbsenceNoteChanged {
         AbsenceNoteChanged(
             noteID: id, version: version, personID: personID, schoolID: schoolID, classID: classID, from: term.from,
             until: (heldTerm ?? term).until, firstLesson: term.firstLesson, lastLesson: term.lastLesson,
-            awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: home ?? classID, on: term.from)?.starts },
-            awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: home ?? classID, on: term.until)?.ends },
+            awayFrom: term.firstLesson.flatMap { timetable.bell($0, of: classID, on: term.from)?.starts },
+            awayUntil: term.lastLesson.flatMap { timetable.bell($0, of: classID, on: term.until)?.ends },
             reason: reason, state: state, at: writtenAt, ended: isWithdrawn || heldTerm == nil)
     }
 }
@@ -104,13 +106,17 @@ extension AbsenceNote: Record {
     package init(row: DatabaseRow) throws {
         let term = try AbsenceTerm(
             from: row["from_on"], until: row["until_on"], firstLesson: row["first_lesson"], lastLesson: row["last_lesson"])
+        let namesOtherClass: Bool = try row["names_other_class"]
+        let (own, ofMove): (UUID, UUID?) = try (row["class_id"], row["numbered_in"])
+        let numberedIn: UUID? = namesOtherClass ? own : ofMove
         try self.init(
             id: row["id"], schoolID: row["school_id"], classID: row["class_id"], personID: row["person_id"], term: term,
             reason: AbsenceNoteReason(rawValue: row["reason"]) ?? .other, words: row["words"], writtenBy: row["written_by"],
             writtenAt: row["written_at"], confirmedBy: row["confirmed_by"], confirmedAt: row["confirmed_at"], isWithdrawn: row["ended"],
             version: row["version"], sentAt: row["sent_at"], mealsCancelledOn: row["meals_cancelled_on", as: [Day]?.self] ?? [],
             mealsCookedOn: row["meals_cooked_on", as: [Day]?.self] ?? [], mealsFreeOn: row["meals_free_on", as: [Day]?.self] ?? [],
-            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: row["numbered_in"])
+            lapsesAfter: row["lapses_after"], recordedUntil: row["recorded_until"], numberedIn: numberedIn, namesOtherClass: namesOtherClass
+        )
     }
 
     private static let columns: SQL = """
@@ -119,7 +125,15 @@ extension AbsenceNote: Record {
             recorded_until, (
                 select case when m.former_id = absence_note.class_id then m.former_id else m.next_id end from \(Directory.daysOfMoves) m
                 where m.person_id = absence_note.person_id and m.day = absence_note.from_on
-                order by m.former_id = absence_note.class_id desc limit 1) as numbered_in
+                order by m.former_id = absence_note.class_id desc limit 1) as numbered_in,
+            case when first_lesson is null and last_lesson is null then false else coalesce((
+                select s.class_id <> absence_note.class_id and absence_note.class_id <> all(array(
+                    select m.former_id from \(Directory.daysOfMoves) m
+                    where m.person_id = absence_note.person_id and m.day = absence_note.from_on))
+                from \(Directory.allStays) s
+                where s.person_id = absence_note.person_id and s.school_id = absence_note.school_id
+                    and (s.from_on <= absence_note.from_on) is not false and (absence_note.from_on <= s.until_on) is not false
+                limit 1), false) end as names_other_class
         from absence_note
         """
 
@@ -158,7 +172,7 @@ extension AbsenceNote {
         _ term: AbsenceTerm, of child: UUID, numberedIn schoolClass: UUID, in transaction: borrowing Transaction
     ) throws -> AbsenceNote? {
         try standing(of: [child], from: term.from, to: term.until, in: transaction).first { note in
-            note.term.takesIn(term) && (note.term.isWholeDays || (note.numberedIn ?? schoolClass) == schoolClass)
+            note.term.takesIn(term) && !note.namesOtherClass && (note.term.isWholeDays || (note.numberedIn ?? schoolClass) == schoolClass)
         }
     }
 
@@ -185,18 +199,17 @@ extension AbsenceNote {
                 ended = excluded.ended, version = excluded.version, lapses_after = excluded.lapses_after,
                 recorded_until = excluded.recorded_until, class_id = excluded.class_id
             """)
-        let home: UUID? = try otherClass(in: transaction)
-        let bells: SchoolTimetable = try home.map { try SchoolTimetable.of(school: schoolID, only: $0, in: transaction) } ?? timetable
-        try outbox.publish(saved.told(bells, bellsOf: home), in: transaction)
+        try outbox.publish(saved.told(timetable), in: transaction)
     }
 
     /// For a part of a day, returns the class that the pupil has then if it is another of the note's school.
-    /// A note that was sent in the class where he began the day keeps that class's bells.
-    private func otherClass(in transaction: borrowing Transaction) throws -> UUID? {
+    ///
+    /// - Parameter keepsFormer: whether a note of the class in which he began the day of a move stays that class's.
+    fileprivate func otherClass(keepsFormer: Bool, in transaction: borrowing Transaction) throws -> UUID? {
         guard !term.isWholeDays else { return nil }
         let other: UUID? = try Directory.stays(ofPupils: [personID], includingComing: true, in: transaction)
             .first { $0.includes(term.from) && $0.schoolID == schoolID && $0.classID != classID }?.classID
-        guard other != nil else { return nil }
+        guard other != nil, keepsFormer else { return other }
         let begun: [UUID] = try transaction.rows(
             "select former_id from \(Directory.daysOfMoves) m where person_id = \(personID) and day = \(term.from)", as: UUID.self)
         return begun.contains(classID) ? nil : other
@@ -247,12 +260,13 @@ package struct SendAbsenceNote {
             }
             return false
         }
-        try AbsenceNote(
+        var note: AbsenceNote = AbsenceNote(
             id: id, schoolID: timetable.school, classID: schoolClass, personID: child, term: text.term, reason: text.reason,
             words: text.words,
             writtenBy: by, writtenAt: now, confirmedBy: isConfirmed ? by : nil, confirmedAt: isConfirmed ? now : nil, sentAt: now,
-            recordedUntil: isConfirmed ? text.term.until : nil
-        ).save(timetable, in: transaction, outbox: outbox)
+            recordedUntil: isConfirmed ? text.term.until : nil)
+        if let other = try note.otherClass(keepsFormer: true, in: transaction) { note.classID = other }
+        try note.save(timetable, in: transaction, outbox: outbox)
         return true
     }
 }
@@ -266,7 +280,8 @@ extension AbsenceNote {
         to text: AbsenceText, numberedIn named: UUID? = nil, by: UUID, _ timetable: SchoolTimetable, at now: Date,
         in transaction: borrowing Transaction, outbox: Outbox
     ) throws {
-        let isOtherClass: Bool = named != nil && named != numberedIn && !term.isWholeDays
+        // The form lists only the lessons that the pupil has on the day.
+        let isOtherClass: Bool = namesOtherClass || named != nil && named != numberedIn && !term.isWholeDays
         let isSame: Bool = text == AbsenceText(term: term, reason: reason, words: words) && !isOtherClass
         // Another parent who saves a lapsed note makes it his own.
         guard !isSame || lapsesAfter != nil && by != writtenBy else { return }
@@ -279,17 +294,10 @@ extension AbsenceNote {
         if let named {
             changed.classID = named
             bells = try SchoolTimetable.of(school: schoolID, only: named, in: transaction)
-        } else if numberedIn == nil, !text.term.isWholeDays {
+        } else {
             // A note that comes from another day names the new class's lessons once the order is entered.
-            let entered: [UUID] = try transaction.rows(
-                """
-                select next_id from \(Directory.daysOfMoves) m
-                where person_id = \(personID) and day = \(text.term.from) and former_id = \(classID)
-                """, as: UUID.self)
-            if let next = entered.first {
-                changed.classID = next
-                bells = try SchoolTimetable.of(school: schoolID, only: next, in: transaction)
-            }
+            let keepsFormer: Bool = numberedIn != nil && text.term.from == term.from
+            if let other = try changed.otherClass(keepsFormer: keepsFormer, in: transaction) { changed.classID = other }
         }
         try changed.save(bells, in: transaction, outbox: outbox)
         try GiveReason.takeBack(of: self, in: transaction, outbox: outbox)

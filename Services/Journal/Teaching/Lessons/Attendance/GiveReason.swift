@@ -18,6 +18,8 @@ package struct GiveReason {
     var note: UUID?
     /// The class whose lessons the term names on the day of a move; nil for the new class.
     var numberedIn: UUID?
+    /// The school and class of a note that names another class's lessons than the pupil has on its day.
+    private var otherPlace: (UUID, UUID)?
 
     package init(person: UUID, term: AbsenceTerm, reason: AbsenceReason, replaces: Bool, note: UUID? = nil) {
         self.person = person
@@ -31,6 +33,7 @@ package struct GiveReason {
     init(of note: AbsenceNote) {
         self.init(person: note.personID, term: note.term, reason: note.registerReason, replaces: false, note: note.id)
         numberedIn = note.numberedIn ?? note.classID
+        if note.namesOtherClass { otherPlace = (note.schoolID, note.classID) }
     }
 
     /// - Returns: how many lessons were changed.
@@ -45,7 +48,8 @@ package struct GiveReason {
         return try Self.set(reason, from: note, where: lessons, in: transaction, outbox: outbox).count
     }
 
-    /// Returns the condition for the lessons of the term's days that it covers: by their numbers, and on the day of a move by their hours.
+    /// Returns the condition for the lessons of the term's days that it covers: by their numbers,
+    /// but by their hours on the day of a move and for a note of another class.
     private func coveredLessons(in transaction: borrowing Transaction) throws -> SQL {
         let byNumber: SQL = """
             (\(term.firstLesson)::bigint is null or lesson.number >= \(term.firstLesson))
@@ -56,7 +60,7 @@ package struct GiveReason {
         let moves: [(UUID, UUID)] = try transaction.rows(
             "select school_id, next_id from \(Directory.daysOfMoves) m where person_id = \(person) and day = \(day)",
             as: UUID.self, UUID.self)
-        guard let (school, next) = moves.first else { return byNumber }
+        guard let (school, next) = otherPlace ?? moves.first else { return byNumber }
         let timetable: SchoolTimetable = try SchoolTimetable.of(school: school, in: transaction)
         let hours: MissedHours? = term.hours(in: numberedIn ?? next, timetable)
         let noted: [(UUID, UUID, Int)] = try transaction.rows(
