@@ -29,8 +29,10 @@ extension SchoolDays {
 ///
 /// It is the time that the note's form showed beside the chosen lessons, and holds for the lessons of both classes.
 public struct MissedHours: Sendable, Equatable {
-    private let from: TimeOfDay?
-    private let until: TimeOfDay?
+    /// Nil means from the morning.
+    public let from: TimeOfDay?
+    /// Nil means to the end of the day.
+    public let until: TimeOfDay?
 
     /// Returns nil for a whole day, and if a lesson that the note names has no bell. The numbers decide then.
     ///

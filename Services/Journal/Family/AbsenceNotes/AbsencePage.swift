@@ -101,7 +101,8 @@ extension AbsencePage {
                 fields = AbsenceFields(of: child, begins: begins, lessons, corrected: corrected, isRunning: isRunning, noteForm)
             }
             return Reading(
-                child: record, notes: notes, files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
+                child: record, notes: try AbsenceNote.withHoursOfMoves(notes, known: timetable, in: tx),
+                files: seesFiles ? try AttachedFile.on(notes.map(\.id), in: tx) : [:], attached: attached,
                 sent: sent, meals: try days.map { try NoteMeals(of: record, $0, today: visit.today, in: tx) },
                 people: try Directory.people(Array(Set(notes.flatMap { [$0.writtenBy, $0.confirmedBy].compactMap(\.self) })), in: tx),
                 form: fields, timetable: timetable, places: places, maySend: maySend,
@@ -153,7 +154,7 @@ extension AbsencePage {
             let state: Tag = isLapsed ? .wait(visit.tr("not valid")) : AbsenceWords.tag(note.state, visit)
             let away: String? = isAway ? visit.tr("On these days the child is no longer a pupil of the school.") : nil
             return Row(
-                when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
+                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit), words: note.words, state: state,
                 detail: [who, when].compactMap(\.self).joined(separator: ", "),
                 correction: maySend && !child.hasLeft && stage != .over
                     ? Routes.address("/journal/children/{child}/absence", child.id, query: ["correct": note.id]) : nil,
@@ -177,7 +178,7 @@ extension AbsencePage {
         private func attaching(_ note: AbsenceNote, _ visit: Visit) -> Attaching {
             let field = sent.ifSent(note.id == attached).field(AbsenceInputs.files, id: "files-\(note.id.text)")
             return Attaching(
-                child: child.id, note: note.id, when: AbsenceWords.term(note.term, visit), files: field, isOpen: field.wrong != nil)
+                child: child.id, note: note.id, when: AbsenceWords.term(of: note, visit), files: field, isOpen: field.wrong != nil)
         }
     }
 }

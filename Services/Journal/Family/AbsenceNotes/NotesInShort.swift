@@ -41,8 +41,8 @@ struct NotesInShort: Sendable {
         of child: ChildRecord, _ days: ClosedRange<Day>, _ powers: Powers, known: ChildDays? = nil, today: Day, in tx: borrowing Transaction
     ) throws {
         guard powers.may(.seeAbsenceNotes, child.id) else { return }
-        notes = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
-            .sorted { $0.term.from < $1.term.from }
+        let standing: [AbsenceNote] = try AbsenceNote.standing(of: [child.id], from: days.lowerBound, to: days.upperBound, in: tx)
+        notes = try AbsenceNote.withHoursOfMoves(standing, in: tx).sorted { $0.term.from < $1.term.from }
         guard !notes.isEmpty, powers.may(.seeMeals, child.id) else { return }
         let own: ChildDays = try known ?? ChildDays(of: child, SchoolTimetable.of(school: child.schoolID, in: tx), in: tx)
         notes.removeAll { own.places?.isAway(from: $0.term.from, to: $0.term.until) == true }
@@ -52,7 +52,7 @@ struct NotesInShort: Sendable {
     func lines(_ days: ClosedRange<Day>, _ visit: Visit) -> [Line] {
         notes.filter { $0.term.from <= days.upperBound && days.lowerBound <= $0.term.until }.map { note in
             Line(
-                when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
+                when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit),
                 state: AbsenceWords.tag(note.state, visit), meals: meals?.sentences(of: note, within: days, visit) ?? [],
                 address: Routes.address("/journal/children/{child}/absence", note.personID, fragment: "notes"))
         }

@@ -163,7 +163,7 @@ extension ClassTodayPage {
 
     private static func note(_ note: AbsenceNote, of name: String, files: [AttachedFile]?, _ schoolClass: UUID, _ visit: Visit) -> Note {
         Note(
-            name: name, when: AbsenceWords.term(note.term, visit), why: AbsenceWords.reason(note.reason, visit),
+            name: name, when: AbsenceWords.term(of: note, visit), why: AbsenceWords.reason(note.reason, visit),
             words: note.words, sent: visit.format.moment(note.writtenAt, now: visit.now),
             files: (files ?? []).map {
                 $0.link(below: Routes.address("/journal/children/{child}/absence/{note}", note.personID, note.id), for: visit)
@@ -248,7 +248,7 @@ extension ClassTodayPage {
             guard let note = day.notes.first else {
                 return day.lessons.contains { $0.reason == .illness } ? visit.tr("ill") : visit.tr("a valid reason")
             }
-            let words = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(note.term, visit))"
+            let words = "\(AbsenceWords.reason(note.reason, visit)), \(AbsenceWords.term(of: note, visit))"
             return note.state == .sent ? "\(words) (\(visit.tr("not confirmed yet")))" : words
         }
     }

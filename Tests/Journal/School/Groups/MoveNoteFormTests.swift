@@ -129,6 +129,30 @@ struct MoveNoteFormTests: ClassChangeSuite {
         #expect(told.map { $0.awayFrom } == expected)
     }
 
+    @Test("JR-17: pages give the hours of a note for a part of the day of a move, and lesson numbers on other days")
+    func wordedByHours() async throws {
+        try await open()
+        try await moveToSecondShift()
+        try await school.serve { [self] client in
+            let mother: Browser = try await school.reader(school.mother, client, kids: [school.masha])
+            let head: Browser = try await school.reader(school.director, client)
+            let forms: [[String: String]] = [
+                ["from": "2026-11-20", "first": "former-3", "last": "former-3"], ["from": "2026-11-20", "last": "former-4"],
+                ["from": "2026-11-20", "first": "new-2"], ["from": "2026-11-23", "first": "2"],
+            ]
+            for form in forms { try await expectEqual(mother.post(notesPath, form).status, .seeOther, "\(form)") }
+            let list: String = try await plain(mother.get(notesPath).body)
+            let short: String = try await plain(mother.get(notesPath + "-in-short").body)
+            let diary: String = try await plain(mother.get("/journal/children/\(school.masha.text)/diary").body)
+            let waiting: String = try await plain(head.get("/journal/classes/\(otherClass.text)/today").body)
+            for words in ["сегодня, с 10:30 до 11:15", "сегодня, до 13:05", "сегодня, с 14:30"] {
+                let found: [Bool] = [list, short, diary, waiting].map { $0.contains(words) }
+                #expect(found == [true, true, true, true], "\(words)")
+            }
+            #expect(list.contains("понедельник, с 2-го урока") && waiting.contains("понедельник, с 2-го урока"))
+        }
+    }
+
     @Test("JR-17: after a move within a shift the form lists the former class's lessons alone") func sameShift() async throws {
         try await open()
         let begun: BegunDay = BegunDay(day: try day(20), schoolID: school.school, classID: school.schoolClass)

@@ -1,3 +1,4 @@
+import Directory
 import Events
 import Foundation
 import Kernel
@@ -6,7 +7,10 @@ import Web
 /// The localized texts that describe absence notes.
 package enum AbsenceWords {
     /// Returns the time of an absence in words: «сегодня», «завтра, с 3-го урока», «21–23 декабря».
-    package static func term(_ term: AbsenceTerm, _ visit: Visit) -> String {
+    ///
+    /// A note with ``AbsenceNote/hoursOfMove`` gives those hours, because a number does not say which class's lesson it is.
+    package static func term(of note: AbsenceNote, _ visit: Visit) -> String {
+        let term: AbsenceTerm = note.term
         guard term.from == term.until else { return visit.format.days(term.from, term.until) }
         let day =
             switch visit.today.days(until: term.from) {
@@ -14,6 +18,12 @@ package enum AbsenceWords {
             case 1: visit.tr("tomorrow")
             default: "\(visit.format.date(term.from, thisYear: visit.today.year)), \(visit.format.weekday(term.from))"
             }
+        switch (note.hoursOfMove?.from, note.hoursOfMove?.until) {
+        case (let from?, let until?): return visit.tr("%@, from %@ to %@", day, from.text, until.text)
+        case (let from?, nil): return visit.tr("%@, from %@", day, from.text)
+        case (nil, let until?): return visit.tr("%@, until %@", day, until.text)
+        case (nil, nil): break
+        }
         switch (term.firstLesson, term.lastLesson) {
         case (let first?, let last?) where first == last: return visit.tr("%@, lesson %@", day, first)
         case (let first?, let last?): return visit.tr("%@, lessons %@ to %@", day, first, last)

@@ -152,6 +152,9 @@ package struct ClassToday: Sendable {
             let written = written[schoolClass] ?? [:]
             let ids = Set(children.map(\.id))
             let notes = notes.filter { ids.contains($0.personID) }
+            let waiting: [AbsenceNote] = notes.filter { $0.state == .sent }.map { note in
+                note.schoolID == timetable.school ? note.timed(by: timetable) : note
+            }
             let timed = timetable.slots(of: schoolClass, on: day, written: Array(written.values)).compactMap { slot in
                 timetable.bell(slot.number, of: schoolClass, on: day).map {
                     (slot: slot, bell: $0, id: slot.key(in: schoolClass, on: day).lessonID)
@@ -223,8 +226,7 @@ package struct ClassToday: Sendable {
                 return (child, PupilDay(passages: passed, lessons: [], notes: [], day: day, isGateInUse: true))
             }
             return ClassToday(
-                classID: schoolClass, pupils: pupils + finishing, members: children, waiting: notes.filter { $0.state == .sent },
-                timetable: timetable)
+                classID: schoolClass, pupils: pupils + finishing, members: children, waiting: waiting, timetable: timetable)
         }
 
         /// Returns a pupil's lessons in the class that he leaves on this day.
